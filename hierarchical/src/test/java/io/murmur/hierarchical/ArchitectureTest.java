@@ -21,7 +21,6 @@ class ArchitectureTest {
             "tree.spread",
             "tree.group",
             "tree.join",
-            "tree.legacy",
             "tree.bridge",
             "tree.report",
             "tree.reshape",

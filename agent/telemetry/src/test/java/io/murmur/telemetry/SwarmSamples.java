@@ -23,8 +23,8 @@ import io.murmur.hierarchical.query.index.LookupStatus.Freshness;
 import io.murmur.hierarchical.query.summary.Shape;
 import io.murmur.hierarchical.query.values.OwnersGone;
 import io.murmur.hierarchical.tree.group.TopEvent;
-import io.murmur.hierarchical.tree.legacy.LegacyEvent;
-import io.murmur.hierarchical.tree.legacy.LegacyEvidence;
+import io.murmur.hierarchical.tree.bridge.FlatAgentsEvent;
+import io.murmur.hierarchical.tree.bridge.FlatEvidence;
 import io.murmur.hierarchical.tree.model.MissingGroup;
 import io.murmur.hierarchical.tree.model.SwarmTerm;
 import io.murmur.protocol.choice.SelectionRequest;
@@ -113,8 +113,8 @@ final class SwarmSamples {
                 new TopEvent.GroupResolved(TreeSamples.BEFORE, true),
                 new TopEvent.GenerationBegan(1, new SwarmTerm(TreeSamples.GROUP, 2 * SwarmTerm.GENERATION + 5)),
                 new TopEvent.LevelDropped(1, TreeSamples.GROUP),
-                new LegacyEvent(LegacyEvidence.Kind.FLAT, true),
-                new LegacyEvent(LegacyEvidence.Kind.OLD_RELEASE, false),
+                new FlatAgentsEvent(true),
+                new FlatAgentsEvent(false),
                 new FactEvent.Dropped(3),
                 new FactEvent.Rewritten(2),
                 new OwnersGone(TreeSamples.GROUP, 4),
@@ -139,8 +139,6 @@ final class SwarmSamples {
     static SwarmGauges.Reading reading() {
         return new SwarmGauges.Reading(
                 2,
-                Stream.of(LegacyEvidence.Kind.values())
-                        .map(kind -> new LegacyEvidence(kind, EventSamples.PEER, 0, 1))
-                        .toList());
+                true);
     }
 }

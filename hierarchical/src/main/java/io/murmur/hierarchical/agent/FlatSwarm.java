@@ -4,8 +4,8 @@ import io.murmur.crdt.MergingExtension;
 import io.murmur.hierarchical.query.gather.question.SignedQuery;
 import io.murmur.hierarchical.tree.bridge.FlatSide;
 import io.murmur.hierarchical.tree.group.FormationSettings;
-import io.murmur.hierarchical.tree.legacy.LegacyEvidence;
-import io.murmur.hierarchical.tree.legacy.MarkerKey;
+import io.murmur.hierarchical.tree.bridge.FlatEvidence;
+import io.murmur.hierarchical.tree.bridge.MarkerKey;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.Timer;
@@ -20,7 +20,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The protocol extension for a flat swarm: voting, and the agent's part in a switch to a tree. */
-public final class FlatSwarm extends MergingExtension implements LegacyAware, Decider {
+public final class FlatSwarm extends MergingExtension implements Bridged, Decider {
     private final FormationSettings tree;
     /** Null until the agent meets a marker or a datagram of a tree. */
     private @Nullable FlatSide side;
@@ -67,9 +67,8 @@ public final class FlatSwarm extends MergingExtension implements LegacyAware, De
     }
 
     @Override
-    public List<LegacyEvidence> legacyEvidence() {
-        LegacyEvidence evidence = side == null ? null : side.evidence();
-        return evidence == null ? List.of() : List.of(evidence);
+    public @Nullable FlatEvidence flatAgents() {
+        return side == null ? null : side.evidence();
     }
 
     @Override
@@ -95,7 +94,7 @@ public final class FlatSwarm extends MergingExtension implements LegacyAware, De
     /** During a switch, the tree may have groups that this agent cannot see. */
     @Override
     public boolean allGroupsReachable() {
-        return !hasLegacyAgents();
+        return !hasFlatAgents();
     }
 
     @Override

@@ -17,8 +17,8 @@ import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
 import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.hierarchical.tree.join.Startup;
-import io.murmur.hierarchical.tree.legacy.LegacyEvidence;
-import io.murmur.hierarchical.tree.legacy.MarkerKey;
+import io.murmur.hierarchical.tree.bridge.FlatEvidence;
+import io.murmur.hierarchical.tree.bridge.MarkerKey;
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.hierarchical.tree.reshape.LeaderDuties;
@@ -47,7 +47,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The protocol extension for a hierarchical swarm. Dispatches every input to the component that handles it. */
-public final class Hierarchy extends MergingExtension implements LegacyAware, Decider {
+public final class Hierarchy extends MergingExtension implements Bridged, Decider {
     private final LocalGroups groups;
     private final TreeProtocol treeProtocol;
     private final TreeDissemination dissemination;
@@ -190,18 +190,9 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
         }
     }
 
-    /** Returns whether this agent's group has a member of release 0.1 or 0.2. */
-    public boolean hasLegacyMembers() {
-        return treeProtocol.legacy().hasLegacyMembers();
-    }
-
     @Override
-    public List<LegacyEvidence> legacyEvidence() {
-        LegacyEvidence old = treeProtocol.legacy().evidence();
-        LegacyEvidence flat = bridge == null ? null : bridge.evidence();
-        return old == null && flat == null
-                ? List.of()
-                : Stream.concat(Stream.ofNullable(old), Stream.ofNullable(flat)).toList();
+    public @Nullable FlatEvidence flatAgents() {
+        return bridge == null ? null : bridge.evidence();
     }
 
     /** Returns the hard state of the agent's elections by group, as a reliable store would hold it. */
@@ -269,7 +260,6 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
         if (voting != null) {
             voting.start();
         }
-        treeProtocol.legacy().start();
         MarkerKey.restore(local, entry -> openBridgeIf(FlatBridge.isMarker(entry)));
         bridged(FlatBridge::start);
         Descriptor group = tree().unit(0);
@@ -328,7 +318,7 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
             case Family.VALUES -> links().receive(datagram.body(index), from, reply);
             case Family.SPREAD -> dissemination.receive(datagram.body(index), datagram, reply);
             case Family.TREE -> inbox().onTreeMessage(index, datagram, reply);
-            case Family.LEGACY -> inbox().onHello(index, datagram, reply);
+            case Family.HELLO -> inbox().onHello(index, datagram, reply);
             case Family.TOP -> treeProtocol.changes().onTopMessage(datagram.body(index), datagram, reply);
             case Family.DECISION, Family.COUNTERSIGNATURE, Family.CENSUS ->
                 voting().receive(datagram.body(index), from, reply);
@@ -384,7 +374,7 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
 
     @Override
     public boolean accepts(Entry entry) {
-        return !FactKeeper.isForeign(local, entry) || hasLegacyMembers();
+        return !FactKeeper.isForeign(local, entry);
     }
 
     @Override
@@ -400,7 +390,6 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
         if (FactKeeper.isFact(entry)) {
             keeper().onApplied(entry);
         }
-        treeProtocol.legacy().onEntryApplied(entry);
         openBridgeIf(FlatBridge.isMarker(entry));
         if (bridge != null) {
             bridge.onEntryApplied(entry);
@@ -451,9 +440,8 @@ public final class Hierarchy extends MergingExtension implements LegacyAware, De
         if (leadsSwarm || queries != null) {
             queries().tick(leadsSwarm);
         }
-        treeProtocol.legacy().tick();
         if (keeper != null) {
-            keeper.tick(hasLegacyMembers());
+            keeper.tick();
         }
         dissemination.release();
         local.limiter().reserveForElection(!groups.areLed());

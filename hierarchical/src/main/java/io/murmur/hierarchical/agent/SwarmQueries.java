@@ -8,7 +8,6 @@ import io.murmur.hierarchical.query.gather.question.GatherQuery;
 import io.murmur.hierarchical.query.index.ServiceIndex;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.group.LocalGroups;
-import io.murmur.hierarchical.tree.legacy.LegacyDetector;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.Timer;
@@ -21,23 +20,13 @@ import org.jspecify.annotations.Nullable;
 /** The components that ask other groups: gathers, the service index and published aggregates. Each exists only while it has work. */
 final class SwarmQueries {
     private final GatherContext context;
-    private final LegacyDetector legacy;
     private @Nullable Gather gather;
     private @Nullable ServiceIndex index;
     private @Nullable TotalPublisher totals;
 
-    /** Not a lambda, which a simulator could not save. */
-    private record HasEvidence(LegacyDetector legacy) implements BooleanSupplier {
-        @Override
-        public boolean getAsBoolean() {
-            return legacy.evidence() != null;
-        }
-    }
-
     SwarmQueries(
             AgentContext local, HierarchySettings settings, LocalGroups groups, FactIndex facts, TreeProtocol tree) {
         this.context = new GatherContext(local, settings, groups, facts, tree.summaries(), tree.directories());
-        this.legacy = tree.legacy();
     }
 
     void gather(long nowNanos, long number, GatherQuery<?> query, long withinNanos) {
@@ -107,7 +96,7 @@ final class SwarmQueries {
 
     private ServiceIndex index() {
         if (index == null) {
-            index = new ServiceIndex(context, new HasEvidence(legacy));
+            index = new ServiceIndex(context);
         }
         return index;
     }

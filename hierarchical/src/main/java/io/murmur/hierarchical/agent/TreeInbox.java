@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.agent;
 
+import io.murmur.hierarchical.tree.report.Hellos;
 import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
 import io.murmur.hierarchical.tree.group.TreeEvent;
@@ -55,7 +56,7 @@ record TreeInbox(
         } else if (message instanceof TreeMessage.Referral referral && local.group() == 0) {
             onReferral(referral, datagram.sender(), reply);
         } else if (!(message instanceof TreeMessage.Seek && hidesGroupFrom(datagram))
-                && !treeProtocol.legacy().intercepts(message, datagram)) {
+                && !Hellos.isReleaseProbe(message)) {
             treeProtocol.receive(message, datagram.sender(), reply);
         }
     }
@@ -67,7 +68,7 @@ record TreeInbox(
             if (own != null && !own.leads() && datagram.group() == local.group() && !local.isStale()) {
                 own.digest(digest);
             }
-        } else if (!treeProtocol.legacy().receive(index, datagram, reply)) {
+        } else if (!treeProtocol.hellos().receive(index, datagram, reply)) {
             reject(datagram.sender(), TreeEvent.Reason.MALFORMED);
         }
     }

@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.agent;
 
+import io.murmur.hierarchical.tree.report.Hellos;
 import io.murmur.hierarchical.tree.election.HardState;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.group.KnownTerm;
@@ -7,7 +8,6 @@ import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
 import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.hierarchical.tree.join.GroupMoves;
-import io.murmur.hierarchical.tree.legacy.LegacyDetector;
 import io.murmur.hierarchical.tree.report.DirectorySync;
 import io.murmur.hierarchical.tree.report.Reports;
 import io.murmur.hierarchical.tree.report.Summaries;
@@ -208,8 +208,8 @@ final class TreeProtocol {
         reports.assumeWhole();
     }
 
-    LegacyDetector legacy() {
-        return reports.legacy();
+    Hellos hellos() {
+        return reports.hellos();
     }
 
     DirectorySync directories() {

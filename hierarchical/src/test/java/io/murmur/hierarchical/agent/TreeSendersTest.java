@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.agent;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static io.murmur.protocol.testing.Swarm.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One member of a running tree cannot unlist a group, take the counts from others, or pose as an old agent. */
+/** One member of a running tree cannot unlist a group, or take the counts from others. */
 class TreeSendersTest {
     private final GrownTree tree = new GrownTree(16, 8, 1).settle();
     private final Swarm swarm = tree.swarm;
@@ -58,24 +59,20 @@ class TreeSendersTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aMemberPassesAsAnOldAgentOnlyWhileSendersAreUnproven(boolean proven) {
-        if (proven) {
-            swarm.proveSenders();
-        }
-        int liar = followerOf(top);
+    /** An agent of release 0.3 takes a report without a Hello, or a response to its probe, for a sign of an older one. */
+    @Test
+    void reportsCarryAHelloAndTheReleaseProbeGetsNoResponse() {
+        int member = followerOf(top);
         swarm.history().clear();
-        swarm.run(2 * SECOND);
-        Bytes report = tree.sent(liar, top, Family.TREE).stream()
+        tree.inject(member, top, TreeCodec.write(new TreeMessage.Inquiry(0)));
+        swarm.run(10 * SECOND);
+
+        long reports = tree.sent(member, top, Family.TREE).stream()
                 .filter(body -> TreeCodec.read(body) instanceof TreeMessage.Report)
-                .findFirst()
-                .orElseThrow();
-        tree.inject(liar, top, report);
-        swarm.run(5 * SECOND);
-        assertEquals(
-                proven ? 0 : swarm.size(),
-                tree.agents(agent -> !tree.hierarchy(agent).legacyEvidence().isEmpty())
-                        .size());
+                .count();
+        assertTrue(reports > 0);
+        assertEquals(reports, tree.sent(member, top, Family.HELLO).stream().filter(body -> body.length() == 2).count());
+        assertTrue(tree.sent(top, member, Family.TREE).stream()
+                .noneMatch(body -> TreeCodec.read(body) instanceof TreeMessage.Left));
     }
 }

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.agent.FlatSwarm;
 import io.murmur.hierarchical.agent.Hierarchy;
-import io.murmur.hierarchical.agent.LegacyAware;
+import io.murmur.hierarchical.agent.Bridged;
 import io.murmur.hierarchical.agent.TreeView;
 import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
-import io.murmur.hierarchical.tree.legacy.MarkerKey;
+import io.murmur.hierarchical.tree.bridge.MarkerKey;
 import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.AgentContext;
@@ -37,7 +37,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A simulated swarm whose agents differ in topology and release, and restart with their data. */
+/** A simulated swarm whose agents differ in topology, and restart with their data. */
 public final class MixedSwarm {
     public final Swarm swarm;
 
@@ -46,17 +46,12 @@ public final class MixedSwarm {
     private final long seed;
     private final Map<Integer, Kind> kinds = new HashMap<>();
     private final Map<Integer, MemoryStore> stores = new HashMap<>();
-    private final Map<Integer, AgentContext> contexts = new HashMap<>();
     private final Map<Integer, Hierarchy> hierarchies = new HashMap<>();
 
     /** How an agent runs. */
     public enum Kind {
         FLAT,
-        /** A flat agent of release 0.2. */
-        OLD_FLAT,
-        TREE,
-        /** A tree agent of release 0.2. It exchanges no messages of later families, and its kernel writes nothing. */
-        OLD_TREE
+        TREE
     }
 
     public MixedSwarm(Settings settings, int groupMax, long seed) {
@@ -64,19 +59,6 @@ public final class MixedSwarm {
         this.seed = seed;
         this.tree = HierarchySettings.lan().with(FormationSettings.lan().withGroups(groupMax, groupMax / 4 + 1));
         this.swarm = new Swarm(settings, seed);
-        swarm.rewriting((from, to, bytes) ->
-                kind(from) == Kind.OLD_TREE || kind(to) == Kind.OLD_TREE ? withoutNewFamilies(bytes) : bytes);
-    }
-
-    private static Bytes withoutNewFamilies(Bytes bytes) {
-        Datagram sent = Datagram.decoded(bytes);
-        List<Message> known = sent.messages().stream()
-                .filter(message ->
-                        !(message instanceof Message.Extension(Bytes body) && body.first() > Family.DECISION))
-                .toList();
-        return new Datagram(
-                        sent.sender(), sent.group(), sent.reach(), sent.roster(), sent.watermark(), sent.root(), known)
-                .encoded();
     }
 
     /** Starts another agent, and waits until it is ready. Returns its index. */
@@ -129,32 +111,14 @@ public final class MixedSwarm {
         kinds.put(index, kind);
         swarm.extending(local -> switch (kind) {
             case FLAT -> new FlatSwarm(local, tree.formation(), null);
-            case OLD_FLAT -> Extension.NONE;
             case TREE -> hierarchy(index, local).bridging(settings);
-            case OLD_TREE -> withoutWrites(hierarchy(index, local), local);
         });
     }
 
     private Hierarchy hierarchy(int index, AgentContext local) {
-        contexts.put(index, local);
         MemoryStore store = stores.computeIfAbsent(index, _ -> new MemoryStore());
         hierarchies.put(index, new Hierarchy(local, tree, KnownTree.NONE, store, ValueInterner.NONE));
         return hierarchy(index);
-    }
-
-    private static Extension withoutWrites(Extension extension, AgentContext local) {
-        Class<?>[] types = {Extension.class};
-        return (Extension) Proxy.newProxyInstance(Extension.class.getClassLoader(), types, (_, method, arguments) -> {
-            if (method.getName().equals("links")) {
-                return TreeLinks.NONE;
-            }
-            Object result = method.invoke(extension, arguments);
-            PendingActions pending = method.getName().equals("settle") ? local.drainPending() : null;
-            if (pending != null) {
-                pending.claims().forEach(local::claim);
-            }
-            return result;
-        });
     }
 
     public Kind kind(int index) {
@@ -165,19 +129,14 @@ public final class MixedSwarm {
         return Objects.requireNonNull(hierarchies.get(index));
     }
 
-    /** Makes a tree agent write a marker, whatever it has witnessed. */
-    public void write(int index, MarkerKey marker) {
-        marker.write(Objects.requireNonNull(contexts.get(index)));
-    }
-
     /** Returns the running agents. */
     public IntStream running() {
         return IntStream.range(0, swarm.size()).filter(swarm::runs);
     }
 
-    /** Returns whether an agent of this release knows of legacy agents. */
-    public boolean hasLegacyAgents(int index) {
-        return swarm.agent(index).extension() instanceof LegacyAware aware && aware.hasLegacyAgents();
+    /** Returns whether an agent knows of flat agents. */
+    public boolean hasFlatAgents(int index) {
+        return swarm.agent(index).extension() instanceof Bridged aware && aware.hasFlatAgents();
     }
 
     /** Returns whether readers at an agent see a swarm-scoped key. */
@@ -197,7 +156,7 @@ public final class MixedSwarm {
     /** Returns whether the running agents that are not flat form one tree, whose top counts them all. */
     public boolean isOneTree() {
         List<TreeView> views = running()
-                .filter(index -> kind(index) == Kind.TREE || kind(index) == Kind.OLD_TREE)
+                .filter(index -> kind(index) == Kind.TREE)
                 .mapToObj(index -> hierarchy(index).view())
                 .toList();
         return views.stream().allMatch(view -> !view.tree().chain().isEmpty() && !view.cutOff())

@@ -1,13 +1,14 @@
 package io.murmur.sim.engine;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.text.ConfigException;
 import io.murmur.hierarchical.agent.AgentFactory;
-import io.murmur.hierarchical.agent.LegacyAware;
-import io.murmur.hierarchical.tree.legacy.LegacyEvidence;
+import io.murmur.hierarchical.agent.Bridged;
+import io.murmur.hierarchical.tree.bridge.FlatEvidence;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.state.OwnedName;
@@ -59,11 +60,7 @@ final class DeployedAgentTest {
 
             for (int index = 0; index <= AGENTS; index++) {
                 Agent agent = Objects.requireNonNull(swarm.agent(index));
-                List<LegacyEvidence> evidence = ((LegacyAware) agent.extension()).legacyEvidence();
-                assertEquals(
-                        List.of(LegacyEvidence.Kind.FLAT),
-                        evidence.stream().map(LegacyEvidence::kind).toList(),
-                        "agent " + index);
+                assertTrue(((Bridged) agent.extension()).hasFlatAgents(), "agent " + index);
             }
         }
     }

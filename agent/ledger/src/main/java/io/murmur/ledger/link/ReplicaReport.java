@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param leader the id of the leader that it follows, its own id if it leads, or empty
  * @param settled whether no membership change is in progress
- * @param commits each member's commit index, as last seen by this replica
+ * @param commits unused and empty; part of the format
  */
 public record ReplicaReport(
         String leader,

@@ -16,11 +16,8 @@ import java.util.stream.Stream;
 /**
  * Derives a shard's health from the replies of its replicas.
  *
- * <p>An agent of release 0.2 sends no report, and only names its leader. Its progress comes from the commit indexes
- * that other replicas have seen.
- *
  * @param replicas how many members the shard should have
- * @param replies by agent: {@code Inspected}, {@code Elsewhere} from release 0.2, or {@code Declined}
+ * @param replies by agent: {@code Inspected} or {@code Declined}
  */
 record ShardHealth(int shard, int replicas, Map<LedgerPeer, PeerReply> replies) {
 
@@ -32,16 +29,11 @@ record ShardHealth(int shard, int replicas, Map<LedgerPeer, PeerReply> replies) 
                         reportsUnder(peer).mapToLong(ReplicaReport::term).max().orElse(0)));
     }
 
-    /**
-     * Returns the members according to the best report. Without a report, returns the agents that follow the leader.
-     */
+    /** Returns the members according to the best report. */
     List<LedgerPeer> members() {
         return reference()
                 .map(ReplicaReport::members)
-                .orElseGet(() -> leader().stream()
-                        .flatMap(leader -> replies.keySet().stream().filter(peer -> follows(peer, leader)))
-                        .sorted(Comparator.comparing(LedgerPeer::id))
-                        .toList());
+                .orElse(List.of());
     }
 
     /** Returns the index that a replica must reach to be caught up. */
@@ -103,26 +95,17 @@ record ShardHealth(int shard, int replicas, Map<LedgerPeer, PeerReply> replies) 
     }
 
     private boolean isRunning(LedgerPeer peer) {
-        return report(peer).isPresent() || replies.get(peer) instanceof PeerReply.Elsewhere;
+        return report(peer).isPresent();
     }
 
     private boolean follows(LedgerPeer peer, LedgerPeer leader) {
-        return replies.get(peer) instanceof PeerReply.Elsewhere(LedgerPeer named)
-                ? named.equals(leader)
-                : report(peer)
+        return report(peer)
                         .filter(report -> report.leader().equals(leader.id()))
                         .isPresent();
     }
 
     private boolean isBehind(LedgerPeer member, long index) {
-        OptionalLong reached = report(member)
-                .map(report -> OptionalLong.of(report.appliedIndex()))
-                .orElseGet(() -> reports()
-                        .flatMap(report -> report.commits().stream())
-                        .filter(commit -> commit.member().equals(member.id()))
-                        .mapToLong(ReplicaReport.MemberCommit::index)
-                        .max());
-        return reached.orElse(0) < index;
+        return report(member).map(ReplicaReport::appliedIndex).orElse(0L) < index;
     }
 
     /** Returns the leader's report, or else the most recent one that names members. */

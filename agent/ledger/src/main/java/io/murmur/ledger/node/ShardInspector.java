@@ -75,7 +75,7 @@ final class ShardInspector {
                 group.isSettled(),
                 status.commitIndex(),
                 status.appliedIndex(),
-                group.commits()));
+                List.of()));
     }
 
     /**
@@ -165,17 +165,7 @@ final class ShardInspector {
             return reply(node, slot);
         }
         PeerReply reply = node.call(peer, slot.shard(), new PeerRequest.Inspect(), TIMEOUT);
-        if (!(reply instanceof PeerReply.Rejected)) {
-            return reply;
-        }
-        // Release 0.2 cannot parse Inspect. Given this request, a follower redirects and a leader returns COMPACTED.
-        reply = node.call(peer, slot.shard(), new PeerRequest.Follow("", -1), TIMEOUT);
-        return switch (reply) {
-            case PeerReply.Rejected it
-            when it.reason() == LedgerException.Reason.COMPACTED -> new PeerReply.Elsewhere(peer);
-            case PeerReply.Rejected it -> new PeerReply.Declined(it.message());
-            default -> reply;
-        };
+        return reply instanceof PeerReply.Rejected it ? new PeerReply.Declined(it.message()) : reply;
     }
 
     /** Rewords a declined reply to name the agent. */

@@ -74,14 +74,6 @@ public final class ShardGroup {
         return division.getRaftLog().getLastCommittedIndex();
     }
 
-    /** Returns the commit indexes of the members, which the leader passes on with its heartbeats. */
-    public List<ReplicaReport.MemberCommit> commits() {
-        return division.getCommitInfos().stream()
-                .map(info ->
-                        new ReplicaReport.MemberCommit(info.getServer().getId().toStringUtf8(), info.getCommitIndex()))
-                .toList();
-    }
-
     public LedgerStatus.Part role() {
         DivisionInfo info = division.getInfo();
         if (info.isLeader()) {

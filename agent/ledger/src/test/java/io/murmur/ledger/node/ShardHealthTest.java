@@ -19,12 +19,9 @@ class ShardHealthTest {
     private static final PeerReply CAUGHT_UP = report(A.id(), 2, 30);
     private static final PeerReply SILENT = new PeerReply.Declined("silent");
 
-    /** The reply of an agent of release 0.2. */
-    private static final PeerReply OLD = new PeerReply.Elsewhere(A);
-
-    private static PeerReply report(String leader, long term, long applied, MemberCommit... heard) {
+    private static PeerReply report(String leader, long term, long applied) {
         return new PeerReply.Inspected(
-                new ReplicaReport(leader, term, List.of(A, B, C), true, applied, applied, List.of(heard)));
+                new ReplicaReport(leader, term, List.of(A, B, C), true, applied, applied, List.of()));
     }
 
     private static String trouble(PeerReply a, PeerReply b, PeerReply c) {
@@ -56,15 +53,5 @@ class ShardHealthTest {
     void aLostMajorityNamesTheSurvivorAndAdvisesKeepingItsData() {
         String message = trouble(SILENT, SILENT, report("", 2, 30));
         assertTrue(message.contains("only at c") && message.contains("keep every data directory"), message);
-    }
-
-    @Test
-    void agentsOfAnEarlierReleaseAreJudgedByWhatOthersHaveHeard() {
-        MemberCommit leader = new MemberCommit(A.id(), 30);
-        assertEquals("", trouble(OLD, OLD, report(A.id(), 2, 30, leader, new MemberCommit(B.id(), 30))));
-        assertEquals(
-                "b has not caught up", trouble(OLD, OLD, report(A.id(), 2, 30, leader, new MemberCommit(B.id(), 19))));
-        assertEquals("", trouble(OLD, OLD, OLD));
-        assertEquals("it has 2 of 3 replicas", trouble(OLD, OLD, SILENT));
     }
 }

@@ -24,8 +24,8 @@ public final class Family {
     /** Lost groups, seats and the term of the swarm. */
     public static final int TOP = 7;
 
-    /** Detection of agents of older releases. */
-    public static final int LEGACY = 8;
+    /** A member's capabilities, and the digest of a leader's view. */
+    public static final int HELLO = 8;
 
     /** Probes of the owners of expiring keys, and samples of agents that can confirm a write. */
     public static final int VALUES = 9;

@@ -1,6 +1,7 @@
 package io.murmur.telemetry.metric;
 
-import io.murmur.hierarchical.tree.legacy.LegacyEvidence;
+import io.murmur.schema.MurmurAttributes.LegacyKind;
+import io.murmur.hierarchical.tree.bridge.FlatEvidence;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.telemetry.vocabulary.SwarmVocabulary;
@@ -13,15 +14,15 @@ import java.util.function.Supplier;
 
 /** Gauges of what every agent knows about the whole swarm. A swarm without lost groups or legacy agents has no series. */
 public final class SwarmGauges implements AutoCloseable {
-    public static final int SERIES = 1 + LegacyEvidence.Kind.values().length;
+    public static final int SERIES = 2;
 
     private final ObservableLongMeasurement lost;
     private final ObservableLongMeasurement legacy;
     private final BatchCallback callback;
-    private volatile Supplier<Reading> source = () -> new Reading(0, List.of());
+    private volatile Supplier<Reading> source = () -> new Reading(0, false);
 
     /** What an agent knows at present. */
-    public record Reading(int lostGroups, List<LegacyEvidence> legacy) {}
+    public record Reading(int lostGroups, boolean flatAgents) {}
 
     public SwarmGauges(Meter meter) {
         lost = MurmurMetrics.hierarchyLostGroups(meter).buildObserver();
@@ -38,10 +39,9 @@ public final class SwarmGauges implements AutoCloseable {
         if (now.lostGroups() > 0) {
             lost.record(now.lostGroups());
         }
-        now.legacy().stream()
-                .map(evidence -> SwarmVocabulary.of(evidence.kind()))
-                .distinct()
-                .forEach(kind -> legacy.record(1, Attributes.of(MurmurAttributes.LEGACY_KIND, kind.value())));
+        if (now.flatAgents()) {
+ legacy.record(1, Attributes.of(MurmurAttributes.LEGACY_KIND, LegacyKind.FLAT.value()));
+}
     }
 
     @Override

@@ -8,7 +8,7 @@ import io.murmur.hierarchical.tree.election.ElectionEvent;
 import io.murmur.hierarchical.tree.election.ElectionRejection;
 import io.murmur.hierarchical.tree.group.TopEvent;
 import io.murmur.hierarchical.tree.group.TreeEvent;
-import io.murmur.hierarchical.tree.legacy.LegacyEvent;
+import io.murmur.hierarchical.tree.bridge.FlatAgentsEvent;
 import io.murmur.hierarchical.tree.spread.SpreadEvent;
 import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
@@ -47,7 +47,7 @@ final class TreeCounts {
             case IndexEvent index -> count(index, counts);
             case TopEvent top ->
                 counts.add(Cells.CHANGES + SwarmVocabulary.of(top).ordinal(), 1);
-            case LegacyEvent _ -> counts.add(Cells.CHANGES + HierarchyChange.LEGACY.ordinal(), 1);
+            case FlatAgentsEvent _ -> counts.add(Cells.CHANGES + HierarchyChange.LEGACY.ordinal(), 1);
             case FactEvent.Dropped facts -> counts.add(Cells.FACTS + FactAction.DROPPED.ordinal(), facts.entries());
             case FactEvent.Rewritten facts -> counts.add(Cells.FACTS + FactAction.REWRITTEN.ordinal(), facts.entries());
             case CollectionEvent.Reconciled reconciled -> {

@@ -1,11 +1,12 @@
 package io.murmur.telemetry.vocabulary;
 
+import io.murmur.schema.MurmurAttributes.LegacyKind;
 import io.murmur.hierarchical.query.facts.FactEvent;
 import io.murmur.hierarchical.query.gather.GatherEvent;
 import io.murmur.hierarchical.query.index.IndexEvent;
 import io.murmur.hierarchical.query.values.OwnersGone;
 import io.murmur.hierarchical.tree.group.TopEvent;
-import io.murmur.hierarchical.tree.legacy.LegacyEvent;
+import io.murmur.hierarchical.tree.bridge.FlatAgentsEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Refused;
 import io.murmur.schema.MurmurAttributes;
@@ -31,7 +32,7 @@ final class SwarmChange {
             case Refused e -> refusal(e);
             case TopEvent e -> top(e);
             case IndexEvent e -> subscription(e);
-            case LegacyEvent e -> legacy(e);
+            case FlatAgentsEvent e -> legacy(e);
             case FactEvent.Dropped e -> facts(FactAction.DROPPED, e.entries());
             case FactEvent.Rewritten e -> facts(FactAction.REWRITTEN, e.entries());
             case OwnersGone e ->
@@ -51,7 +52,7 @@ final class SwarmChange {
             case IndexEvent.Answered e -> ((long) e.service().hashCode() << 8) + 37;
             case IndexEvent.Expired e -> ((long) e.service().hashCode() << 8) + 38;
             case IndexEvent.Refused e -> e.subscriber() + 39;
-            case LegacyEvent e -> ((long) e.kind().name().hashCode() << 8) + 40;
+            case FlatAgentsEvent _ -> 40;
             case FactEvent.Dropped _ -> 41;
             case FactEvent.Rewritten _ -> 42;
             case OwnersGone e -> e.id() + 43;
@@ -110,9 +111,9 @@ final class SwarmChange {
         return new Change(ChangeType.SUBSCRIPTION, null, attributes.build());
     }
 
-    private static Change legacy(LegacyEvent event) {
+    private static Change legacy(FlatAgentsEvent event) {
         LegacyState state = event.present() ? LegacyState.PRESENT : LegacyState.GONE;
-        String kind = SwarmVocabulary.of(event.kind()).value();
+        String kind = LegacyKind.FLAT.value();
         return new Change(
                 ChangeType.LEGACY,
                 null,

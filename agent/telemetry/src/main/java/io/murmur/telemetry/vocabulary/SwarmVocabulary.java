@@ -5,7 +5,7 @@ import io.murmur.hierarchical.query.gather.question.GatherQuery;
 import io.murmur.hierarchical.query.index.IndexEvent;
 import io.murmur.hierarchical.query.index.LookupStatus;
 import io.murmur.hierarchical.tree.group.TopEvent;
-import io.murmur.hierarchical.tree.legacy.LegacyEvidence;
+import io.murmur.hierarchical.tree.bridge.FlatEvidence;
 import io.murmur.schema.MurmurAttributes.GatherKind;
 import io.murmur.schema.MurmurAttributes.GatherOutcome;
 import io.murmur.schema.MurmurAttributes.HierarchyChange;
@@ -61,13 +61,6 @@ public final class SwarmVocabulary {
                 e.forgotten() ? HierarchyChange.GROUP_FORGOTTEN : HierarchyChange.GROUP_RETURNED;
             case TopEvent.GenerationBegan _ -> HierarchyChange.GENERATION;
             case TopEvent.LevelDropped _ -> HierarchyChange.DISSOLUTION;
-        };
-    }
-
-    public static LegacyKind of(LegacyEvidence.Kind kind) {
-        return switch (kind) {
-            case OLD_RELEASE -> LegacyKind.OLD_RELEASE;
-            case FLAT -> LegacyKind.FLAT;
         };
     }
 }

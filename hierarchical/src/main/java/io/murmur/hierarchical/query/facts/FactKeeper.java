@@ -115,21 +115,15 @@ public final class FactKeeper {
         dropForeign();
     }
 
-    /**
-     * Runs once per report interval. Reads no entry unless the roster or the state has changed.
-     *
-     * @param legacyMembers whether some members drop no facts; the others must then keep them too, or repair never ends
-     */
+    /** Runs once per report interval. Reads no entry unless the roster or the state has changed. */
     @SuppressWarnings("ReferenceEquality") // rosters and states are immutable
-    public void tick(boolean legacyMembers) {
+    public void tick() {
         LocalGroup membership = groups.at(0);
         if (membership != null && group != local.group()) {
             arrived |= membership.replaced() == 0; // both halves of a split keep the state
             group = local.group();
         }
-        if (legacyMembers) {
-            swept = null;
-        } else if (swept != local.roster() && local.lifecycle() != Lifecycle.JOINING) {
+        if (swept != local.roster() && local.lifecycle() != Lifecycle.JOINING) {
             swept = local.roster();
             dropForeign();
         }

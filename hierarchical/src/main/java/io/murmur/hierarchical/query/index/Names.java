@@ -62,17 +62,10 @@ final class Names {
         }
     }
 
-    /**
-     * Drops the names if nobody has needed them for long.
-     *
-     * @param retain false to drop them as soon as no subscription can be current
-     */
-    void expire(boolean retain) {
-        if (!levels.isEmpty()) {
-            long leaseNanos = 3 * context.renewalNanos(levels.getFirst().topic());
-            if (context.nowNanos() - usedNanos >= (retain ? context.reportsNanos(RETENTION) : leaseNanos)) {
-                levels.clear();
-            }
+    /** Drops the names if nobody has needed them for long. */
+    void expire() {
+        if (context.nowNanos() - usedNanos >= context.reportsNanos(RETENTION)) {
+            levels.clear();
         }
     }
 

@@ -35,7 +35,6 @@ public final class ServiceIndex {
     private static final long BYTES_MAX = 64L << 20;
 
     private final IndexContext context;
-    private final BooleanSupplier hasLegacyAgents;
     private final Names names;
     private final Map<String, Resolver> resolvers = new LinkedHashMap<>(2);
     private final Map<String, OwnLookup> lookups = new LinkedHashMap<>(2);
@@ -69,10 +68,8 @@ public final class ServiceIndex {
         public static final Usage NONE = new Usage(0, 0, 0, 0);
     }
 
-    /** @param hasLegacyAgents whether the swarm has agents that drop these messages as malformed */
-    public ServiceIndex(GatherContext agent, BooleanSupplier hasLegacyAgents) {
+    public ServiceIndex(GatherContext agent) {
         this.context = new IndexContext(agent);
-        this.hasLegacyAgents = hasLegacyAgents;
         this.names = new Names(context);
         this.refreshedNanos = context.nowNanos();
     }
@@ -228,7 +225,7 @@ public final class ServiceIndex {
                 context.local().observe(new IndexEvent.Expired(lookup.service(), false));
             }
         }
-        names.expire(!hasLegacyAgents.getAsBoolean());
+        names.expire();
         names.refresh();
         resolvers.forEach(this::refresh);
         resolvers

@@ -4,8 +4,6 @@ import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.group.LocalGroups;
 import io.murmur.hierarchical.tree.join.GroupMoves;
 import io.murmur.hierarchical.tree.join.Startup;
-import io.murmur.hierarchical.tree.legacy.LegacyEvidence;
-import io.murmur.hierarchical.tree.legacy.MarkerKey;
 import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.AgentContext;
@@ -90,7 +88,7 @@ public final class FlatBridge {
     }
 
     /** Returns the evidence that flat agents remain, or null if there is none. */
-    public @Nullable LegacyEvidence evidence() {
+    public @Nullable FlatEvidence evidence() {
         return state.marker().evidence();
     }
 

@@ -1,8 +1,6 @@
 package io.murmur.hierarchical.tree.bridge;
 
 import io.murmur.hierarchical.tree.group.FormationSettings;
-import io.murmur.hierarchical.tree.legacy.LegacyEvidence;
-import io.murmur.hierarchical.tree.legacy.Marker;
 import io.murmur.hierarchical.tree.wire.TreeCodec;
 import io.murmur.hierarchical.tree.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
@@ -27,11 +25,11 @@ public final class FlatSide {
     public FlatSide(AgentContext local, FormationSettings settings) {
         this.local = local;
         this.reportNanos = settings.reportNanos();
-        this.marker = new Marker(local, LegacyEvidence.Kind.FLAT, reportNanos);
+        this.marker = new Marker(local, reportNanos);
     }
 
     /** Returns the evidence that a part of the swarm is a tree, or null if there is none. */
-    public @Nullable LegacyEvidence evidence() {
+    public @Nullable FlatEvidence evidence() {
         return marker.evidence();
     }
 

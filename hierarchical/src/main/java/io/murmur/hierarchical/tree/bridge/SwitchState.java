@@ -1,9 +1,6 @@
 package io.murmur.hierarchical.tree.bridge;
 
 import io.murmur.hierarchical.tree.group.FormationSettings;
-import io.murmur.hierarchical.tree.legacy.LegacyEvidence;
-import io.murmur.hierarchical.tree.legacy.Marker;
-import io.murmur.hierarchical.tree.legacy.MarkerKey;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Version;
@@ -23,7 +20,7 @@ public final class SwitchState {
     public SwitchState(AgentContext local, FormationSettings settings) {
         this.local = local;
         this.forgetMillis = settings.forgetMillis();
-        this.marker = new Marker(local, LegacyEvidence.Kind.FLAT, settings.reportNanos());
+        this.marker = new Marker(local, settings.reportNanos());
     }
 
     /** Restores the progress from the initial state. */

@@ -5,7 +5,6 @@ import io.murmur.hierarchical.tree.group.KnownTerm;
 import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
 import io.murmur.hierarchical.tree.group.TreeEvent;
-import io.murmur.hierarchical.tree.legacy.LegacyDetector;
 import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.model.Directory;
@@ -36,7 +35,7 @@ public final class Reports {
 
     private final AgentContext local;
     private final LocalGroups groups;
-    private final LegacyDetector legacy;
+    private final Hellos hellos;
     private final ReportSchedule schedule = new ReportSchedule();
 
     /** Null until this agent leads a group, or its view of the tree needs an update. */
@@ -54,12 +53,11 @@ public final class Reports {
     public Reports(AgentContext local, LocalGroups groups) {
         this.local = local;
         this.groups = groups;
-        this.legacy = new LegacyDetector(local, groups);
+        this.hellos = new Hellos(local, groups);
     }
 
-    /** Returns the detector that uses the reports to find agents of older releases. */
-    public LegacyDetector legacy() {
-        return legacy;
+    public Hellos hellos() {
+        return hellos;
     }
 
     public DirectorySync directories() {
@@ -94,7 +92,6 @@ public final class Reports {
             boolean monitors = local.roster().live()
                     <= group.election().configuration().members().size();
             boolean complete = monitors
-                    && !legacy.hasLegacyMembers()
                     && !directories().leaderDirectory().hasNewLosses();
             group.digest(complete ? TreeDigest.of(groups.tree().chainDigest(0, reach, whole)) : TreeDigest.NONE);
         }
@@ -169,7 +166,7 @@ public final class Reports {
                 chain,
                 groups.tree().replicatedDigest(membership.level(), local.id()));
         DatagramWriter datagram = local.open(leader.address());
-        legacy.annotate(membership, leader.id(), datagram);
+        hellos.annotate(membership, leader.id(), datagram);
         groups.reportedTo(leader.id());
         TreeCodec.append(report, datagram);
         local.send(leader.address(), datagram);
@@ -202,7 +199,7 @@ public final class Reports {
                 && membership.digest() == TreeDigest.of(chain)
                 && groups.tree().replicatedLevel(0, local.id()) == 0
                 && !groups.hasLostGroups() // it must learn at once when a lost group is found
-                && legacy.isSettled();
+                && hellos.isAnswered();
     }
 
     /** Returns the predecessor of the group that this agent leads below a level, or 0. */

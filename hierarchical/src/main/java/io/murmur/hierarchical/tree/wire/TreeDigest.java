@@ -28,7 +28,7 @@ public final class TreeDigest {
         boolean fits = datagram.remaining() - reservedBytes >= TreeCodec.EXTENSION_BYTES + BYTES;
         ByteBuffer body = fits ? datagram.extension(BYTES) : null;
         if (body != null) {
-            body.put((byte) Family.LEGACY).put((byte) FLAG).putInt(digest);
+            body.put((byte) Family.HELLO).put((byte) FLAG).putInt(digest);
         }
     }
 

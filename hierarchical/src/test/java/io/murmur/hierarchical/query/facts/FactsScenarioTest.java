@@ -231,24 +231,4 @@ class FactsScenarioTest {
         assertSettles();
         assertEquals(List.of(), factsAt(0).get(Swarm.member(3).id()).services());
     }
-
-    @Test
-    void foreignFactsStayWhileTheGroupHasAMemberThatWouldNotDropThem() {
-        MixedSwarm mixed = new MixedSwarm(Settings.lan(), 8, 35);
-        mixed.join(MixedSwarm.Kind.TREE);
-        mixed.join(MixedSwarm.Kind.TREE, 0);
-        mixed.join(MixedSwarm.Kind.TREE, 0);
-        int old = mixed.join(MixedSwarm.Kind.OLD_TREE, 0);
-        int owner = mixed.join(MixedSwarm.Kind.TREE, 0);
-        mixed.swarm.act(
-                owner, agent -> agent.put(mixed.swarm.nowNanos(), key(owner, WEB), Swarm.bytes("{}"), Scope.GROUP));
-        mixed.swarm.run(5 * SECOND);
-        IntPredicate keeps = agent -> !mixed.hierarchy(agent).facts().members().isEmpty();
-
-        mixed.leave(owner);
-        mixed.holds("new members keep them", 10, agent -> agent == old || keeps.test(agent));
-
-        mixed.leave(old);
-        mixed.awaitAll("they drop them", 10, keeps.negate());
-    }
 }

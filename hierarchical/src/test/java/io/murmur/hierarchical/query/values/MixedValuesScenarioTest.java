@@ -14,7 +14,7 @@ import io.murmur.protocol.wire.Bytes;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Keys that expire with their owner, where agents differ in release or topology. */
+/** Keys that expire with their owner, where agents differ in topology. */
 class MixedValuesScenarioTest {
     private static void own(MixedSwarm mixed, int owner) {
         EntryDraft draft = new EntryDraft(
@@ -26,25 +26,6 @@ class MixedValuesScenarioTest {
                 owner,
                 agent -> assertInstanceOf(Outcome.Written.class, agent.write(mixed.swarm.nowNanos(), draft, null)));
         mixed.awaitAll("all see the key", 10, agent -> mixed.has(agent, "key-" + owner));
-    }
-
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2})
-    void anotherNodeDeclaresAnOwnerGoneIfItsLeaderIsOfAnOldRelease(long seed) {
-        MixedSwarm mixed = new MixedSwarm(Settings.lan(), 6, seed);
-        mixed.join(Kind.OLD_TREE);
-        for (int i = 1; i < 14; i++) {
-            mixed.join(i % 3 == 0 ? Kind.OLD_TREE : Kind.TREE, 0);
-        }
-        mixed.await("one tree", 30, mixed::isOneTree);
-        int owner = mixed.running()
-                .filter(agent -> mixed.kind(agent) == Kind.TREE && mixed.swarm.group(agent) == mixed.swarm.group(0))
-                .findFirst()
-                .orElseThrow();
-        own(mixed, owner);
-        mixed.holds("the key stays", 10, agent -> mixed.has(agent, "key-" + owner));
-        mixed.swarm.crash(owner);
-        mixed.awaitAll("the key is gone", 20, agent -> !mixed.has(agent, "key-" + owner));
     }
 
     @ParameterizedTest

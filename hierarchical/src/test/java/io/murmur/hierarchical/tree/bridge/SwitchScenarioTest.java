@@ -1,7 +1,6 @@
 package io.murmur.hierarchical.tree.bridge;
 
 import static io.murmur.hierarchical.testing.MixedSwarm.Kind.FLAT;
-import static io.murmur.hierarchical.testing.MixedSwarm.Kind.OLD_FLAT;
 import static io.murmur.hierarchical.testing.MixedSwarm.Kind.TREE;
 import static io.murmur.protocol.testing.Swarm.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -37,11 +36,11 @@ class SwitchScenarioTest {
     private static final int RETENTION_SECONDS = 60;
     private static final Settings SETTINGS = TestSettings.withRetention(Settings.lan(), RETENTION_SECONDS * SECOND);
 
-    private static MixedSwarm flat(int size, Kind kind, long seed) {
+    private static MixedSwarm flat(int size, long seed) {
         MixedSwarm mixed = new MixedSwarm(SETTINGS, size > 30 ? 16 : 6, seed);
-        mixed.join(kind);
+        mixed.join(FLAT);
         for (int i = 1; i < size; i++) {
-            mixed.join(kind, 0);
+            mixed.join(FLAT, 0);
         }
         mixed.awaitAll(
                 "a flat swarm", 30, agent -> mixed.swarm.agent(agent).roster().live() == size);
@@ -61,9 +60,9 @@ class SwitchScenarioTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, FLAT, 5", "2, FLAT, 20", "3, OLD_FLAT, 20", "4, FLAT, 48"})
-    void writesAndDeletionsCrossAtEveryStep(long seed, Kind kind, int size) {
-        rollingRestart(seed, kind, size);
+    @CsvSource({"1, 5", "2, 20", "3, 20", "4, 48"})
+    void writesAndDeletionsCrossAtEveryStep(long seed, int size) {
+        rollingRestart(seed, size);
     }
 
     @Test
@@ -71,12 +70,12 @@ class SwitchScenarioTest {
     void writesAndDeletionsCrossWithManySeeds() {
         LongStream.range(0, Long.getLong("murmur.seeds", 200))
                 .forEach(
-                        seed -> rollingRestart(100 + seed, seed % 3 == 0 ? OLD_FLAT : FLAT, 4 + (int) (seed * 7 % 40)));
+                        seed -> rollingRestart(100 + seed, 4 + (int) (seed * 7 % 40)));
     }
 
     /** Restarts the agents in random order, each with one random seed, at 2 % loss. */
-    private static void rollingRestart(long seed, Kind kind, int size) {
-        MixedSwarm mixed = flat(size, kind, seed);
+    private static void rollingRestart(long seed, int size) {
+        MixedSwarm mixed = flat(size, seed);
         mixed.swarm.network().loss(0.02);
         Random random = new Random(seed);
         List<Integer> order = new ArrayList<>(IntStream.range(0, size).boxed().toList());
@@ -90,11 +89,11 @@ class SwitchScenarioTest {
             mixed.swarm.delete(last, "tree");
             mixed.swarm.delete(agent, "flat");
             mixed.awaitAll("deletions cross", 15, at -> !mixed.has(at, "tree") && !mixed.has(at, "flat"));
-            mixed.awaitAll("all know of the switch", 10, at -> mixed.kind(at) == OLD_FLAT || mixed.hasLegacyAgents(at));
+            mixed.awaitAll("all know of the switch", 10, at -> mixed.hasFlatAgents(at));
         }
         mixed.swarm.network().loss(0);
         mixed.await("one tree", 90, mixed::isOneTree);
-        mixed.awaitAll("the switch ends", 70, at -> !mixed.hasLegacyAgents(at));
+        mixed.awaitAll("the switch ends", 70, at -> !mixed.hasFlatAgents(at));
         mixed.awaitAll("tombstones are collected", 300, at -> mixed.entry(at, "flat") == null);
         mixed.holds("nothing is resurrected", 5, at -> !mixed.has(at, "tree") && !mixed.has(at, "flat"));
     }
@@ -102,16 +101,15 @@ class SwitchScenarioTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void agentsThatRestartTogetherAndKnowOnlyFlatSeedsFormOneTree(long seed) {
-        MixedSwarm mixed = flat(24, FLAT, seed);
+        MixedSwarm mixed = flat(24, seed);
         IntStream.range(0, 8).forEach(mixed::leave);
         IntStream.range(0, 8).forEach(agent -> mixed.resume(agent, TREE, 8 + agent));
         mixed.await("one tree", 90, mixed::isOneTree);
     }
 
-    @ParameterizedTest
-    @CsvSource({"FLAT", "OLD_FLAT"})
-    void keysEndWithTheirOwnersOnBothSides(Kind kind) {
-        MixedSwarm mixed = flat(14, kind, 5);
+    @Test
+    void keysEndWithTheirOwnersOnBothSides() {
+        MixedSwarm mixed = flat(14, 5);
         IntStream.range(0, 14).forEach(agent -> putWithOwner(mixed, agent, "of-" + agent));
         IntStream.range(0, 10).forEach(agent -> mixed.restart(agent, TREE, 13));
         mixed.await("one tree", 60, mixed::isOneTree);
@@ -129,10 +127,9 @@ class SwitchScenarioTest {
         return mixed.running().allMatch(owner -> mixed.has(at, "of-" + owner));
     }
 
-    @ParameterizedTest
-    @CsvSource({"FLAT", "OLD_FLAT"})
-    void aLongPartitionBetweenTheSidesLosesNothing(Kind kind) {
-        MixedSwarm mixed = flat(12, kind, 6);
+    @Test
+    void aLongPartitionBetweenTheSidesLosesNothing() {
+        MixedSwarm mixed = flat(12, 6);
         IntStream.range(0, 8).forEach(agent -> mixed.restart(agent, TREE, 11));
         put(mixed, 0, "deleted in the tree");
         put(mixed, 0, "deleted in the flat part");
@@ -162,7 +159,7 @@ class SwitchScenarioTest {
 
     @Test
     void aDeadAgentBlocksCollectionAfterTheSwitchUntilItIsForgotten() {
-        MixedSwarm mixed = flat(5, FLAT, 11);
+        MixedSwarm mixed = flat(5, 11);
         IntStream.range(0, 4).forEach(agent -> mixed.restart(agent, TREE, 4));
         mixed.holds("settling", 5, _ -> true);
         mixed.swarm.crash(3);
@@ -179,7 +176,7 @@ class SwitchScenarioTest {
 
     @Test
     void theLastFlatAgentBlocksCollectionAfterItsDeathUntilItIsReplaced() {
-        MixedSwarm mixed = flat(5, FLAT, 12);
+        MixedSwarm mixed = flat(5, 12);
         IntStream.range(0, 4).forEach(agent -> mixed.restart(agent, TREE, 4));
         mixed.holds("settling", 5, _ -> true);
         mixed.swarm.crash(4);
@@ -198,7 +195,7 @@ class SwitchScenarioTest {
 
     @Test
     void aTreeIsNotFoundedWithEntriesThatWereDeletedMeanwhile() {
-        MixedSwarm mixed = flat(5, FLAT, 7);
+        MixedSwarm mixed = flat(5, 7);
         put(mixed, 0, "deleted");
         put(mixed, 0, "kept");
         mixed.awaitAll("the keys spread", 5, at -> mixed.has(at, "deleted") && mixed.has(at, "kept"));
@@ -218,10 +215,10 @@ class SwitchScenarioTest {
 
     @Test
     void aFlatAgentWhoseSeedsHaveSwitchedRejoinsAsAFlatAgent() {
-        MixedSwarm mixed = flat(6, FLAT, 8);
+        MixedSwarm mixed = flat(6, 8);
         mixed.leave(5);
         IntStream.range(0, 5).forEach(agent -> mixed.restart(agent, TREE, (agent + 1) % 5));
-        mixed.awaitAll("the switch ends", 90, at -> !mixed.hasLegacyAgents(at));
+        mixed.awaitAll("the switch ends", 90, at -> !mixed.hasFlatAgents(at));
         mixed.holds("settling", 20, _ -> true);
 
         mixed.resume(5, FLAT, 0);
@@ -231,7 +228,7 @@ class SwitchScenarioTest {
         mixed.awaitAll(
                 "the switch resumes",
                 10,
-                at -> mixed.hasLegacyAgents(at) && mixed.has(at, "flat") && mixed.has(at, "tree"));
+                at -> mixed.hasFlatAgents(at) && mixed.has(at, "flat") && mixed.has(at, "tree"));
         mixed.await(
                 "it sees all agents", 10, () -> mixed.swarm.agent(5).roster().live() == 6);
         assertEquals(0, mixed.swarm.group(5));
@@ -239,29 +236,11 @@ class SwitchScenarioTest {
 
     @Test
     void anAgentThatJoinsTheTreeDuringTheSwitchIsAMemberForFlatAgents() {
-        MixedSwarm mixed = flat(6, OLD_FLAT, 9);
+        MixedSwarm mixed = flat(6, 9);
         mixed.restart(0, TREE, 5);
         int fresh = mixed.join(TREE, 0);
         mixed.await("it is listed", 15, () -> Swarm.status(mixed.swarm.agent(5), fresh) == Status.ALIVE);
         mixed.leave(fresh);
         mixed.await("it has left", 2, () -> Swarm.status(mixed.swarm.agent(5), fresh) == Status.LEFT);
-    }
-
-    @Test
-    void anOrphanThatAsksAFlatSeedKeepsItsGroup() {
-        MixedSwarm mixed = new MixedSwarm(SETTINGS, 6, 10);
-        mixed.join(Kind.OLD_TREE); // has no bridge, so the flat agent's response reaches the orphan's handler
-        mixed.join(OLD_FLAT);
-        mixed.join(Kind.OLD_TREE, 0, 1);
-        mixed.await("one tree", 30, mixed::isOneTree);
-        mixed.holds("settling", 5, _ -> true);
-        long group = mixed.swarm.group(2);
-        assertNotEquals(0, group);
-
-        mixed.swarm.network().only((from, to) -> from != 0 && to != 0);
-        mixed.holds("it stays in a group", 25, at -> at != 2 || mixed.swarm.group(2) != 0);
-        mixed.swarm.network().heal();
-        put(mixed, 0, "later");
-        mixed.await("a later write arrives", 30, () -> mixed.has(2, "later"));
     }
 }

@@ -75,7 +75,7 @@ record SwarmCheck(VersionDocument agent, HealthDocument health, SwarmDocument sw
         };
     }
 
-    /** Returns whether the answer is partial for a reason that ends by itself, or with an upgrade that is under way. */
+    /** Returns whether the answer is partial for a reason that ends by itself, or with a switch that is under way. */
     private boolean isTransient() {
         String reason = swarm.coverage().reason();
         return "changing".equals(reason)
@@ -103,8 +103,7 @@ record SwarmCheck(VersionDocument agent, HealthDocument health, SwarmDocument sw
         List<String> notes = new ArrayList<>(isTransient() ? List.of(partial()) : List.of());
         swarm.waitsFor().forEach(legacy -> notes.add(describe(legacy)));
         if (Boolean.FALSE.equals(health.provenSenders())) {
-            notes.add("senders are not proven: any member can send in another's name. Set security.envelopeMin: 3"
-                    + " once all agents run release 0.3 or later");
+            notes.add("senders are not proven: any member can send in another's name. Set security.envelopeMin: 3");
         }
         return notes;
     }
@@ -113,9 +112,6 @@ record SwarmCheck(VersionDocument agent, HealthDocument health, SwarmDocument sw
         String where = legacy.agent() == null
                 ? "agent " + legacy.witness() + " is in contact with one"
                 : legacy.agent() + " is one";
-        return legacy.kind().equals("flat")
-                ? "waiting for flat agents to restart as hierarchical (" + where + ")"
-                : "waiting for agents of release 0.2 or older to be upgraded (" + where
-                        + "); until then, every agent holds all services and tags";
+        return "waiting for flat agents to restart as hierarchical (" + where + ")";
     }
 }

@@ -6,7 +6,7 @@ import io.murmur.hierarchical.query.gather.question.MemberFilter;
 import io.murmur.hierarchical.query.gather.question.MemberQuery;
 import io.murmur.hierarchical.query.gather.question.Page;
 import io.murmur.hierarchical.query.gather.question.TallyQuery;
-import io.murmur.hierarchical.tree.legacy.LegacyEvidence;
+import io.murmur.hierarchical.tree.bridge.FlatEvidence;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
@@ -156,7 +156,7 @@ public final class SwarmKeys {
                     Reason.CUT, why.formatted(names + (unnamed > 0 ? " and " + unnamed + " more" : "")));
         }
         if (node.config().hierarchical()
-                && node.view().legacy().stream().anyMatch(seen -> seen.kind() == LegacyEvidence.Kind.FLAT)) {
+                && node.view().flatAgents() != null) {
             throw new OperationException(
                     Reason.BUSY,
                     "the swarm still has flat agents, whose keys a tree cannot count: finish the switch first");
@@ -180,8 +180,8 @@ public final class SwarmKeys {
 
     private String remedy() {
         var tree = node.view().tree();
-        if (!node.view().legacy().isEmpty()) {
-            return ". The swarm has agents of an older release: finish the upgrade first";
+        if (node.view().flatAgents() != null) {
+            return ". The swarm is switching to a tree: finish that first";
         }
         return tree == null || tree.lost().isEmpty()
                 ? ""

@@ -27,14 +27,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Mirrors this agent's facts to scope {@code swarm} while the swarm has legacy agents, with the heartbeats and reports
+ * Mirrors this agent's facts to scope {@code swarm} while the swarm has flat agents, with the heartbeats and reports
  * that they expect, and withdraws the copies afterwards. For an agent of a tree. Thread-safe.
  */
 public final class SwarmCopies implements Feature {
     /** Long, because each renewal reaches all agents. A dead agent's tags do no harm. */
     private static final Lifetime WEEK = new Lifetime(Duration.ofDays(7).toMillis(), false);
 
-    /** An agent that starts with copies keeps them for this long, until the evidence of legacy agents has reached it. */
+    /** An agent that starts with copies keeps them for this long, until the evidence of flat agents has reached it. */
     private static final int STARTUP_TICKS = 10;
 
     private final Node node;
@@ -67,7 +67,7 @@ public final class SwarmCopies implements Feature {
     }
 
     private boolean isNeeded() {
-        return startupTicks > 0 || !node.view().legacy().isEmpty();
+        return startupTicks > 0 || node.view().flatAgents() != null;
     }
 
     @SuppressWarnings("ReferenceEquality") // facts are immutable
@@ -108,7 +108,7 @@ public final class SwarmCopies implements Feature {
             String name = Objects.requireNonNull(FactNames.of(fact));
             if (fact.scope() == Scope.SWARM) {
                 obsolete.add(name);
-            } else if (isNeeded() && !name.equals(FactNames.READINGS)) { // legacy agents have no use for them
+            } else if (isNeeded() && !name.equals(FactNames.READINGS)) { // flat agents have no use for them
                 wanted.add(name);
                 var _ = publisher.publish(name, Bytes.of(fact.value()), lifetime(fact));
             }
@@ -136,7 +136,7 @@ public final class SwarmCopies implements Feature {
 
     /**
      * Only the agent's own group sees it leave, so it marks its services for the others. Deleting them would lose the
-     * registrations if it restarts with an older release. Waits up to a second for the writes.
+     * registrations if it restarts as a flat agent. Waits up to a second for the writes.
      */
     @Override
     public void leave() {

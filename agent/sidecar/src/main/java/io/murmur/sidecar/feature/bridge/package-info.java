@@ -1,8 +1,6 @@
 /**
- * Tags, services, load and keys in a tree that still has flat agents, or agents of release 0.1 or 0.2. Those publish and
- * look for facts under scope {@code swarm}, at a cost that grows with the swarm. {@link
- * io.murmur.sidecar.feature.bridge.SwarmCopies} writes such copies while they are needed, and {@link
- * io.murmur.sidecar.feature.bridge.RemoteAgents} decides whose copies count. Only the assembly of features uses this package.
+ * Tags, services, load and keys in a tree that still has flat agents. Those publish and read them only under scope
+ * {@code swarm}.
  */
 @NullMarked
 package io.murmur.sidecar.feature.bridge;

@@ -23,7 +23,7 @@ final class Selection {
     private final List<Instance> matching = new ArrayList<>();
     private final Map<Long, Map<String, String>> remoteTags = new HashMap<>();
 
-    /** @param groupOnly whether to omit the instances that legacy agents of other groups publish to the swarm */
+    /** @param groupOnly whether to omit the instances that agents of other groups copy to the swarm */
     Selection(Node node, Catalogue catalogue, String service, Search search, boolean groupOnly) {
         this.search = search;
         this.view = node.view();

@@ -86,7 +86,7 @@ public final class Services implements Feature {
     Found peek(String service, Search search, @Nullable Result<RemoteInstance> gathered) {
         Selection selection = select(service, search, false);
         if (!asksOtherGroups() || !ServiceIndex.isName(service)) {
-            Answer last = index.peek(service); // bridges the time until the copies for legacy agents arrive
+            Answer last = index.peek(service); // bridges the time until the copies for flat agents arrive
             if (last != null && last.isCurrent()) {
                 selection.add(last.instances());
             }
@@ -165,10 +165,10 @@ public final class Services implements Feature {
         return new Selection(node, catalogue, service, search, groupOnly);
     }
 
-    /** Returns false if the catalogue has every service: in a flat swarm, and while agents copy theirs for legacy ones. */
+    /** Returns false if the catalogue has every service: in a flat swarm, and while agents copy theirs for flat ones. */
     boolean asksOtherGroups() {
         View view = node.view();
-        return view.tree() != null && view.legacy().isEmpty();
+        return view.tree() != null && view.flatAgents() == null;
     }
 
     private boolean isCutOff() {

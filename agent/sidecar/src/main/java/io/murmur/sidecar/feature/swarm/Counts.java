@@ -2,7 +2,7 @@ package io.murmur.sidecar.feature.swarm;
 
 import io.murmur.hierarchical.query.gather.question.HolderQuery;
 import io.murmur.hierarchical.tree.group.Headcount;
-import io.murmur.hierarchical.tree.legacy.LegacyEvidence;
+import io.murmur.hierarchical.tree.bridge.FlatEvidence;
 import io.murmur.hierarchical.tree.model.Summary;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
@@ -54,7 +54,7 @@ public record Counts(Node node, Entries entries) {
 
     private CountDocument tree(Headcount headcount, @Nullable String version, @Nullable Covered<Integer> holders) {
         Summary summary = headcount.summary();
-        boolean omitsFlat = node.view().legacy().stream().anyMatch(legacy -> legacy.kind() == LegacyEvidence.Kind.FLAT);
+        boolean omitsFlat = node.view().flatAgents() != null;
         return new CountDocument(
                 summary.live(),
                 summary.groups(),

@@ -1,10 +1,11 @@
 package io.murmur.sidecar.feature.swarm;
 
+import java.util.stream.Stream;
 import static io.murmur.sidecar.api.http.Encodings.hex;
 import static io.murmur.sidecar.api.http.Encodings.lower;
 
 import io.murmur.hierarchical.agent.TreeView;
-import io.murmur.hierarchical.tree.legacy.LegacyEvidence;
+import io.murmur.hierarchical.tree.bridge.FlatEvidence;
 import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.MissingGroup;
 import io.murmur.protocol.roster.Member;
@@ -109,7 +110,7 @@ public final class MemberDocuments {
                     tree == null
                             ? List.of()
                             : tree.lost().stream().map(LostDocument::of).toList(),
-                    view.legacy().stream().map(LegacyDocument::of).toList(),
+                    Stream.ofNullable(view.flatAgents()).map(LegacyDocument::of).toList(),
                     Objects.requireNonNull(dead.coverage()));
         }
     }
@@ -133,15 +134,15 @@ public final class MemberDocuments {
     /**
      * Evidence that the swarm still has agents of an earlier kind.
      *
-     * @param kind {@code old_release} for release 0.2 or older, or {@code flat} while the swarm becomes a tree
+     * @param kind {@code flat} while the swarm becomes a tree
      * @param witness the id of an agent that is in contact with one
      * @param agent the id of that one; absent unless this agent is the witness
      */
     public record LegacyDocument(
             String kind, String witness, @Nullable String agent) {
-        static LegacyDocument of(LegacyEvidence evidence) {
+        static LegacyDocument of(FlatEvidence evidence) {
             return new LegacyDocument(
-                    lower(evidence.kind()),
+                    "flat",
                     hex(evidence.witness()),
                     evidence.agent() == 0 ? null : hex(evidence.agent()));
         }

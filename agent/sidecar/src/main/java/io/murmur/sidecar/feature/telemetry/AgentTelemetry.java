@@ -152,7 +152,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
         telemetry.observeSwarm(() -> {
             View view = node.view();
             return new SwarmGauges.Reading(
-                    view.tree() == null ? 0 : view.tree().lost().size(), view.legacy());
+                    view.tree() == null ? 0 : view.tree().lost().size(), view.flatAgents() != null);
         });
         PatternWatch watch = node.patterns();
         telemetry.observePatterns(() ->

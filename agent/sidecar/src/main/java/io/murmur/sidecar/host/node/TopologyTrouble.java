@@ -1,7 +1,7 @@
 package io.murmur.sidecar.host.node;
 
-import io.murmur.hierarchical.tree.legacy.LegacyEvent;
-import io.murmur.hierarchical.tree.legacy.LegacyEvidence;
+import io.murmur.hierarchical.tree.bridge.FlatAgentsEvent;
+import io.murmur.hierarchical.tree.bridge.FlatEvidence;
 import io.murmur.protocol.host.Event;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
@@ -10,8 +10,7 @@ import io.murmur.sidecar.os.health.Troubles;
 record TopologyTrouble(Troubles troubles, boolean hierarchical) implements Observer {
     @Override
     public void event(Event event) {
-        if (!(event instanceof LegacyEvent(LegacyEvidence.Kind kind, boolean present))
-                || kind != LegacyEvidence.Kind.FLAT) {
+        if (!(event instanceof FlatAgentsEvent(boolean present))) {
             return;
         }
         if (present) {

@@ -1,10 +1,11 @@
 package io.murmur.sidecar.host.node;
 
+import java.util.Objects;
 import io.murmur.crdt.MergingExtension;
 import io.murmur.crdt.part.Parts;
-import io.murmur.hierarchical.agent.LegacyAware;
+import io.murmur.hierarchical.agent.Bridged;
 import io.murmur.hierarchical.agent.TreeView;
-import io.murmur.hierarchical.tree.legacy.LegacyEvidence;
+import io.murmur.hierarchical.tree.bridge.FlatEvidence;
 import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.expiry.ExpiryIndex;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastVersion the highest version that it has issued or seen
  * @param ends identifies expired entries, which readers must not see
  * @param tree the agent's view of the group tree, or null in a flat swarm
- * @param legacy the evidence of agents that look for tags and services under scope {@code swarm}; empty if there are none
+ * @param flatAgents the evidence that the swarm has both flat agents and a tree, or null
  * @param indexed null if the agent has never had a part of a value that merges
  * @param synchronised whether the agent has had its peers' state at least once since it started
  * @param setAside the entries that are missing from {@code state} while the agent follows a watermark, or null
@@ -48,7 +49,7 @@ public record View(
         long lastVersion,
         ExpiryIndex ends,
         @Nullable TreeView tree,
-        List<LegacyEvidence> legacy,
+        @Nullable FlatEvidence flatAgents,
         @Nullable Parts indexed,
         boolean synchronised,
         History history,
@@ -65,7 +66,7 @@ public record View(
                 agent.lastVersion(),
                 agent.expiries(),
                 tree,
-                legacyOf(agent),
+                flatAgentsOf(agent),
                 agent.extension() instanceof MergingExtension merging ? merging.parts() : null,
                 agent.sync().isSynchronised(),
                 agent.sync().history(),
@@ -77,8 +78,8 @@ public record View(
         return indexed == null ? Parts.NONE : indexed;
     }
 
-    private static List<LegacyEvidence> legacyOf(Agent agent) {
-        return agent.extension() instanceof LegacyAware aware ? aware.legacyEvidence() : List.of();
+    private static @Nullable FlatEvidence flatAgentsOf(Agent agent) {
+        return agent.extension() instanceof Bridged bridged ? bridged.flatAgents() : null;
     }
 
     /** Returns the leader of the agent's own group, or null in a flat swarm. */
@@ -173,6 +174,6 @@ public record View(
                 && synchronised == agent.sync().isSynchronised()
                 && history.endMillis() == agent.sync().sharedMillis()
                 && setAside == agent.setAside()
-                && legacy.equals(legacyOf(agent));
+                && Objects.equals(flatAgents, flatAgentsOf(agent));
     }
 }

@@ -1,5 +1,7 @@
 package io.murmur.sidecar.feature.bridge;
 
+import static org.junit.jupiter.api.Assertions.assertNull;
+import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -25,10 +27,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A tree with evidence of an old agent. The test writes that evidence, and reads what an old agent would. */
+/** A tree with evidence of a flat agent. The test writes that evidence, and reads what a flat agent would. */
 @Timeout(90)
 class SwarmCopiesIT {
-    private static final byte[] MARKER = "murmur/old-release".getBytes(US_ASCII);
+    private static final byte[] MARKER = "murmur/flat".getBytes(US_ASCII);
     private static final String WEB = FactNames.service("web", "web");
     private static final String SETTINGS = "{agent: {tags: {role: db}}, gossip: {driftMax: 1s}, tree: {report: 200ms}}";
 
@@ -97,7 +99,7 @@ class SwarmCopiesIT {
     private void assertGoneWithinSeconds() {
         long start = System.nanoTime();
         Eventually.until(() -> {
-            if (reader.node().view().legacy().stream()
+            if (Stream.ofNullable(reader.node().view().flatAgents())
                     .allMatch(seen -> System.currentTimeMillis() - seen.seenMillis() > 2_000)) {
                 witness();
             }
@@ -115,7 +117,7 @@ class SwarmCopiesIT {
 
         Eventually.until(() -> copies().isEmpty());
 
-        assertEquals(List.of(), owner.node().view().legacy());
+        assertNull(owner.node().view().flatAgents());
         assertEquals(1, owner.registrations().localInstances().size());
     }
 

@@ -1,4 +1,4 @@
-package io.murmur.hierarchical.tree.legacy;
+package io.murmur.hierarchical.tree.bridge;
 
 import io.murmur.protocol.gossip.PublicKeyContent;
 import io.murmur.protocol.host.AgentContext;
@@ -16,8 +16,6 @@ import java.util.function.Consumer;
  * release replicate it, hide it from readers and watches, and eventually collect it.
  */
 public enum MarkerKey {
-    /** A tree has an agent of release 0.1 or 0.2. */
-    OLD_RELEASE("old-release"),
     /** The swarm has flat agents and a tree. */
     FLAT("flat"),
     /** No flat agent is left. */

@@ -1,4 +1,4 @@
-package io.murmur.hierarchical.tree.legacy;
+package io.murmur.hierarchical.tree.bridge;
 
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.state.Entry;
@@ -6,7 +6,7 @@ import io.murmur.protocol.state.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The swarm-wide evidence of one kind of legacy agent: the latest tombstone with its {@link MarkerKey}, which witnesses
+ * The swarm-wide evidence of flat agents beside a tree: the latest tombstone named {@link MarkerKey#FLAT}, which witnesses
  * keep renewing. Its owner is the witness, and its version the time.
  *
  * <p>Any number of agents may be witnesses, and one write is enough. The probability that a witness writes therefore
@@ -27,10 +27,9 @@ public final class Marker {
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final AgentContext local;
-    private final LegacyEvidence.Kind kind;
     private final long reportMillis;
     private @Nullable Entry latest;
-    /** The legacy agent that this agent is in contact with, or 0. */
+    /** The flat agent that this agent is in contact with, or 0. */
     private long witnessed;
 
     private long witnessedMillis;
@@ -39,14 +38,9 @@ public final class Marker {
 
     private boolean announced;
 
-    public Marker(AgentContext local, LegacyEvidence.Kind kind, long reportNanos) {
+    public Marker(AgentContext local, long reportNanos) {
         this.local = local;
-        this.kind = kind;
         this.reportMillis = Math.max(1, reportNanos / NANOS_PER_MILLI);
-    }
-
-    private MarkerKey key() {
-        return kind == LegacyEvidence.Kind.FLAT ? MarkerKey.FLAT : MarkerKey.OLD_RELEASE;
     }
 
     /** Records a marker. The latest is kept here because a short retention may collect it before it expires. */
@@ -64,7 +58,7 @@ public final class Marker {
     /**
      * Runs once per report interval.
      *
-     * @param agent the legacy agent that this agent is in contact with, or 0
+     * @param agent the flat agent that this agent is in contact with, or 0
      * @param height the top level of the tree
      */
     public void tick(long agent, int height) {
@@ -77,12 +71,12 @@ public final class Marker {
                     : (double) ageMillis() / reportMillis
                             - (writer() == local.id() ? OWN_RENEWAL_REPORTS : RENEWAL_REPORTS);
             if (local.random().nextDouble() < Math.scalb(1.0, (int) Math.floor(exponent))) {
-                key().write(local);
+                MarkerKey.FLAT.write(local);
             }
         }
         if (announced != isPresent()) {
             announced = !announced;
-            local.observe(new LegacyEvent(kind, announced));
+            local.observe(new FlatAgentsEvent(announced));
         }
     }
 
@@ -91,12 +85,12 @@ public final class Marker {
     }
 
     /** Returns the evidence, or null if there is none. */
-    public @Nullable LegacyEvidence evidence() {
+    public @Nullable FlatEvidence evidence() {
         if (witnessed != 0) {
-            return new LegacyEvidence(kind, local.id(), witnessed, witnessedMillis);
+            return new FlatEvidence(local.id(), witnessed, witnessedMillis);
         }
         return latest != null && isValid()
-                ? new LegacyEvidence(kind, latest.owner(), 0, Version.millis(latest.version()))
+                ? new FlatEvidence(latest.owner(), 0, Version.millis(latest.version()))
                 : null;
     }
 

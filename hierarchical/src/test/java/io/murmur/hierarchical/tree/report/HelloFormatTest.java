@@ -1,4 +1,4 @@
-package io.murmur.hierarchical.tree.legacy;
+package io.murmur.hierarchical.tree.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 class HelloFormatTest {
     @Test
     void aHelloKeepsItsBytes() {
-        assertEndsWith("0808", datagram -> new Hello(false, false, false).write(datagram.extension(Hello.BYTES)));
-        assertEndsWith("0807", datagram -> new Hello(true, true, true, false).write(datagram.extension(Hello.BYTES)));
+        assertEndsWith("0808", datagram -> new Hello(false, false, true).write(datagram.extension(Hello.BYTES)));
+        assertEndsWith("0806", datagram -> new Hello(true, true, false).write(datagram.extension(Hello.BYTES)));
     }
 
     @Test
