@@ -3,7 +3,7 @@ summary: >
   and every write reaches all honest agents within 4 s.
 agents: 300
 timing: network
-roundsMax: 250
+roundsMax: 500
 settings: {tombstoneMillis: 31000, pairKeys: true}
 workload: {from: 0, to: 100, perRound: 1}
 faults:
