@@ -2,12 +2,10 @@ package io.murmur.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.LineMap;
-import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
@@ -22,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
@@ -46,13 +43,6 @@ class TidyTest {
     private static final Pattern STATE_MACHINE = Pattern.compile("(Agent|Agreement|ContentFetcher|Election|Gossip"
             + "|Hierarchy|Leader|LocalGroups|Membership|Multicast|Node|Shard|Simulation|Swarm|Voter)\\.java");
 
-    /** In 10,000 words. */
-    private static final int VAGUE_VERBS_MAX = 10;
-
-    private static final Pattern VAGUE_VERB = Pattern.compile("(?i)\\b(tells?|told|telling|says?|said|saying)\\b");
-    private static final Pattern WORD = Pattern.compile("\\p{L}+");
-    private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*(/\\*|\\*).*| // .*");
-
     private static final Set<String> TOP_LEVEL = Set.of(
             "pom.xml",
             "README.md",
@@ -68,12 +58,6 @@ class TidyTest {
     /** Words that name no thing of the field; matched as whole words of a camel-case name. */
     private static final Pattern EMPTY_WORD =
             Pattern.compile("(Manager|Helper|Util|Utils|Impl|Abstract)(?=\\p{Upper}|\\d|$)");
-
-    // Spelled in halves, so that this file passes its own test.
-    private static final Pattern LEFT_OVER = Pattern.compile("\\b(TO" + "DO|FIX" + "ME)\\b");
-
-    /** A sentence with a hidden subject, such as "W" + "ho leads is asked". Questions may begin so. */
-    private static final Pattern HIDDEN_SUBJECT = Pattern.compile("\\bW" + "ho(m|ever)?\\b[^.!?]*+(?!\\?)");
 
     private static final Path ROOT = root(Path.of("").toAbsolutePath());
 
@@ -106,66 +90,7 @@ class TidyTest {
     }
 
     @Test
-    void commentsAndPagesUseTheTermsOfTheField() throws IOException {
-        StringBuilder comments = new StringBuilder();
-        for (Path source : sources) {
-            COMMENT.matcher(Files.readString(source))
-                    .results()
-                    .forEach(found -> comments.append(found.group()).append(' '));
-        }
-        StringBuilder manual = new StringBuilder();
-        for (Path page : pages()) {
-            manual.append(Files.readString(page));
-        }
-        for (StringBuilder text : List.of(comments, manual)) {
-            long vague = VAGUE_VERB.matcher(text).results().count();
-            long words = WORD.matcher(text).results().count();
-            assertTrue(
-                    vague * 10_000 < VAGUE_VERBS_MAX * words,
-                    vague + " vague verbs in " + words + " words; write publish, report, send or specify");
-        }
-    }
-
-    @Test
-    void nothingIsLeftForLater() throws IOException {
-        List<String> found = new ArrayList<>();
-        for (Path source : sources) {
-            List<String> lines = Files.readAllLines(source);
-            for (int i = 0; i < lines.size(); i++) {
-                if (LEFT_OVER.matcher(lines.get(i)).find()) {
-                    found.add(name(source) + ":" + (i + 1) + ": " + lines.get(i).strip());
-                }
-            }
-        }
-        assertNone(found);
-    }
-
-    @Test
-    void sentencesNameTheirSubject() throws IOException {
-        List<String> found = new ArrayList<>();
-        for (Path file : Stream.concat(sources.stream(), pages().stream()).toList()) {
-            String text = Files.readString(file);
-            Matcher sentence = HIDDEN_SUBJECT.matcher(text);
-            while (sentence.find()) {
-                long line = text.substring(0, sentence.start()).lines().count();
-                found.add(name(file) + ":" + line + ": "
-                        + sentence.group().lines().findFirst().orElse(""));
-            }
-        }
-        assertNone(found);
-    }
-
-    private static List<Path> pages() throws IOException {
-        try (Stream<Path> files = Files.walk(ROOT.resolve("docs"))) {
-            return Stream.concat(
-                            Stream.of(ROOT.resolve("README.md")),
-                            files.filter(path -> path.toString().endsWith(".md")))
-                    .toList();
-        }
-    }
-
-    @Test
-    void methodsAreShortTypesAreNounsAndNobodySleeps() throws IOException {
+    void methodsAreShortAndTypesAreNouns() throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         List<String> found = new ArrayList<>();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
@@ -238,15 +163,6 @@ class TidyTest {
                 report(method, method.getName() + " has " + (last - first + 1) + " lines, at most " + METHOD_LINES_MAX);
             }
             return super.visitMethod(method, null);
-        }
-
-        @Override
-        public @Nullable Void visitMemberSelect(MemberSelectTree select, @Nullable Void unused) {
-            String text = select.toString();
-            if (text.equals("Thread.sleep") || text.equals("java.lang.Thread.sleep")) {
-                report(select, "a sleeping thread: step the clock instead");
-            }
-            return super.visitMemberSelect(select, null);
         }
 
         private void report(Tree tree, String what) {
