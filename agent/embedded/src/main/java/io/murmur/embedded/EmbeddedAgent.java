@@ -243,7 +243,7 @@ public final class EmbeddedAgent implements AutoCloseable {
                     log.close();
                 }
             }
-            log.start(sidecar.node());
+            log.start(sidecar.node(), sidecar.voting().board()::view);
             ProgramThread program = new ProgramThread(sidecar, first, programs);
             program.start(events);
             return new EmbeddedAgent(sidecar, program, log);

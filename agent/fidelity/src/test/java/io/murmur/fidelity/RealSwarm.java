@@ -160,7 +160,7 @@ final class RealSwarm implements AutoCloseable {
                     Leadership leadership = node.view().leadership();
                     return leadership != null
                             && leadership.leader() == node.self().id()
-                            && leadership.acts(node.nowNanos());
+                            && leadership.holdsLease(node.nowNanos());
                 })
                 .findFirst()
                 .orElseThrow();

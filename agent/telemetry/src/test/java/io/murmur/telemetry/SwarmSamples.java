@@ -22,9 +22,8 @@ import io.murmur.hierarchical.query.index.LookupStatus;
 import io.murmur.hierarchical.query.index.LookupStatus.Freshness;
 import io.murmur.hierarchical.query.summary.Shape;
 import io.murmur.hierarchical.query.values.OwnersGone;
-import io.murmur.hierarchical.tree.group.TopEvent;
 import io.murmur.hierarchical.tree.bridge.FlatAgentsEvent;
-import io.murmur.hierarchical.tree.bridge.FlatEvidence;
+import io.murmur.hierarchical.tree.group.TopEvent;
 import io.murmur.hierarchical.tree.model.MissingGroup;
 import io.murmur.hierarchical.tree.model.SwarmTerm;
 import io.murmur.protocol.choice.SelectionRequest;
@@ -137,8 +136,6 @@ final class SwarmSamples {
     }
 
     static SwarmGauges.Reading reading() {
-        return new SwarmGauges.Reading(
-                2,
-                true);
+        return new SwarmGauges.Reading(2, true);
     }
 }

@@ -177,15 +177,15 @@ public final class Decisions {
     }
 
     /** Runs the work that the last input deferred. No other datagram may be under construction. */
-    public void settle() {
+    public void afterInput() {
         Chain chain = follower.chain();
         do {
             settleVoter();
         } while (chain != null && questionIntake.review(chain));
-        questionIntake.settle();
-        follower.publisher().settle();
+        questionIntake.afterInput();
+        follower.publisher().afterInput();
         if (countersigning != null) {
-            countersigning.settle();
+            countersigning.afterInput();
         }
     }
 
@@ -193,7 +193,7 @@ public final class Decisions {
         Voter settled = null;
         Voter voter = follower.voter();
         while (voter != null && !voter.equals(settled)) { // settling may end the epoch and create a new voter
-            voter.settle();
+            voter.afterInput();
             settled = voter;
             voter = follower.voter();
         }
@@ -317,7 +317,7 @@ public final class Decisions {
         }
         VoteOutcome outcome = voter.vote(question, choice);
         follower.onChange();
-        voter.settle();
+        voter.afterInput();
         return outcome;
     }
 

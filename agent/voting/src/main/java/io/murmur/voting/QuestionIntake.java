@@ -240,7 +240,7 @@ final class QuestionIntake {
     }
 
     /** Schedules the periodic check while any question is open. */
-    void settle() {
+    void afterInput() {
         if (!isTicking && !questions.isEmpty()) {
             isTicking = true;
             local.schedule(CHECK_NANOS, TIMER);

@@ -75,9 +75,9 @@ public final class VotingProtocols {
         }
     }
 
-    public void settle() {
+    public void afterInput() {
         if (decisions != null) {
-            decisions.settle();
+            decisions.afterInput();
         }
     }
 }

@@ -46,7 +46,7 @@ public final class VotingExtension implements Extension, Decider {
     }
 
     @Override
-    public void settle() {
-        voting.settle();
+    public void afterInput() {
+        voting.afterInput();
     }
 }

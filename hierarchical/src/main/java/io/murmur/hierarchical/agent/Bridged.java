@@ -1,8 +1,7 @@
 package io.murmur.hierarchical.agent;
 
-import org.jspecify.annotations.Nullable;
 import io.murmur.hierarchical.tree.bridge.FlatEvidence;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A protocol extension that takes part in the switch from a flat swarm to a tree. */
 public interface Bridged {

@@ -2,10 +2,10 @@ package io.murmur.hierarchical.agent;
 
 import io.murmur.crdt.MergingExtension;
 import io.murmur.hierarchical.query.gather.question.SignedQuery;
-import io.murmur.hierarchical.tree.bridge.FlatSide;
-import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.bridge.FlatEvidence;
+import io.murmur.hierarchical.tree.bridge.FlatSide;
 import io.murmur.hierarchical.tree.bridge.MarkerKey;
+import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.Timer;
@@ -16,7 +16,6 @@ import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.voting.Decider;
 import io.murmur.voting.Decisions;
 import io.murmur.voting.VotingProtocols;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The protocol extension for a flat swarm: voting, and the agent's part in a switch to a tree. */
@@ -130,9 +129,9 @@ public final class FlatSwarm extends MergingExtension implements Bridged, Decide
     }
 
     @Override
-    public void settle() {
+    public void afterInput() {
         if (voting != null) {
-            voting.settle();
+            voting.afterInput();
         }
     }
 }

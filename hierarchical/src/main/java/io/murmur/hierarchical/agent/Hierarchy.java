@@ -8,6 +8,8 @@ import io.murmur.hierarchical.query.gather.question.GatherQuery;
 import io.murmur.hierarchical.query.index.ServiceIndex;
 import io.murmur.hierarchical.query.values.Values;
 import io.murmur.hierarchical.tree.bridge.FlatBridge;
+import io.murmur.hierarchical.tree.bridge.FlatEvidence;
+import io.murmur.hierarchical.tree.bridge.MarkerKey;
 import io.murmur.hierarchical.tree.election.Configuration;
 import io.murmur.hierarchical.tree.election.HardState;
 import io.murmur.hierarchical.tree.group.ElectionStore;
@@ -17,8 +19,6 @@ import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
 import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.hierarchical.tree.join.Startup;
-import io.murmur.hierarchical.tree.bridge.FlatEvidence;
-import io.murmur.hierarchical.tree.bridge.MarkerKey;
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.hierarchical.tree.reshape.LeaderDuties;
@@ -43,7 +43,6 @@ import io.murmur.voting.VotingProtocols;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The protocol extension for a hierarchical swarm. Dispatches every input to the component that handles it. */
@@ -367,7 +366,7 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
             case TimerKinds.COUNT -> treeProtocol.changes().counting().fire(Timer.turn(token));
             case TimerKinds.OFFERS -> dissemination.requestOffered(Timer.turn(token));
             case TimerKinds.DECISIONS, TimerKinds.AGREEMENT, TimerKinds.CENSUS -> voting().fire(token);
-            case TimerKinds.FAREWELL -> treeProtocol.changes().top().sayFarewell();
+            case TimerKinds.GROUP_LEAVE -> treeProtocol.changes().top().sayFarewell();
             default -> groups.fire(kind - TimerKinds.ELECTION, Timer.turn(token));
         }
     }
@@ -407,16 +406,16 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
     }
 
     @Override
-    public void settle() {
+    public void afterInput() {
         if (groups.highest() >= groups.tree().top()) {
             new KnownTerm(local, groups).observeElection(); // before any view can show that term
         }
-        bridged(FlatBridge::settle);
-        if (queries != null && !queries.settle()) {
+        bridged(FlatBridge::afterInput);
+        if (queries != null && !queries.afterInput()) {
             queries = null;
         }
         if (voting != null) {
-            voting.settle();
+            voting.afterInput();
         }
     }
 
@@ -436,7 +435,7 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
         if (values != null) {
             values.tick();
         }
-        boolean leadsSwarm = SwarmLeader.acts(local, groups);
+        boolean leadsSwarm = SwarmLeader.holdsLease(local, groups);
         if (leadsSwarm || queries != null) {
             queries().tick(leadsSwarm);
         }

@@ -24,13 +24,13 @@ public record SwarmLeader(int level, long group, long leader, SwarmTerm term, lo
     public static final SwarmLeader NONE = new SwarmLeader(0, 0, HardState.NO_MEMBER, SwarmTerm.NONE, Long.MIN_VALUE);
 
     /** Returns whether this agent may act for the swarm at {@code nowNanos}. */
-    public boolean acts(long nowNanos) {
+    public boolean holdsLease(long nowNanos) {
         return nowNanos < actsUntilNanos;
     }
 
     /** Returns whether the local agent may act for the swarm now. Cheap at an agent that is not in the top unit. */
-    static boolean acts(AgentContext local, LocalGroups groups) {
-        return groups.highest() >= groups.tree().top() && of(local, groups, 0).acts(local.nowNanos());
+    static boolean holdsLease(AgentContext local, LocalGroups groups) {
+        return groups.highest() >= groups.tree().top() && of(local, groups, 0).holdsLease(local.nowNanos());
     }
 
     static SwarmLeader of(AgentContext local, LocalGroups groups, int reach) {

@@ -14,7 +14,6 @@ import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.host.TimerKinds;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.Family;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The components that ask other groups: gathers, the service index and published aggregates. Each exists only while it has work. */
@@ -75,7 +74,7 @@ final class SwarmQueries {
     }
 
     /** Sends what is due. Returns whether any work remains. */
-    boolean settle() {
+    boolean afterInput() {
         if (gather != null) {
             gather.advance();
             gather = gather.isIdle() ? null : gather;

@@ -1,11 +1,11 @@
 package io.murmur.hierarchical.agent;
 
-import io.murmur.hierarchical.tree.report.Hellos;
 import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
 import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.hierarchical.tree.join.Startup;
 import io.murmur.hierarchical.tree.model.Contact;
+import io.murmur.hierarchical.tree.report.Hellos;
 import io.murmur.hierarchical.tree.wire.DecodeResult;
 import io.murmur.hierarchical.tree.wire.ElectionMessage;
 import io.murmur.hierarchical.tree.wire.ElectionReader;

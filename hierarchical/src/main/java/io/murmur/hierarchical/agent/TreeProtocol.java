@@ -1,6 +1,5 @@
 package io.murmur.hierarchical.agent;
 
-import io.murmur.hierarchical.tree.report.Hellos;
 import io.murmur.hierarchical.tree.election.HardState;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.group.KnownTerm;
@@ -9,6 +8,7 @@ import io.murmur.hierarchical.tree.group.LocalGroups;
 import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.hierarchical.tree.join.GroupMoves;
 import io.murmur.hierarchical.tree.report.DirectorySync;
+import io.murmur.hierarchical.tree.report.Hellos;
 import io.murmur.hierarchical.tree.report.Reports;
 import io.murmur.hierarchical.tree.report.Summaries;
 import io.murmur.hierarchical.tree.spread.LongLinkSchedule;

@@ -54,7 +54,7 @@ public record TreeView(
             int members,
             Summary summary) {
         /** Returns whether the agent holds the leader lease at {@code nowNanos}. */
-        public boolean acts(long nowNanos) {
+        public boolean holdsLease(long nowNanos) {
             return nowNanos < actsUntilNanos;
         }
     }

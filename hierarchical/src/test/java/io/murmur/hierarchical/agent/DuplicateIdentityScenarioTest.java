@@ -69,13 +69,15 @@ class DuplicateIdentityScenarioTest {
         return (Hierarchy) swarm.agent(index).extension();
     }
 
-    private static boolean acts(Swarm swarm, int index) {
+    private static boolean holdsLease(Swarm swarm, int index) {
         List<TreeView.GroupView> memberships = hierarchy(swarm, index).view().memberships();
-        return !memberships.isEmpty() && memberships.getFirst().acts(swarm.nowNanos());
+        return !memberships.isEmpty() && memberships.getFirst().holdsLease(swarm.nowNanos());
     }
 
     private static long acting(Swarm swarm) {
-        return IntStream.range(0, swarm.size()).filter(i -> acts(swarm, i)).count();
+        return IntStream.range(0, swarm.size())
+                .filter(i -> holdsLease(swarm, i))
+                .count();
     }
 
     /** Starts an agent from a copy of a running agent's data directory. */
@@ -118,11 +120,11 @@ class DuplicateIdentityScenarioTest {
         assertFalse(isSilent(swarm, COPY));
         swarm.network().heal();
         assertTrue(swarm.until(() -> isSilent(swarm, COPY), 15 * SECOND));
-        assertFalse(acts(swarm, COPY));
+        assertFalse(holdsLease(swarm, COPY));
         swarm.run(10 * SECOND);
         for (int i = 0; i < 200; i++) {
             swarm.run(50 * MILLI);
-            assertFalse(acts(swarm, COPY));
+            assertFalse(holdsLease(swarm, COPY));
             assertEquals(1, acting(swarm));
         }
     }

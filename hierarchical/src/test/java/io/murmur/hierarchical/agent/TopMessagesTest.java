@@ -61,8 +61,8 @@ class TopMessagesTest {
 
     @Test
     void onlyItsOwnMembersCanDeclareAGroupGone() {
-        assertRejects(TreeEvent.Reason.STRANGER, UNIT_MEMBER, new TopMessage.Farewell(GROUP + 1));
-        assertRejects(TreeEvent.Reason.FOREIGN_GROUP, UNIT_MEMBER, new TopMessage.Farewell(GROUP + 9));
+        assertRejects(TreeEvent.Reason.STRANGER, UNIT_MEMBER, new TopMessage.GroupLeave(GROUP + 1));
+        assertRejects(TreeEvent.Reason.FOREIGN_GROUP, UNIT_MEMBER, new TopMessage.GroupLeave(GROUP + 9));
     }
 
     @Test

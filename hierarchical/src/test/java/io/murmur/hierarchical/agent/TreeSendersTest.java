@@ -1,9 +1,9 @@
 package io.murmur.hierarchical.agent;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static io.murmur.protocol.testing.Swarm.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.testing.GrownTree;
 import io.murmur.hierarchical.tree.group.TreeEvent;
@@ -13,7 +13,6 @@ import io.murmur.hierarchical.tree.wire.TopMessage;
 import io.murmur.hierarchical.tree.wire.TreeCodec;
 import io.murmur.hierarchical.tree.wire.TreeMessage;
 import io.murmur.protocol.testing.Swarm;
-import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.Family;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -33,13 +32,13 @@ class TreeSendersTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aGroupThatReportsStaysListedWhileAMemberCallsItGone(boolean byFarewell) {
+    void aGroupThatReportsStaysListedWhileAMemberCallsItGone(boolean byLeave) {
         int child = tree.leading(1).getFirst();
         long group = swarm.group(child);
         for (int step = 0; step < 50; step++) {
             Loss gone = new Loss(group, Loss.State.GONE, swarm.nowNanos() / Swarm.MILLI, null);
-            TopMessage lie = byFarewell ? new TopMessage.Farewell(group) : new TopMessage.Losses(1, List.of(gone));
-            tree.inject(followerOf(byFarewell ? child : top), top, TopCodec.write(lie));
+            TopMessage lie = byLeave ? new TopMessage.GroupLeave(group) : new TopMessage.Losses(1, List.of(gone));
+            tree.inject(followerOf(byLeave ? child : top), top, TopCodec.write(lie));
             swarm.run(SECOND / 10);
             assertNotNull(tree.hierarchy(top).tree().directories().getFirst().find(group), "step " + step);
         }
@@ -71,7 +70,11 @@ class TreeSendersTest {
                 .filter(body -> TreeCodec.read(body) instanceof TreeMessage.Report)
                 .count();
         assertTrue(reports > 0);
-        assertEquals(reports, tree.sent(member, top, Family.HELLO).stream().filter(body -> body.length() == 2).count());
+        assertEquals(
+                reports,
+                tree.sent(member, top, Family.HELLO).stream()
+                        .filter(body -> body.length() == 2)
+                        .count());
         assertTrue(tree.sent(top, member, Family.TREE).stream()
                 .noneMatch(body -> TreeCodec.read(body) instanceof TreeMessage.Left));
     }

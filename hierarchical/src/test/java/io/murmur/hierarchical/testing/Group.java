@@ -161,7 +161,7 @@ public final class Group {
 
     /** Returns the lease holder, if there is one. */
     public Optional<Node> leader() {
-        return nodes.stream().filter(Node::acts).findFirst();
+        return nodes.stream().filter(Node::holdsLease).findFirst();
     }
 
     /** Returns whether there is a lease holder, and all running members of its configuration follow it in its term. */

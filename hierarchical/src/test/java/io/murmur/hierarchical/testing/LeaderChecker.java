@@ -63,12 +63,12 @@ public final class LeaderChecker {
 
     /** Checks the invariants after a node has handled an input. */
     void stepped(Node node) {
-        if (node.acts()) {
+        if (node.holdsLease()) {
             Configuration configuration = node.election().configuration();
             boolean leased = leases.cover(node, configuration);
             require(leased, node.id + " acts without a quorum's leases");
             for (Node other : net.nodes()) {
-                require(other == node || !other.acts(), node.id + " acts while " + other.id + " does");
+                require(other == node || !other.holdsLease(), node.id + " acts while " + other.id + " does");
             }
         }
     }

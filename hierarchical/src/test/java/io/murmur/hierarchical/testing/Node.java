@@ -123,8 +123,8 @@ public final class Node implements ElectionHost {
         return up;
     }
 
-    public boolean acts() {
-        return up && election.acts(clockNanos());
+    public boolean holdsLease() {
+        return up && election.holdsLease(clockNanos());
     }
 
     /** Returns how many heartbeats the member has relayed since the counters were reset. */

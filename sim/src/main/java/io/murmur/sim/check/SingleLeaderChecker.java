@@ -6,7 +6,7 @@ import java.util.Map;
 
 /** Invariant 7, in a tree: no two agents act as leader of the same group at the same time. */
 public final class SingleLeaderChecker implements Checker {
-    private final ViolationLog findings = new ViolationLog("nobody leads beside another");
+    private final ViolationLog findings = new ViolationLog("at most one leader");
 
     @Override
     public String invariant() {

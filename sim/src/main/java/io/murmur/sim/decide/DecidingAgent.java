@@ -138,8 +138,8 @@ final class DecidingAgent implements Host {
     }
 
     @Override
-    public DatagramWriter lend(Endpoint to) {
-        writer.lend(buffer, 0, buffer.length);
+    public DatagramWriter borrowBuffer(Endpoint to) {
+        writer.wrap(buffer, 0, buffer.length);
         return writer;
     }
 

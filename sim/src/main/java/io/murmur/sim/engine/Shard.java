@@ -180,7 +180,7 @@ final class Shard implements ShardPrograms.Shard {
     }
 
     /** Attaches the worker of the thread that is about to process this shard. */
-    void lend(Worker next) {
+    void assign(Worker next) {
         worker = next;
     }
 
@@ -395,7 +395,7 @@ final class Shard implements ShardPrograms.Shard {
 
     private void settleProgram() {
         if (programs != null) {
-            programs.settle(current, nowNanos);
+            programs.afterInput(current, nowNanos);
         }
     }
 
@@ -452,8 +452,8 @@ final class Shard implements ShardPrograms.Shard {
     // --- outputs ----------------------------------------------------------------------------------------------------
 
     @Override
-    public DatagramWriter lend(Endpoint to) {
-        writer.lend(scratch, 0, DATAGRAM_BYTES_MAX);
+    public DatagramWriter borrowBuffer(Endpoint to) {
+        writer.wrap(scratch, 0, DATAGRAM_BYTES_MAX);
         return writer;
     }
 

@@ -205,7 +205,7 @@ public final class Swarm implements AutoCloseable {
     public void resume(int index, long sleptNanos) {
         timing.command();
         Shard shard = shardOf(index);
-        shard.lend(workers.caller());
+        shard.assign(workers.caller());
         shard.resume(localIndex(index), nowNanos(), agent -> {
             if (sleptNanos > 0 || clocks != null) {
                 agent.clock(nowNanos(), sleptNanos, clocks == null ? 0 : clocks.ahead(index));
@@ -338,7 +338,7 @@ public final class Swarm implements AutoCloseable {
     public void command(int index, Consumer<Agent> command) {
         timing.command();
         Shard shard = shardOf(index);
-        shard.lend(workers.caller());
+        shard.assign(workers.caller());
         shard.execute(localIndex(index), nowNanos(), command);
     }
 

@@ -142,7 +142,7 @@ final class WorkerPool implements AutoCloseable {
         Consumer<Shard> work = task;
         try {
             for (int i = next.getAndIncrement(); i < shards.length; i = next.getAndIncrement()) {
-                shards[i].lend(worker);
+                shards[i].assign(worker);
                 work.accept(shards[i]);
             }
         } catch (RuntimeException | Error thrown) {

@@ -29,7 +29,7 @@ final class Scratch implements EntryDecoder {
 
     /** Returns an empty writer. The previous datagram is overwritten. */
     DatagramWriter writer() {
-        writer.lend(buffer, 0, buffer.length);
+        writer.wrap(buffer, 0, buffer.length);
         return writer;
     }
 

@@ -189,7 +189,7 @@ record Usurpation(Turn turn, KnownTree tree, Descriptor group, Contact leader, L
         long own = tree.chain().getFirst().group();
         Loss loss = new Loss(own, Loss.State.GONE, turn.nowNanos() / NANOS_PER_MILLI, null);
         return List.of(TopCodec.wrap(turn.anyOf(List.of(
-                new TopMessage.Farewell(own),
+                new TopMessage.GroupLeave(own),
                 new TopMessage.Losses(1, List.of(loss)),
                 new TopMessage.SeatOffer(group.level() + 1, newId()),
                 new TopMessage.TermFloor(new SwarmTerm(newId(), ElectionMessage.TERM_MAX / 2)),

@@ -129,11 +129,11 @@ public final class ShardPrograms implements ProgramHost {
     }
 
     /** Runs the callbacks that the agent's last input has caused. */
-    public void settle(int agent, long now) {
+    public void afterInput(int agent, long now) {
         if (due) {
             enter(agent, now);
             try {
-                Objects.requireNonNull(drivers[agent]).settle(now);
+                Objects.requireNonNull(drivers[agent]).afterInput(now);
             } catch (ProgramException e) {
                 fail(e);
             } finally {
@@ -154,7 +154,7 @@ public final class ShardPrograms implements ProgramHost {
                 driver.fire(now, token);
             } else {
                 readings(agent).publish(now);
-                driver.settle(now);
+                driver.afterInput(now);
             }
         } catch (ProgramException e) {
             fail(e);

@@ -250,8 +250,8 @@ final class ExpectationChecks {
         long reported =
                 swarm.counters().events(EventKind.WRITE_REFUSED) - (programs == null ? 0 : programs.rejections());
         if (writers.waiting() > 0 || reported != writers.rejections()) {
-            String what = writers.waiting() + " writes were never taken; writers were refused " + writers.rejections()
-                    + " times, and agents told of " + reported;
+            String what = writers.waiting() + " writes were never accepted; writers were rejected "
+                    + writers.rejections() + " times, and agents reported " + reported;
             all.add(new Violation(NO_WRITE_LOST, swarm.rounds(), what));
         }
     }

@@ -150,8 +150,8 @@ final class HostileTraffic {
         }
 
         @Override
-        public DatagramWriter lend(Endpoint to) {
-            writer.lend(buffer, 0, BYTES_MAX);
+        public DatagramWriter borrowBuffer(Endpoint to) {
+            writer.wrap(buffer, 0, BYTES_MAX);
             return writer;
         }
 

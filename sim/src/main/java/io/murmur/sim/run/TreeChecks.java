@@ -63,7 +63,7 @@ final class TreeChecks {
                 sizes.merge(view.group(0).group(), 1, Integer::sum);
                 tops.add(view.group(view.tree().top()).group());
                 view.memberships().stream()
-                        .filter(membership -> membership.acts(swarm.nowNanos()))
+                        .filter(membership -> membership.holdsLease(swarm.nowNanos()))
                         .forEach(membership -> led.add(membership.group()));
             }
         }
@@ -84,7 +84,7 @@ final class TreeChecks {
             if (hierarchy != null && !hierarchy.led(swarm.nowNanos()).isEmpty()) {
                 TreeView view = hierarchy.view();
                 TreeView.GroupView highest = view.memberships().getLast();
-                if (highest.level() == view.tree().top() && highest.acts(swarm.nowNanos())) {
+                if (highest.level() == view.tree().top() && highest.holdsLease(swarm.nowNanos())) {
                     counted = Math.max(counted, highest.summary().live());
                 }
             }

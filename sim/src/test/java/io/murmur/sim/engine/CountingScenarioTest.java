@@ -291,7 +291,7 @@ class CountingScenarioTest {
 
     private static byte[] datagram(Swarm swarm, int sender, TreeMessage message) {
         DatagramWriter writer = new DatagramWriter();
-        writer.lend(new byte[1_200], 0, 1_200);
+        writer.wrap(new byte[1_200], 0, 1_200);
         writer.header(swarm.population().id(sender), 7, 0, 0, Hash.ZERO);
         assertTrue(writer.write(new Message.Extension(TreeCodec.write(message))));
         return Arrays.copyOfRange(writer.bytes(), writer.offset(), writer.offset() + writer.length());

@@ -1,14 +1,13 @@
 package io.murmur.sim.engine;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.text.ConfigException;
 import io.murmur.hierarchical.agent.AgentFactory;
 import io.murmur.hierarchical.agent.Bridged;
-import io.murmur.hierarchical.tree.bridge.FlatEvidence;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.state.OwnedName;

@@ -74,7 +74,7 @@ class ElectedStartScenarioTest {
             assertTrue(hierarchy(swarm, index).allGroupsReachable(), "agent " + index + " knows the swarm is whole");
         }
         TreeView.GroupView top = hierarchy(swarm, 0).view().memberships().getLast();
-        assertTrue(top.acts(swarm.nowNanos()));
+        assertTrue(top.holdsLease(swarm.nowNanos()));
         assertEquals(swarm.capacity(), top.summary().live());
         assertEquals(swarm.capacity(), top.summary().holders());
         assertEquals(0, top.summary().missing());

@@ -116,7 +116,7 @@ class RestartScenarioTest {
         Map<Long, Integer> acting = new LinkedHashMap<>();
         for (int index = 0; index < swarm.capacity(); index++) {
             TreeView.GroupView membership = view(swarm, index).memberships().getFirst();
-            acting.merge(membership.group(), membership.acts(swarm.nowNanos()) ? 1 : 0, Integer::sum);
+            acting.merge(membership.group(), membership.holdsLease(swarm.nowNanos()) ? 1 : 0, Integer::sum);
             assertEquals(Lifecycle.READY, agent(swarm, index).lifecycle(), "agent " + index);
             assertFalse(view(swarm, index).cutOff(), "agent " + index + " has no contact with the root leader");
         }

@@ -228,7 +228,7 @@ final class SmallTree implements AutoCloseable {
                             && hierarchy(index)
                                     .led(now)
                                     .contains(chain.getLast().group())
-                            && view(index).leader().acts(now);
+                            && view(index).leader().holdsLease(now);
                 })
                 .toList();
     }

@@ -82,14 +82,14 @@ class TreeFormationScenarioTest {
                 assertTrue(members.size() <= GROUP_MAX, members.size() + " members");
                 long acting = members.stream()
                         .filter(index ->
-                                view(swarm, index).memberships().getFirst().acts(swarm.nowNanos()))
+                                view(swarm, index).memberships().getFirst().holdsLease(swarm.nowNanos()))
                         .count();
                 assertEquals(1, acting, "leaders of a group of " + members.size());
             });
             long tops = groups.values().stream()
                     .flatMap(List::stream)
                     .filter(index -> view(swarm, index).memberships().size() > 1
-                            && view(swarm, index).memberships().get(1).acts(swarm.nowNanos()))
+                            && view(swarm, index).memberships().get(1).holdsLease(swarm.nowNanos()))
                     .count();
             assertEquals(1, tops, "leaders of the unit of all groups");
             for (int index = 0; index < AGENTS; index++) {

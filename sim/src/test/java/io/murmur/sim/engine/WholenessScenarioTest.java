@@ -203,7 +203,7 @@ class WholenessScenarioTest {
                 .filter(index -> {
                     var memberships =
                             ((Hierarchy) agent(swarm, index).extension()).view().memberships();
-                    return memberships.size() > 1 && memberships.get(1).acts(swarm.nowNanos());
+                    return memberships.size() > 1 && memberships.get(1).holdsLease(swarm.nowNanos());
                 })
                 .findFirst()
                 .orElseThrow();

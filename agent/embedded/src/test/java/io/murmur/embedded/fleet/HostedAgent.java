@@ -103,7 +103,7 @@ final class HostedAgent {
         boolean isLed = !tree.memberships().isEmpty() && !tree.cutOff();
         for (TreeView.GroupView group : tree.memberships()) {
             groups.add(name(group.level(), group.group()));
-            if (group.acts(node.nowNanos())) {
+            if (group.holdsLease(node.nowNanos())) {
                 leads.add(groups.getLast());
             }
             isLed &= group.led();

@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,9 +30,7 @@ record ShardHealth(int shard, int replicas, Map<LedgerPeer, PeerReply> replies) 
 
     /** Returns the members according to the best report. */
     List<LedgerPeer> members() {
-        return reference()
-                .map(ReplicaReport::members)
-                .orElse(List.of());
+        return reference().map(ReplicaReport::members).orElse(List.of());
     }
 
     /** Returns the index that a replica must reach to be caught up. */
@@ -100,8 +97,8 @@ record ShardHealth(int shard, int replicas, Map<LedgerPeer, PeerReply> replies) 
 
     private boolean follows(LedgerPeer peer, LedgerPeer leader) {
         return report(peer)
-                        .filter(report -> report.leader().equals(leader.id()))
-                        .isPresent();
+                .filter(report -> report.leader().equals(leader.id()))
+                .isPresent();
     }
 
     private boolean isBehind(LedgerPeer member, long index) {

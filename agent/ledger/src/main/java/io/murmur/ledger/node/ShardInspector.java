@@ -1,6 +1,5 @@
 package io.murmur.ledger.node;
 
-import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.api.LedgerTrouble;
 import io.murmur.ledger.link.PeerReply;

@@ -1,7 +1,6 @@
 package io.murmur.ledger.raft;
 
 import io.murmur.ledger.api.LedgerStatus;
-import io.murmur.ledger.link.ReplicaReport;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.placement.ShardPlacement;
 import java.io.IOException;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.ledger.api.LedgerTrouble;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.ReplicaReport;
-import io.murmur.ledger.link.ReplicaReport.MemberCommit;
 import io.murmur.ledger.placement.LedgerPeer;
 import java.util.List;
 import java.util.Map;

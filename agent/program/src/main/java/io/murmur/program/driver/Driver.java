@@ -31,10 +31,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one program at one agent. The host passes it the agent's events, which it only queues, and calls {@link #settle}
+ * Runs one program at one agent. The host passes it the agent's events, which it only queues, and calls {@link #afterInput}
  * once the agent's input has returned. Callbacks therefore never run inside the kernel, and may send it commands.
  *
- * <p>{@link #start}, {@link #settle}, {@link #fire} and {@link #call} throw {@link ProgramException} if the program
+ * <p>{@link #start}, {@link #afterInput}, {@link #fire} and {@link #call} throw {@link ProgramException} if the program
  * throws; the driver then ignores all input. Not thread-safe: it belongs to the agent's thread.
  */
 public final class Driver {
@@ -99,7 +99,7 @@ public final class Driver {
         run(nowNanos, Long.MIN_VALUE, program::onStart);
     }
 
-    /** Notes an event of the agent, and calls nothing. Returns whether the host should call {@link #settle}. */
+    /** Notes an event of the agent, and calls nothing. Returns whether the host should call {@link #afterInput}. */
     public boolean observe(Event event) {
         if (!running || !isRelevant(event)) {
             return false;
@@ -154,7 +154,7 @@ public final class Driver {
     }
 
     /** Runs the callbacks that are due. The agent must not be handling an input. */
-    public void settle(long nowNanos) {
+    public void afterInput(long nowNanos) {
         if (running && hasWork()) {
             run(nowNanos, Long.MIN_VALUE, null);
         }

@@ -194,8 +194,8 @@ final class DriverContext implements Context, RandomGenerator {
         }
         TreeView view = tree.view();
         return scope == Scope.SWARM
-                ? view.leader().acts(nowNanos)
-                : view.memberships().stream().anyMatch(group -> group.level() == 0 && group.acts(nowNanos));
+                ? view.leader().holdsLease(nowNanos)
+                : view.memberships().stream().anyMatch(group -> group.level() == 0 && group.holdsLease(nowNanos));
     }
 
     @Override

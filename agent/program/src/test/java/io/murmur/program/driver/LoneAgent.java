@@ -70,7 +70,7 @@ final class LoneAgent implements Host, ProgramHost {
         inKernel = true;
         input.accept(agent);
         inKernel = false;
-        driver.settle(nowNanos);
+        driver.afterInput(nowNanos);
     }
 
     void run(Duration time) {
@@ -92,7 +92,7 @@ final class LoneAgent implements Host, ProgramHost {
     }
 
     @Override
-    public DatagramWriter lend(Endpoint to) {
+    public DatagramWriter borrowBuffer(Endpoint to) {
         throw new AssertionError("the agent has no peers");
     }
 

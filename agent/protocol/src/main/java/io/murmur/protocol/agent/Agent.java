@@ -124,7 +124,7 @@ public final class Agent {
         membership.start();
         gossip.start();
         extension.start();
-        settle();
+        afterInput();
         gossip.finishInput();
     }
 
@@ -161,7 +161,7 @@ public final class Agent {
                 writes().repairVersions();
             }
             DatagramHandler.handle(this, datagram, from);
-            boolean claimed = settle();
+            boolean claimed = afterInput();
             boolean wrote = expireKeys();
             if (claimed || wrote || datagram.hasUpdates()) {
                 followUp();
@@ -170,15 +170,15 @@ public final class Agent {
     }
 
     /** Runs the actions that the extension queued during this input. Returns whether any of them was a claim. */
-    private boolean settle() {
+    private boolean afterInput() {
         boolean claimed = false;
-        extension.settle();
+        extension.afterInput();
         for (PendingActions pending = local.drainPending(); pending != null; pending = local.drainPending()) {
             pending.entries().forEach(writes()::write);
             pending.claims().forEach(this::claim);
             pending.probes().forEach(membership::probe);
             claimed |= !pending.claims().isEmpty();
-            extension.settle();
+            extension.afterInput();
         }
         return claimed;
     }
@@ -193,7 +193,7 @@ public final class Agent {
     /** Runs the actions that the extension has queued outside its own inputs. */
     public void runPending() {
         if (local.hasPending()) {
-            settle();
+            afterInput();
             followUp();
         }
     }
@@ -208,7 +208,7 @@ public final class Agent {
     public void clock(long nowNanos, long sleptNanos, long wallAheadNanos) {
         local.now(nowNanos);
         if (writes().onClockChange(sleptNanos, wallAheadNanos)) {
-            settle();
+            afterInput();
         }
     }
 
@@ -248,7 +248,7 @@ public final class Agent {
                     throw new IllegalArgumentException("unknown timer token: " + token);
                 }
                 extension.fire(token);
-                settle();
+                afterInput();
             }
         }
         expireKeys();
@@ -322,7 +322,7 @@ public final class Agent {
     }
 
     private <T> T finishWrite(T outcome) {
-        settle();
+        afterInput();
         writes().expireKeys();
         followUp();
         return outcome;

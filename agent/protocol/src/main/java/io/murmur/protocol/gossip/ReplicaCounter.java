@@ -85,7 +85,7 @@ public final class ReplicaCounter {
     /** Queries random agents of other groups. Some may have failed, so the choice is wider than what is needed. */
     private void queryOutsiders(Tally tally, int needed) {
         tally.outsiders.removeIf(id -> tally.outsiders.size() > OUTSIDERS_MAX && !tally.isConfirmedBy(id));
-        List<Peer> candidates = new ArrayList<>(links.outsiders(2 * needed + QUERIES_MAX));
+        List<Peer> candidates = new ArrayList<>(links.remotePeers(2 * needed + QUERIES_MAX));
         candidates.removeIf(peer -> tally.outsiders.contains(peer.id()) && tally.isConfirmedBy(peer.id()));
         for (int i = 0; i < QUERIES_MAX && !candidates.isEmpty(); i++) {
             Peer peer = candidates.remove(local.random().nextInt(candidates.size()));

@@ -72,7 +72,7 @@ record Witnesses(List<Peer> peers, int quorum, Scope reach, long ceiling, boolea
     /** Selects agents of other groups. They are no uniform sample, so the quorum is seven eighths of them. */
     static Witnesses ofOutsiders(TreeLinks links) {
         List<Peer> peers =
-                links.outsiders(OUTSIDERS_MAX).stream().limit(OUTSIDERS_MAX).toList();
+                links.remotePeers(OUTSIDERS_MAX).stream().limit(OUTSIDERS_MAX).toList();
         return new Witnesses(peers, Math.max(1, peers.size() - peers.size() / 8), Scope.SWARM, Long.MAX_VALUE, false);
     }
 }

@@ -401,16 +401,16 @@ public final class AgentContext {
     }
 
     /** Borrows the host's only send buffer. A reply that occupies it is sent first. */
-    public DatagramWriter lend(Endpoint to) {
+    public DatagramWriter borrowBuffer(Endpoint to) {
         if (tools.reply().isOpen()) {
             tools.reply().flush();
         }
-        return host.lend(to);
+        return host.borrowBuffer(to);
     }
 
     /** Opens a datagram to a group member. It accepts no entries if this interval's payload budget is exhausted. */
     public DatagramWriter open(Endpoint to) {
-        DatagramWriter datagram = lend(to).header(id, group, roster.digest(), state.watermark(), Hash.ZERO);
+        DatagramWriter datagram = borrowBuffer(to).header(id, group, roster.digest(), state.watermark(), Hash.ZERO);
         return limiter.acceptsEntries() ? datagram : datagram.withoutEntries();
     }
 

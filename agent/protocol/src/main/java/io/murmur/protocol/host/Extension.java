@@ -73,7 +73,7 @@ public interface Extension {
      * Runs deferred work at the end of each of this protocol's inputs and of each write. No reply is open at that
      * point, so it may send to any address.
      */
-    default void settle() {}
+    default void afterInput() {}
 
     /** Touches the objects that most of this protocol's inputs need, to cache them. The result is meaningless. */
     default int prefetch() {

@@ -11,7 +11,7 @@ public interface Host {
     /**
      * Lends a writer for one datagram. The agent returns it with {@link #send}, or discards it by borrowing another.
      */
-    DatagramWriter lend(Endpoint to);
+    DatagramWriter borrowBuffer(Endpoint to);
 
     /** Sends the datagram last lent. It may be lost, duplicated or reordered without notice. */
     void send(Endpoint to, DatagramWriter datagram);

@@ -30,7 +30,7 @@ public final class TimerKinds {
     public static final int BRIDGE = Timer.EXTENSION + 29;
 
     /** A leaving agent's check whether its group ends with it. */
-    public static final int FAREWELL = Timer.EXTENSION + 27;
+    public static final int GROUP_LEAVE = Timer.EXTENSION + 27;
 
     /** Probes owners of expiring keys, and starts the search for an agent. */
     public static final int VALUES = Timer.EXTENSION + 30;

@@ -33,7 +33,7 @@ public interface TreeLinks {
     }
 
     /** Returns agents of other groups. If fewer than {@code wanted} are known, requests more for the next call. */
-    default List<Peer> outsiders(int wanted) {
+    default List<Peer> remotePeers(int wanted) {
         return List.of();
     }
 

@@ -25,7 +25,7 @@ public final class DatagramWriter extends FieldWriter {
     /**
      * Attaches {@code capacity} bytes at {@code offset}; at least the header's {@value DatagramLayout#HEADER_BYTES}.
      */
-    public void lend(byte[] buffer, int offset, int capacity) {
+    public void wrap(byte[] buffer, int offset, int capacity) {
         if (capacity < DatagramLayout.HEADER_BYTES || offset + capacity > buffer.length) {
             throw new IllegalArgumentException(
                     "buffer is too small for a datagram: " + capacity + " bytes at " + offset);

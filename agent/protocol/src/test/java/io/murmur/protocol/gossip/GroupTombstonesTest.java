@@ -74,7 +74,7 @@ class GroupTombstonesTest {
         }
 
         @Override
-        public List<Peer> outsiders(int wanted) {
+        public List<Peer> remotePeers(int wanted) {
             return members.stream()
                     .map(member -> new Peer(member.id(), member.address()))
                     .toList();

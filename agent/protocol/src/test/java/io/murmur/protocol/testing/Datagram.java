@@ -45,7 +45,7 @@ public record Datagram(
     /** Returns the encoding, of up to 64 KiB. */
     public Bytes encoded() {
         DatagramWriter writer = new DatagramWriter();
-        writer.lend(new byte[1 << 16], 0, 1 << 16);
+        writer.wrap(new byte[1 << 16], 0, 1 << 16);
         writer.header(sender, group, roster, watermark, root).reach(reach);
         for (Message message : messages) {
             if (!writer.write(message)) {

@@ -64,11 +64,11 @@ public final class RecordingHost implements Host {
     }
 
     @Override
-    public DatagramWriter lend(Endpoint to) {
+    public DatagramWriter borrowBuffer(Endpoint to) {
         if (lent && writer.filled()) {
             throw new AssertionError("a non-empty datagram was never sent");
         }
-        writer.lend(buffer, 0, buffer.length);
+        writer.wrap(buffer, 0, buffer.length);
         lent = true;
         return writer;
     }

@@ -56,7 +56,7 @@ class DatagramProperties {
 
     @Property(tries = 4_000, edgeCases = EdgeCasesMode.NONE)
     void readsWhatWasWritten(@ForAll("messages") Message message, @ForAll @IntRange(max = 64) int offset) {
-        writer.lend(buffer, offset, CAPACITY);
+        writer.wrap(buffer, offset, CAPACITY);
         writer.header(1, 0, 2, 3, Hash.ZERO);
         assertTrue(writer.write(message));
         assertNull(reader.read(buffer, offset, writer.length()));
@@ -76,7 +76,7 @@ class DatagramProperties {
             @ForAll long watermark,
             @ForAll("hashes") Hash root,
             @ForAll("reaches") Scope reach) {
-        writer.lend(buffer, 7, CAPACITY);
+        writer.wrap(buffer, 7, CAPACITY);
         writer.header(sender, group, roster, watermark, root).reach(reach);
         assertEquals(reach, writer.reach());
         assertFalse(writer.filled());
@@ -97,7 +97,7 @@ class DatagramProperties {
     void packsWhatFitsAndRejectsTheRestWithoutSideEffects(
             @ForAll("manyMessages") List<Message> all,
             @ForAll @IntRange(min = DatagramLayout.HEADER_BYTES, max = CAPACITY) int capacity) {
-        writer.lend(buffer, 0, capacity);
+        writer.wrap(buffer, 0, capacity);
         writer.header(1, 0, 2, 3, Hash.ZERO);
         List<Message> packed = new ArrayList<>();
         for (Message message : all) {
@@ -153,7 +153,7 @@ class DatagramProperties {
 
     @Property(edgeCases = EdgeCasesMode.NONE)
     void anEntryWithoutACreationContextHasNoOverheadForIt(@ForAll("traced") Message.Push push) {
-        writer.lend(buffer, 0, CAPACITY);
+        writer.wrap(buffer, 0, CAPACITY);
         writer.header(1, 0, 2, 3, Hash.ZERO);
         assertTrue(writer.push(3, push.entry(), null));
         assertEquals(DatagramLayout.HEADER_BYTES + DatagramWriter.pushBytes(push.entry()), writer.length());
@@ -164,7 +164,7 @@ class DatagramProperties {
 
     @Property(edgeCases = EdgeCasesMode.NONE)
     void rejectsAnInvalidCreationContext(@ForAll("traced") Message.Push push, @ForAll @IntRange(max = 255) int value) {
-        writer.lend(buffer, 0, CAPACITY);
+        writer.wrap(buffer, 0, CAPACITY);
         writer.header(1, 0, 2, 3, Hash.ZERO);
         assertTrue(writer.write(push));
         int end = writer.length();
@@ -185,7 +185,7 @@ class DatagramProperties {
 
     @Property(edgeCases = EdgeCasesMode.NONE)
     void onlyPushesAndFragmentsMayHaveACreationContext(@ForAll("messages") Message message) {
-        writer.lend(buffer, 0, CAPACITY);
+        writer.wrap(buffer, 0, CAPACITY);
         writer.header(1, 0, 2, 3, Hash.ZERO);
         assertTrue(writer.write(message));
         int kind = buffer[DatagramLayout.HEADER_BYTES];
@@ -199,7 +199,7 @@ class DatagramProperties {
     @Property(tries = 500, edgeCases = EdgeCasesMode.NONE)
     void neverWritesOutsideItsBuffer(@ForAll("manyMessages") List<Message> all, @ForAll byte filler) {
         Arrays.fill(buffer, filler);
-        writer.lend(buffer, 32, 500);
+        writer.wrap(buffer, 32, 500);
         writer.header(1, 0, 2, 3, Hash.ZERO);
         all.forEach(writer::write);
         for (int i = 0; i < buffer.length; i++) {
@@ -209,7 +209,7 @@ class DatagramProperties {
 
     @Property(tries = 1_000, edgeCases = EdgeCasesMode.NONE)
     void theUpdatesFlagIsSetExactlyForEntriesAndClaims(@ForAll("manyMessages") List<Message> all) {
-        writer.lend(buffer, 0, CAPACITY);
+        writer.wrap(buffer, 0, CAPACITY);
         writer.header(1, 0, 2, 3, Hash.ZERO);
         boolean updates = false;
         for (Message message : all) {
@@ -222,7 +222,7 @@ class DatagramProperties {
 
     @Property(tries = 500, edgeCases = EdgeCasesMode.NONE)
     void rejectsAWrongUpdatesFlag(@ForAll("manyMessages") List<Message> all) {
-        writer.lend(buffer, 0, CAPACITY);
+        writer.wrap(buffer, 0, CAPACITY);
         writer.header(1, 0, 2, 3, Hash.ZERO);
         all.forEach(writer::write);
         buffer[DatagramLayout.FLAGS_AT] ^= DatagramLayout.UPDATES;
@@ -231,7 +231,7 @@ class DatagramProperties {
 
     @Property(tries = 500, edgeCases = EdgeCasesMode.NONE)
     void rejectsEveryTruncation(@ForAll("messages") Message message) {
-        writer.lend(buffer, 0, CAPACITY);
+        writer.wrap(buffer, 0, CAPACITY);
         writer.header(1, 0, 2, 3, Hash.ZERO);
         writer.write(message);
         for (int length = 0; length < writer.length(); length++) {

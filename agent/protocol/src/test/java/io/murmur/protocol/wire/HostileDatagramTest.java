@@ -74,7 +74,7 @@ class HostileDatagramTest {
 
     /** The encoding is canonical, so a datagram cannot carry hidden data. */
     private void assertRewritesAs(byte[] bytes, int index) {
-        writer.lend(rewritten, 0, rewritten.length);
+        writer.wrap(rewritten, 0, rewritten.length);
         writer.header(reader.sender(), reader.group(), reader.rosterDigest(), reader.watermark(), reader.root())
                 .reach(reader.reach());
         reader.messages().forEach(writer::write);
@@ -101,7 +101,7 @@ class HostileDatagramTest {
         RandomGenerator<Message> messages = Messages.any().generator(1_000);
         List<byte[]> corpus = new ArrayList<>();
         for (int i = 0; i < 2_000; i++) {
-            writer.lend(rewritten, 0, 1_200);
+            writer.wrap(rewritten, 0, 1_200);
             writer.header(random.nextLong(), random.nextLong(), random.nextLong(), random.nextLong(), Hash.ZERO);
             for (int j = random.nextInt(6); j >= 0; j--) {
                 writer.write(messages.next(random).value());

@@ -65,7 +65,7 @@ class ReleasedDatagramTest {
     void writesAReleasedDatagramIdentically() {
         byte[] bytes = new byte[1_200];
         DatagramWriter writer = new DatagramWriter();
-        writer.lend(bytes, 0, bytes.length);
+        writer.wrap(bytes, 0, bytes.length);
         writer.header(22, 23, 24, 25, Hash.of(5, 6, 7, 8));
         messages().forEach(writer::write);
         assertEquals(RELEASED, HexFormat.of().formatHex(bytes, 0, writer.length()));

@@ -48,8 +48,8 @@ class ValuesTest {
     void aWriterRejectsABufferTooSmallForAHeader() {
         DatagramWriter writer = new DatagramWriter();
         assertThrows(
-                IllegalArgumentException.class, () -> writer.lend(new byte[100], 0, DatagramLayout.HEADER_BYTES - 1));
-        assertThrows(IllegalArgumentException.class, () -> writer.lend(new byte[100], 50, DatagramLayout.HEADER_BYTES));
+                IllegalArgumentException.class, () -> writer.wrap(new byte[100], 0, DatagramLayout.HEADER_BYTES - 1));
+        assertThrows(IllegalArgumentException.class, () -> writer.wrap(new byte[100], 50, DatagramLayout.HEADER_BYTES));
     }
 
     private static @Nullable Malformed reasonFor(Message message) {

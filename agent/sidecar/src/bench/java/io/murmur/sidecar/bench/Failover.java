@@ -62,7 +62,7 @@ final class Failover {
         long knownNanos = System.nanoTime() - start;
         expect(
                 "a leader that acts",
-                () -> swarm.running().stream().anyMatch(node -> leadership(node).acts(node.nowNanos())));
+                () -> swarm.running().stream().anyMatch(node -> leadership(node).holdsLease(node.nowNanos())));
         known.add(knownNanos);
         acting.add(System.nanoTime() - start);
         System.out.printf("leader: run %d known to all after %.0f ms%n", run, knownNanos / 1e6);

@@ -53,16 +53,20 @@ import io.murmur.sidecar.feature.swarm.MemberRoutes;
 import io.murmur.sidecar.feature.swarm.SwarmRoutes;
 import io.murmur.sidecar.feature.swarm.TreeTroubles;
 import io.murmur.sidecar.feature.telemetry.AgentTelemetry;
+import io.murmur.sidecar.feature.voting.DecisionBoard;
 import io.murmur.sidecar.feature.voting.DecisionRoutes;
 import io.murmur.sidecar.feature.voting.PostQuantumRoutes;
 import io.murmur.sidecar.feature.voting.QuorumTrouble;
 import io.murmur.sidecar.feature.voting.VoterQuestions;
+import io.murmur.sidecar.feature.voting.Voting;
+import io.murmur.sidecar.feature.voting.VotingKernel;
 import io.murmur.sidecar.feature.watch.Feed;
 import io.murmur.sidecar.feature.watch.Watches;
 import io.murmur.sidecar.host.node.MemoryTrouble;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.host.node.OverloadTrouble;
+import io.murmur.sidecar.host.node.Protocols;
 import io.murmur.sidecar.host.refusal.Refusals;
 import io.murmur.sidecar.host.store.Store;
 import io.murmur.sidecar.os.health.Troubles;
@@ -82,6 +86,8 @@ final class Features {
     /** In starting order, which is also the order of ticks and routes. */
     private final List<Feature> all = new CopyOnWriteArrayList<>();
 
+    private final DecisionBoard decisions = new DecisionBoard();
+
     // Observers exist before the agent starts, so that they miss no event.
     private final KeyEntries keyEntries = new KeyEntries();
     private final Catalogue catalogue = new Catalogue();
@@ -99,6 +105,7 @@ final class Features {
 
     /** The started features that the command line, programs and tests call directly. */
     record Handles(
+            Voting voting,
             Operations operations,
             Services services,
             Registrations registrations,
@@ -115,6 +122,11 @@ final class Features {
         collection = new CollectionWatch(config, troubles);
         refusals = new Refusals(troubles, config.security().envelopeMin() == 3, System::nanoTime);
         ledgerGossip = config.ledger().enabled() ? new LedgerGossip() : null;
+    }
+
+    /** Returns the protocols to start the agent with. */
+    Protocols protocols() {
+        return new VotingKernel(decisions);
     }
 
     /** Returns the observers to start the agent with. */
@@ -139,6 +151,7 @@ final class Features {
             @Nullable AgentTelemetry telemetry)
             throws UnknownHostException, InterruptedException {
         FeatureSignals signals = telemetry == null ? FeatureSignals.NONE : telemetry.features();
+        Voting voting = new Voting(node, decisions);
         Entries entries = new Entries(node);
         RequestKeys keys = new RequestKeys(node);
         Counts counts = new Counts(node, entries);
@@ -160,9 +173,9 @@ final class Features {
         add(new TreeTroubles(node));
         add(new SwarmRoutes(node, counts, keys));
         add(new MemberRoutes(node, catalogue));
-        add(DecisionRoutes.of(node, entries));
-        add(new PostQuantumRoutes(node, entries, store.owner()));
-        add(new CensusRoutes(node, store.owner()));
+        add(DecisionRoutes.of(voting, entries));
+        add(new PostQuantumRoutes(voting, entries, store.owner()));
+        add(new CensusRoutes(voting, store.owner()));
         add(new AdmissionRoutes(node, entries, admission, id -> IssuerDirectory.delegationOf(node, id)));
         add(new Enforcement(node, admission));
         LedgerHost ledger = startLedger(node, store, operations, telemetry);
@@ -179,7 +192,7 @@ final class Features {
         add(operations.keys());
         startHealthChecks(node);
         add(Feature.every(LOAD_REPORT_SECONDS, new LoadReport(node)::publish));
-        startVoting(node, store, telemetry);
+        startVoting(voting, store, telemetry);
         add(Enrolment.of(node, store.owner(), admission.revocations()));
 
         if (telemetry != null) {
@@ -187,7 +200,7 @@ final class Features {
             telemetry.observeFaulty(refusals::faulty);
         }
         handlers.start(node, tags.inbox(node), signals);
-        return new Handles(operations, services, registrations, reports.readings(), dns, ledger);
+        return new Handles(voting, operations, services, registrations, reports.readings(), dns, ledger);
     }
 
     private void startHealthChecks(Node node) {
@@ -218,7 +231,8 @@ final class Features {
                 telemetry == null ? FeatureSignals.NONE : telemetry.features());
     }
 
-    private void startVoting(Node node, Store store, @Nullable AgentTelemetry telemetry) {
+    private void startVoting(Voting voting, Store store, @Nullable AgentTelemetry telemetry) {
+        Node node = voting.node();
         if (node.config().security().authority().isEmpty()) {
             return;
         }
@@ -227,11 +241,11 @@ final class Features {
             telemetry.observePassport(admission::secondsLeft);
         }
         QuestionHandlers questions = add(handlers.questions());
-        questions.add(new VoterQuestions(node));
-        questions.add(new CensusQuestions(node));
+        questions.add(new VoterQuestions(voting));
+        questions.add(new CensusQuestions(voting));
         censusLog.start(telemetry == null ? FeatureSignals.NONE : telemetry.features());
         QuorumTrouble quorum = new QuorumTrouble(node.troubles());
-        add(Feature.every(1, () -> quorum.tick(node.view(), node.decisions().view(), System.currentTimeMillis())));
+        add(Feature.every(1, () -> quorum.tick(node.view(), decisions.view(), System.currentTimeMillis())));
     }
 
     /** Returns the event handlers, which close after the agent rather than with the features. */

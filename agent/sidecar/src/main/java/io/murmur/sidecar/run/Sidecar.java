@@ -19,6 +19,7 @@ import io.murmur.sidecar.feature.service.Catalogue;
 import io.murmur.sidecar.feature.service.Registrations;
 import io.murmur.sidecar.feature.service.Services;
 import io.murmur.sidecar.feature.telemetry.AgentTelemetry;
+import io.murmur.sidecar.feature.voting.Voting;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.host.store.DiskStore;
@@ -116,11 +117,11 @@ public final class Sidecar implements AutoCloseable {
                 telemetry = new AgentTelemetry(config, store.owner().id(), version, troubles);
                 all.addFirst(telemetry); // an event's span must exist before its handlers look for it
             }
-            node = Node.start(config, keyring, store, threads.loop(), all, troubles, admission);
+            node = Node.start(config, keyring, store, threads.loop(), all, troubles, admission, features.protocols());
             Features.Handles handles = features.start(node, store, keyring, source, version, telemetry);
             Servers servers = serve(node, features, telemetry);
             if (telemetry != null) {
-                telemetry.start(node);
+                telemetry.start(node, handles.voting().board()::view);
             }
             sidecar = new Sidecar(
                     node, features, handles, servers, new Resources(features, node::close, telemetry, threads));
@@ -184,6 +185,10 @@ public final class Sidecar implements AutoCloseable {
     /** Returns all routes of the API. */
     public List<Route> routes() {
         return features.routes();
+    }
+
+    public Voting voting() {
+        return handles.voting();
     }
 
     public Services services() {

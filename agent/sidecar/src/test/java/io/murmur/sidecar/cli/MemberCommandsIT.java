@@ -84,8 +84,7 @@ class MemberCommandsIT {
     void doctorSaysWhatTheSwarmWaitsFor() {
         responses.put(
                 "GET /v1/swarm",
-                "{'deadMembers':[],'lostGroups':[],'waitsFor':[{'kind':'flat','witness':'w'}],%s}"
-                        .formatted(PARTIAL));
+                "{'deadMembers':[],'lostGroups':[],'waitsFor':[{'kind':'flat','witness':'w'}],%s}".formatted(PARTIAL));
         String out = run("doctor").expect(0);
         assertTrue(out.startsWith("all is well: ada is in a swarm of at least 2\npartial: "), out);
         assertTrue(out.contains("\nwaiting for flat agents"), out);

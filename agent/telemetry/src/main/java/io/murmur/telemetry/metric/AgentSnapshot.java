@@ -83,7 +83,7 @@ public record AgentSnapshot(
         }
         TreeView.GroupView own = tree.memberships().getFirst();
         List<Term> terms = tree.memberships().stream()
-                .filter(membership -> membership.acts(nowNanos))
+                .filter(membership -> membership.holdsLease(nowNanos))
                 .map(membership -> new Term(membership.level(), membership.group(), membership.term()))
                 .toList();
         return new Group(own.group(), own.led(), terms);

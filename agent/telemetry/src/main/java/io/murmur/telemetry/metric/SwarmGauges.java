@@ -1,15 +1,12 @@
 package io.murmur.telemetry.metric;
 
-import io.murmur.schema.MurmurAttributes.LegacyKind;
-import io.murmur.hierarchical.tree.bridge.FlatEvidence;
 import io.murmur.schema.MurmurAttributes;
+import io.murmur.schema.MurmurAttributes.LegacyKind;
 import io.murmur.schema.MurmurMetrics;
-import io.murmur.telemetry.vocabulary.SwarmVocabulary;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.metrics.BatchCallback;
 import io.opentelemetry.api.metrics.Meter;
 import io.opentelemetry.api.metrics.ObservableLongMeasurement;
-import java.util.List;
 import java.util.function.Supplier;
 
 /** Gauges of what every agent knows about the whole swarm. A swarm without lost groups or legacy agents has no series. */
@@ -40,8 +37,8 @@ public final class SwarmGauges implements AutoCloseable {
             lost.record(now.lostGroups());
         }
         if (now.flatAgents()) {
- legacy.record(1, Attributes.of(MurmurAttributes.LEGACY_KIND, LegacyKind.FLAT.value()));
-}
+            legacy.record(1, Attributes.of(MurmurAttributes.LEGACY_KIND, LegacyKind.FLAT.value()));
+        }
     }
 
     @Override

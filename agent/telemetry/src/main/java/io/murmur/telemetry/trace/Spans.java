@@ -6,10 +6,10 @@ import io.murmur.hierarchical.query.gather.GatherEvent;
 import io.murmur.hierarchical.query.index.IndexEvent;
 import io.murmur.hierarchical.query.index.LookupStatus;
 import io.murmur.hierarchical.query.values.OwnersGone;
+import io.murmur.hierarchical.tree.bridge.FlatAgentsEvent;
 import io.murmur.hierarchical.tree.election.ElectionEvent;
 import io.murmur.hierarchical.tree.group.TopEvent;
 import io.murmur.hierarchical.tree.group.TreeEvent;
-import io.murmur.hierarchical.tree.bridge.FlatAgentsEvent;
 import io.murmur.hierarchical.tree.spread.SpreadEvent;
 import io.murmur.protocol.expiry.ExpiryRecord;
 import io.murmur.protocol.gossip.QueryResponses;
@@ -206,7 +206,8 @@ public final class Spans {
                 case TreeEvent.Counted _, TreeEvent.CountTimedOut _ -> count((TreeEvent) event);
                 case GatherEvent.Completed<?> e -> gather(e);
                 case IndexEvent.Answered e when e.first() -> lookup(e);
-                case TreeEvent _, TopEvent _, IndexEvent _, FlatAgentsEvent _, FactEvent _, OwnersGone _ -> change(event);
+                case TreeEvent _, TopEvent _, IndexEvent _, FlatAgentsEvent _, FactEvent _, OwnersGone _ ->
+                    change(event);
                 case Refused e -> {
                     change(e);
                     fail(Vocabulary.error(e.reason()));

@@ -1,17 +1,17 @@
 package io.murmur.telemetry.vocabulary;
 
-import io.murmur.schema.MurmurAttributes.LegacyKind;
 import io.murmur.hierarchical.query.facts.FactEvent;
 import io.murmur.hierarchical.query.gather.GatherEvent;
 import io.murmur.hierarchical.query.index.IndexEvent;
 import io.murmur.hierarchical.query.values.OwnersGone;
-import io.murmur.hierarchical.tree.group.TopEvent;
 import io.murmur.hierarchical.tree.bridge.FlatAgentsEvent;
+import io.murmur.hierarchical.tree.group.TopEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Refused;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurAttributes.ChangeType;
 import io.murmur.schema.MurmurAttributes.FactAction;
+import io.murmur.schema.MurmurAttributes.LegacyKind;
 import io.murmur.schema.MurmurAttributes.LegacyState;
 import io.murmur.schema.MurmurAttributes.SubscriptionChange;
 import io.murmur.schema.MurmurEvents;

@@ -106,7 +106,7 @@ public final class ChainPublisher {
     }
 
     /** Sets the timer while any publication is pending. */
-    public void settle() {
+    public void afterInput() {
         if (!isTicking && !waiting.isEmpty()) {
             isTicking = true;
             long nextNanos = waiting.values().stream()

@@ -67,7 +67,7 @@ final class CountersignCollector {
                 blocks.stream().map(block -> open(block, attestation)).toList();
         all.forEach(collection -> collection.extend(local.nowNanos() + waitNanos));
         isDirty = true;
-        settle();
+        afterInput();
         for (BlockCollection collection : all) {
             if (!collection.hasQuorum()) {
                 return collection.pending();
@@ -132,7 +132,7 @@ final class CountersignCollector {
         isDirty = true;
     }
 
-    /** Handles the timer: expires old collections, and has the next {@link #settle} retry. */
+    /** Handles the timer: expires old collections, and has the next {@link #afterInput} retry. */
     void fire() {
         isTicking = false;
         isDirty = true;
@@ -142,7 +142,7 @@ final class CountersignCollector {
     }
 
     /** Sends the requests that are due. Voters with fewer attempts come first, so silent ones cannot fill the window. */
-    void settle() {
+    void afterInput() {
         if (!isDirty) {
             return;
         }

@@ -116,7 +116,7 @@ public final class Countersigning {
     }
 
     /** Sends the requests that the last input made due. No other datagram may be under construction. */
-    public void settle() {
-        collector.settle();
+    public void afterInput() {
+        collector.afterInput();
     }
 }

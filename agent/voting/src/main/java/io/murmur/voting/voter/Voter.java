@@ -266,7 +266,7 @@ public final class Voter implements OpenBlock.Context {
     // --- blocks ----------------------------------------------------------------------------------------------------
 
     /** Runs the work that the last input deferred: starts agreements while questions are ripe, and sends the outbox. */
-    public void settle() {
+    public void afterInput() {
         directory.announce(identity);
         if (!isDirty) {
             return;

@@ -26,7 +26,7 @@ final class Call {
 
     private final GatherContext context;
     private final long number;
-    private final Share share;
+    private final Subtree share;
     private final List<Contact> candidates;
     private final int bytes;
 
@@ -49,7 +49,7 @@ final class Call {
      * @param candidates the agents that can cover the share, best first
      * @param bytes the size to which the answer should be trimmed
      */
-    Call(GatherContext context, Share share, List<Contact> candidates, int bytes) {
+    Call(GatherContext context, Subtree share, List<Contact> candidates, int bytes) {
         this.context = context;
         this.number = context.local().nonce();
         this.share = share;
@@ -60,7 +60,7 @@ final class Call {
         this.failed = this.candidates.isEmpty();
     }
 
-    Share share() {
+    Subtree share() {
         return share;
     }
 

@@ -43,7 +43,7 @@ public final class Gather {
     private final GatherContext context;
     private final Quota<Long> parts;
     private final List<OwnGather<?>> own = new ArrayList<>(0);
-    private final List<Service> services = new ArrayList<>(1);
+    private final List<ServedRequest> services = new ArrayList<>(1);
     private boolean changed;
     private long dueNanos = Long.MAX_VALUE;
 
@@ -110,10 +110,14 @@ public final class Gather {
         if (!hasRoom(services, SERVICES_MAX, from)
                 || (admits
                         && !hasRoom(
-                                services.stream().filter(Service::isAdmitted).toList(), admittedMax(), from))) {
+                                services.stream()
+                                        .filter(ServedRequest::isAdmitted)
+                                        .toList(),
+                                admittedMax(),
+                                from))) {
             decline(request, GatherMessage.Stage.BUSY, reply);
         } else {
-            Service service = new Service(context, request, deadlineNanos, parts, admits);
+            ServedRequest service = new ServedRequest(context, request, deadlineNanos, parts, admits);
             var _ = service.join(request, deadlineNanos, from, reply.to());
             services.add(service);
         }
@@ -127,7 +131,7 @@ public final class Gather {
      * Returns whether a request is a part of a gather that the top has admitted, as far as its sender shows. Any agent
      * may request a unit when the top does not respond, but must not evade the rate limit that way.
      */
-    private boolean isDelegated(Share share, long from) {
+    private boolean isDelegated(Subtree share, long from) {
         Roles roles = new Roles(context.local(), context.groups());
         return !share.isSwarm() && ((share.level() == 0 && roles.isMember(0, from)) || roles.isNode(from));
     }
@@ -146,7 +150,7 @@ public final class Gather {
      * Returns whether a requester may add to some services. One requester may reach the limit alone, but only half of
      * the limit then counts against the others.
      */
-    private static boolean hasRoom(List<Service> running, int max, long from) {
+    private static boolean hasRoom(List<ServedRequest> running, int max, long from) {
         if (running.size() < max) {
             return true;
         }
@@ -175,11 +179,11 @@ public final class Gather {
             next = gather.task().isDone() ? next : Math.min(next, due);
         }
         own.removeIf(gather -> gather.task().isDone());
-        for (Service service : services) {
+        for (ServedRequest service : services) {
             long due = service.advance();
             next = service.hasExpired() ? next : Math.min(next, due);
         }
-        services.removeIf(Service::hasExpired);
+        services.removeIf(ServedRequest::hasExpired);
         if (next < dueNanos) {
             dueNanos = next;
             context.local().schedule(Math.max(0, next - context.local().nowNanos()), Timer.token(TimerKinds.GATHER, 0));

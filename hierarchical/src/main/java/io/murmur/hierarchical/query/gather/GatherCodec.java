@@ -22,7 +22,7 @@ final class GatherCodec {
         RecordWriter to = new RecordWriter().u8(Family.GATHER);
         switch (message) {
             case GatherMessage.Request request -> {
-                Share share = request.share();
+                Subtree share = request.share();
                 to.u8(REQUEST).u64(request.number()).u8(share.level()).u64(share.unit());
                 Fields.list(to, share.children(), RecordWriter::u64);
                 request.query()
@@ -65,7 +65,7 @@ final class GatherCodec {
 
     private static GatherMessage request(RecordReader from) {
         long number = from.u64();
-        Share share = new Share(from.u8(), from.u64(), Fields.list(from, RecordReader::u64));
+        Subtree share = new Subtree(from.u8(), from.u64(), Fields.list(from, RecordReader::u64));
         int withinMillis = from.u16();
         int bytes = from.u16();
         from.check(withinMillis <= GatherMessage.WITHIN_MILLIS_MAX && bytes <= Gather.ANSWER_BYTES);

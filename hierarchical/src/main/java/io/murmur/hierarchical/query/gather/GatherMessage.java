@@ -26,7 +26,7 @@ sealed interface GatherMessage {
      * @param bytes the size to which the receiver should trim its answer
      * @param received the parts that the requester has, as bits
      */
-    record Request(long number, Share share, int withinMillis, int bytes, long received, GatherQuery<?> query)
+    record Request(long number, Subtree share, int withinMillis, int bytes, long received, GatherQuery<?> query)
             implements GatherMessage {}
 
     /** Responds to a request without an answer. */

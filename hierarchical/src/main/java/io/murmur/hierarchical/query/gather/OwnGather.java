@@ -47,7 +47,7 @@ final class OwnGather<A> implements Gather.Pending<A> {
 
     /** Asks for the whole swarm. */
     void start() {
-        ask(Share.SWARM);
+        ask(Subtree.SWARM);
     }
 
     /** Answers for the agent's own group instead of the swarm. */
@@ -57,7 +57,7 @@ final class OwnGather<A> implements Gather.Pending<A> {
         task.coverOwnGroup();
     }
 
-    private void ask(Share share) {
+    private void ask(Subtree share) {
         Descriptor unit = context.groups().tree().unit(level);
         LocalGroup membership = context.groups().at(level);
         if (unit == null || context.local().group() == 0) {
@@ -89,16 +89,16 @@ final class OwnGather<A> implements Gather.Pending<A> {
             abandon(Gathered.Outcome.THROTTLED);
         } else if (level <= 0 || context.local().nowNanos() >= task.deadlineNanos()) {
             abandon(Gathered.Outcome.CUT_OFF);
-        } else if (failure == null && Task.canCover(context, Share.SWARM)) {
+        } else if (failure == null && Task.canCover(context, Subtree.SWARM)) {
             task = new Task<>(context, task.query(), task.deadlineNanos());
-            task.cover(Share.SWARM, Gather.ANSWER_BYTES);
+            task.cover(Subtree.SWARM, Gather.ANSWER_BYTES);
             level = 0; // this agent covers its own group, so the task cannot fail
         } else {
             failure = Gathered.Outcome.CUT_OFF;
             level = Math.min(level - 1, tree.top());
             task = new Task<>(context, task.query(), task.deadlineNanos());
             Descriptor unit = tree.unit(level);
-            ask(unit == null ? Share.SWARM : Share.all(unit));
+            ask(unit == null ? Subtree.SWARM : Subtree.all(unit));
         }
     }
 

@@ -53,7 +53,7 @@ final class Task<A> {
     }
 
     /** Returns whether this agent knows enough to {@link #cover} a share. */
-    static boolean canCover(GatherContext context, Share share) {
+    static boolean canCover(GatherContext context, Subtree share) {
         KnownTree tree = context.groups().tree();
         int level = share.isSwarm() ? tree.top() : share.level();
         Descriptor unit = tree.unit(level);
@@ -74,7 +74,7 @@ final class Task<A> {
      *
      * @param bytes the size to which the answer will be trimmed
      */
-    void cover(Share share, int bytes) {
+    void cover(Subtree share, int bytes) {
         int level = share.isSwarm() ? context.groups().tree().top() : share.level();
         boolean all = share.children().isEmpty();
         if (all) {
@@ -98,10 +98,10 @@ final class Task<A> {
                         Facts.NONE,
                         context.local().state());
                 add(query.answer(own), new Coverage(1, 0, 0, 0, false));
-            } else if (level > 0 && canCover(context, new Share(level - 1, id, List.of())) && isUpToDate(level - 1)) {
-                cover(new Share(level - 1, id, List.of()), allowance(bytes, 1, ids.size(), level == 1));
+            } else if (level > 0 && canCover(context, new Subtree(level - 1, id, List.of())) && isUpToDate(level - 1)) {
+                cover(new Subtree(level - 1, id, List.of()), allowance(bytes, 1, ids.size(), level == 1));
             } else if (child == null) {
-                coverage = coverage.plus(new Share(level, unit(level), List.of(id)).unanswered());
+                coverage = coverage.plus(new Subtree(level, unit(level), List.of(id)).unanswered());
             } else {
                 others.add(child);
             }
@@ -158,16 +158,20 @@ final class Task<A> {
     }
 
     private void delegate(int level, List<Child> children, int bytes, int total) {
-        int size = children.size() <= Share.CHILDREN_MAX
+        int size = children.size() <= Subtree.CHILDREN_MAX
                 ? 1
-                : Math.min(Share.CHILDREN_MAX, Math.ceilDiv(children.size(), FANOUT));
+                : Math.min(Subtree.CHILDREN_MAX, Math.ceilDiv(children.size(), FANOUT));
         for (int from = 0; from < children.size(); from += size) {
             List<Child> some = children.subList(from, Math.min(children.size(), from + size));
             int allowance = allowance(bytes, some.size(), total, level == 1 && some.size() == 1);
             if (level > 0 && some.size() == 1) {
-                call(new Share(level - 1, some.getFirst().id, List.of()), some.getFirst().nodes, allowance);
+                call(new Subtree(level - 1, some.getFirst().id, List.of()), some.getFirst().nodes, allowance);
             } else {
-                call(new Share(level, unit(level), some.stream().map(Child::id).toList()), relays(some), allowance);
+                call(
+                        new Subtree(
+                                level, unit(level), some.stream().map(Child::id).toList()),
+                        relays(some),
+                        allowance);
             }
         }
     }
@@ -189,7 +193,7 @@ final class Task<A> {
     }
 
     /** Asks one of some agents to cover a share. */
-    void call(Share share, List<Contact> candidates, int bytes) {
+    void call(Subtree share, List<Contact> candidates, int bytes) {
         calls.add(new Call(context, share, candidates, bytes));
     }
 
@@ -264,7 +268,7 @@ final class Task<A> {
 
     /** If no relay covers a list of groups, as while their directories are out of date, this agent asks each itself. */
     private void onFailure(Call call, boolean late) {
-        Share share = call.share();
+        Subtree share = call.share();
         if (late || call.isBusy() || share.level() == 0 || share.children().isEmpty() || !canCover(context, share)) {
             coverage = coverage.plus(share.unanswered());
             return;
@@ -272,7 +276,7 @@ final class Task<A> {
         int bytes = allowance(call.bytes(), 1, share.children().size(), share.level() == 1);
         for (long id : share.children()) {
             Child child = child(share.level(), id);
-            call(new Share(share.level() - 1, id, List.of()), child == null ? List.of() : child.nodes, bytes);
+            call(new Subtree(share.level() - 1, id, List.of()), child == null ? List.of() : child.nodes, bytes);
         }
     }
 

@@ -33,7 +33,7 @@ public final class Values implements TreeLinks, OwnerLiveness.Monitor {
     private final long intervalNanos;
 
     private @Nullable OwnerMonitor monitor;
-    private @Nullable Outsiders outsiders;
+    private @Nullable RemotePeers remotePeers;
     private @Nullable Locator locator;
     private boolean stepping;
 
@@ -51,7 +51,7 @@ public final class Values implements TreeLinks, OwnerLiveness.Monitor {
 
     /** Runs once per report interval. */
     public void tick() {
-        outsiders = outsiders == null || outsiders.hasExpired() ? null : outsiders;
+        remotePeers = remotePeers == null || remotePeers.hasExpired() ? null : remotePeers;
         locator = locator == null || locator.expire() ? null : locator;
         if (monitor != null && !local.lifecycle().leaving()) {
             monitor.tick();
@@ -92,9 +92,9 @@ public final class Values implements TreeLinks, OwnerLiveness.Monitor {
                 }
             }
             case ValueMessage.SampleRequest(long number) ->
-                reply.add(Outsiders.sample(number, local, groups.tree()).wrap());
+                reply.add(RemotePeers.sample(number, local, groups.tree()).wrap());
             case ValueMessage.Sample sample -> {
-                if (outsiders == null || !outsiders.onSample(sample, from)) {
+                if (remotePeers == null || !remotePeers.onSample(sample, from)) {
                     local.observe(new TreeEvent.Rejected(from, TreeEvent.Reason.UNASKED));
                 }
             }
@@ -153,11 +153,11 @@ public final class Values implements TreeLinks, OwnerLiveness.Monitor {
     }
 
     @Override
-    public List<Peer> outsiders(int wanted) {
-        if (outsiders == null) {
-            outsiders = new Outsiders(local, groups);
+    public List<Peer> remotePeers(int wanted) {
+        if (remotePeers == null) {
+            remotePeers = new RemotePeers(local, groups);
         }
-        return outsiders.get(wanted);
+        return remotePeers.get(wanted);
     }
 
     @Override

@@ -170,7 +170,7 @@ public final class FlatBridge {
     }
 
     /** Offers this agent's writes to flat agents, so that events and queries need not wait for a long link. */
-    public void settle() {
+    public void afterInput() {
         if (offers.isEmpty()) {
             return;
         }

@@ -197,8 +197,8 @@ final class FlatMembership implements Host {
     }
 
     @Override
-    public DatagramWriter lend(Endpoint to) {
-        return local.lend(to);
+    public DatagramWriter borrowBuffer(Endpoint to) {
+        return local.borrowBuffer(to);
     }
 
     /** Sends within the agent's send limit. Pings and acks, which carry a root, have priority. */

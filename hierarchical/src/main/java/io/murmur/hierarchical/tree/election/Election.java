@@ -224,8 +224,8 @@ public final class Election {
      * Returns whether this member may act as leader: it leads, and its lease, shortened for clock drift, has not
      * expired.
      */
-    public boolean acts(long nowNanos) {
-        return context.role() instanceof Leader leader && leader.acts(nowNanos);
+    public boolean holdsLease(long nowNanos) {
+        return context.role() instanceof Leader leader && leader.holdsLease(nowNanos);
     }
 
     /** Returns when the leader lease expires unless renewed, or {@link Long#MIN_VALUE} if this member holds none. */

@@ -79,7 +79,7 @@ final class ElectionGuard {
             return !context.isBusy() && mayServe(from) ? heartbeat : null;
         }
         if (context.role() instanceof Leader leader) {
-            if (leader.acts(context.nowNanos)) {
+            if (leader.holdsLease(context.nowNanos)) {
                 context.host.refuse(from, Refusal.UNAUTHORISED);
             }
             reject(from, heartbeat, ElectionRejection.LEASE);

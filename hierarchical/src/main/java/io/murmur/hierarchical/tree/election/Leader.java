@@ -89,7 +89,7 @@ final class Leader implements Role {
         return ElectionState.LEADER;
     }
 
-    boolean acts(long nowNanos) {
+    boolean holdsLease(long nowNanos) {
         return nowNanos < actsUntilNanos();
     }
 
@@ -150,7 +150,7 @@ final class Leader implements Role {
     }
 
     private void sendHeartbeats() {
-        long better = acts(context.nowNanos) ? betterLeader() : HardState.NO_MEMBER;
+        long better = holdsLease(context.nowNanos) ? betterLeader() : HardState.NO_MEMBER;
         if (better != HardState.NO_MEMBER) {
             transferLeadership(better);
             return;
@@ -177,7 +177,7 @@ final class Leader implements Role {
      * bring the next round forward, as far as the send limits of the relays allow.
      */
     private void advance() {
-        if (context.standby && acts(context.nowNanos) && betterLeader() != HardState.NO_MEMBER) {
+        if (context.standby && holdsLease(context.nowNanos) && betterLeader() != HardState.NO_MEMBER) {
             urgent = true;
         } else {
             reconfigure();
@@ -378,7 +378,7 @@ final class Leader implements Role {
         Configuration configuration = context.configuration();
         boolean committed =
                 followers.countWithConfiguration(configuration.stamp().number()) >= configuration.quorum();
-        if (committed && acts(context.nowNanos) && context.wanted.size() > 0) {
+        if (committed && holdsLease(context.nowNanos) && context.wanted.size() > 0) {
             Arrays.stream(dismissed.toArray()).forEach(unnotified::add);
             dismissed = Ids.NONE;
             Configuration next = nextConfiguration();

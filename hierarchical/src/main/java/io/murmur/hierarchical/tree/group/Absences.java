@@ -22,7 +22,7 @@ public final class Absences {
     private final LocalGroups groups;
     private final FormationSettings settings;
     private @Nullable LostGroups losses;
-    private @Nullable LossResolver resolver;
+    private @Nullable LostGroupResolver resolver;
     private boolean flatAgents;
 
     Absences(AgentContext local, LocalGroups groups, FormationSettings settings) {
@@ -53,9 +53,9 @@ public final class Absences {
         return losses;
     }
 
-    LossResolver resolver() {
+    LostGroupResolver resolver() {
         if (resolver == null) {
-            resolver = new LossResolver(local, groups);
+            resolver = new LostGroupResolver(local, groups);
         }
         return resolver;
     }

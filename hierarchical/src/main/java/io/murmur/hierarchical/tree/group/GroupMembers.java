@@ -61,12 +61,14 @@ final class GroupMembers {
      */
     static Ids withSeats(Ids members, LocalGroup membership, KnownTree tree, Ids holders, boolean isNew) {
         Directory directory = tree.directory(membership.level());
-        if (directory != null && directory.size() >= Seats.VOTERS_MIN) {
+        if (directory != null && directory.size() >= TieBreakers.VOTERS_MIN) {
             return members;
         }
         LongStream more;
         if (membership.leads()) {
-            more = isNew && members.size() >= Seats.VOTERS_MIN ? LongStream.empty() : Arrays.stream(holders.toArray());
+            more = isNew && members.size() >= TieBreakers.VOTERS_MIN
+                    ? LongStream.empty()
+                    : Arrays.stream(holders.toArray());
         } else {
             more = tree.chain().stream()
                     .limit(membership.level())

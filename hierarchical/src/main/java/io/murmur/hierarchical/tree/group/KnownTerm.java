@@ -27,7 +27,7 @@ public record KnownTerm(AgentContext local, LocalGroups groups) {
 
     /** Returns whether the election of this agent's top group has the swarm's current leader and term. */
     public boolean isCurrent(LocalGroup top) {
-        boolean isTop = top.group() == groups.swarmTerm().group() || (top.acts() && !groups.mayBeDetached());
+        boolean isTop = top.group() == groups.swarmTerm().group() || (top.holdsLease() && !groups.mayBeDetached());
         return isTop && top.isLed() && isCovered(top);
     }
 

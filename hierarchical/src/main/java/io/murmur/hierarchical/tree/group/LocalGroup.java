@@ -190,7 +190,7 @@ public final class LocalGroup implements ElectionHost {
         return (group() & 0xFFFF) << GENERATION_SHIFT;
     }
 
-    /** Returns whether this agent is the leader. It may act for the group only while {@link #acts} is true. */
+    /** Returns whether this agent is the leader. It may act for the group only while {@link #holdsLease} is true. */
     public boolean leads() {
         return election.state() == ElectionState.LEADER;
     }
@@ -244,8 +244,8 @@ public final class LocalGroup implements ElectionHost {
     }
 
     /** Returns whether this agent holds the leader lease. */
-    public boolean acts() {
-        return election.acts(local.nowNanos());
+    public boolean holdsLease() {
+        return election.holdsLease(local.nowNanos());
     }
 
     /** Returns the leader, or null if it is unknown, is this agent, or has no known address. */

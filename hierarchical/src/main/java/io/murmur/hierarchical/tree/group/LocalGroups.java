@@ -37,7 +37,7 @@ public final class LocalGroups extends TreeKnowledge {
     private LocalGroup[] memberships = NONE;
     private @Nullable AddressBook addresses;
     private @Nullable Absences absences;
-    private @Nullable Seats seats;
+    private @Nullable TieBreakers seats;
     private @Nullable GroupPolls polls;
     private boolean expedited;
 
@@ -146,9 +146,9 @@ public final class LocalGroups extends TreeKnowledge {
         return proven == null ? size(0) : proven.size();
     }
 
-    public Seats seats() {
+    public TieBreakers seats() {
         if (seats == null) {
-            seats = new Seats(local, this, settings.formation());
+            seats = new TieBreakers(local, this, settings.formation());
         }
         return seats;
     }
@@ -197,7 +197,7 @@ public final class LocalGroups extends TreeKnowledge {
     public List<Long> led(long nowNanos) {
         List<Long> led = List.of();
         for (LocalGroup membership : memberships) {
-            if (membership.election().acts(nowNanos)) {
+            if (membership.election().holdsLease(nowNanos)) {
                 led = led.isEmpty() ? new ArrayList<>() : led;
                 led.add(membership.group());
             }

@@ -77,7 +77,7 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
                             .allMatch(level -> next.chain().get(level).level() == level)
                     : "the chain skips a level";
             rememberUnits(next);
-            LossResolver.onChange((LocalGroups) this, tree, next);
+            LostGroupResolver.onChange((LocalGroups) this, tree, next);
             tree = interner.intern(next);
         }
     }

@@ -1,6 +1,5 @@
 package io.murmur.hierarchical.tree.report;
 
-import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Family;
 import java.nio.ByteBuffer;
@@ -28,17 +27,12 @@ record Hello(boolean asks, boolean isResponse, boolean grantsLongLeases) {
             return null;
         }
         int flags = datagram.bytes()[datagram.bodyOffset(index) + 1];
-        return new Hello(
-                (flags & ASKS) != 0,
-                (flags & RESPONSE) != 0,
-                (flags & LONG_LEASES) != 0);
+        return new Hello((flags & ASKS) != 0, (flags & RESPONSE) != 0, (flags & LONG_LEASES) != 0);
     }
 
     /** Fills a body of {@value #BYTES} bytes, unless the datagram had no room for one. */
     void write(@Nullable ByteBuffer body) {
-        int flags = (asks ? ASKS : 0)
-                | (isResponse ? RESPONSE : 0)
-                | (grantsLongLeases ? LONG_LEASES : 0);
+        int flags = (asks ? ASKS : 0) | (isResponse ? RESPONSE : 0) | (grantsLongLeases ? LONG_LEASES : 0);
         if (body != null) {
             body.put((byte) Family.HELLO).put((byte) flags);
         }

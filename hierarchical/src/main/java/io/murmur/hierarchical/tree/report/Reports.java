@@ -91,8 +91,7 @@ public final class Reports {
             // a member that is no voter gets no heartbeats, so nobody would notice its failure
             boolean monitors = local.roster().live()
                     <= group.election().configuration().members().size();
-            boolean complete = monitors
-                    && !directories().leaderDirectory().hasNewLosses();
+            boolean complete = monitors && !directories().leaderDirectory().hasNewLosses();
             group.digest(complete ? TreeDigest.of(groups.tree().chainDigest(0, reach, whole)) : TreeDigest.NONE);
         }
         local.monitored(group != null && !group.leads() && group.digest() != TreeDigest.NONE);
@@ -118,7 +117,7 @@ public final class Reports {
         reach = (byte) level;
         LocalGroup membership = groups.at(level);
         boolean acts = membership != null
-                && membership.acts()
+                && membership.holdsLease()
                 && level == groups.tree().top();
         if (!acts || absentNanos == NEVER || summaries().of(level).absent()) {
             absentNanos = local.nowNanos();

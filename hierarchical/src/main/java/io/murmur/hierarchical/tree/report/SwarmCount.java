@@ -207,7 +207,7 @@ public final class SwarmCount {
     private @Nullable Headcount own() {
         int level = 0;
         for (LocalGroup membership = groups.at(0);
-                membership != null && membership.acts();
+                membership != null && membership.holdsLease();
                 membership = groups.at(level)) {
             level++;
         }

@@ -75,7 +75,7 @@ public final class LeaderDuties {
         } else if (above != null && up != null) {
             up.reinstate();
         }
-        if (membership.acts()) {
+        if (membership.holdsLease()) {
             reshape(membership);
         }
     }

@@ -74,7 +74,7 @@ public final class TreeMerge {
         seeds = currentSeeds;
         hinted = null;
         LocalGroup top = top();
-        if (top == null || !top.acts()) {
+        if (top == null || !top.holdsLease()) {
             return;
         }
         addLostNodes(top.level() + 1);
@@ -93,7 +93,7 @@ public final class TreeMerge {
     /** Sends a discovery message to a follower's seed, at most once per interval. */
     public void onSeedHint(Address seed) {
         LocalGroup top = top();
-        if (hinted == null && top != null && top.acts()) {
+        if (hinted == null && top != null && top.holdsLease()) {
             hinted = seed;
             local.send(seed, TreeCodec.wrap(discovery(false)));
         }
@@ -266,7 +266,7 @@ public final class TreeMerge {
     /** Acts on a discovery message if this agent leads a tree. Repeated whenever a node confirms the other tree. */
     public void reconcile(TreeMessage.Discovery discovery, long from) {
         LocalGroup top = top();
-        if (top != null && top.acts() && isForeign(discovery)) {
+        if (top != null && top.holdsLease() && isForeign(discovery)) {
             reconcile(top, new OtherTree(local, groups, settings.formation(), discovery, from));
         }
     }

@@ -2,7 +2,7 @@ package io.murmur.hierarchical.tree.top;
 
 import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
-import io.murmur.hierarchical.tree.group.Seats;
+import io.murmur.hierarchical.tree.group.TieBreakers;
 import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.model.Directory;
@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Fills the {@link Seats} of one unit that this agent leads. Only an agent that keeps accepting the offer becomes a
+ * Fills the {@link TieBreakers} of one unit that this agent leads. Only an agent that keeps accepting the offer becomes a
  * voter, because a dead one, or one of release 0.2, would raise the quorum without ever being part of it.
  */
 final class SeatOffers {
@@ -50,7 +50,7 @@ final class SeatOffers {
 
     /** Renews the offers to the holders, and offers each vacant seat to the next candidate. */
     void tick(LocalGroup membership) {
-        int vacant = Seats.VOTERS_MIN - groups.size(membership.level());
+        int vacant = TieBreakers.VOTERS_MIN - groups.size(membership.level());
         Map<Long, Offer> next = new LinkedHashMap<>();
         for (Contact candidate : vacant > 0 ? candidates(membership.level()) : List.<Contact>of()) {
             Offer offer = offers.getOrDefault(candidate.id(), new Offer());
@@ -110,7 +110,7 @@ final class SeatOffers {
         long[] holders = offers.keySet().stream()
                 .mapToLong(Long::longValue)
                 .filter(this::holds)
-                .limit(Math.max(0, Seats.VOTERS_MIN - groups.size(membership.level())))
+                .limit(Math.max(0, TieBreakers.VOTERS_MIN - groups.size(membership.level())))
                 .toArray();
         groups.seats().fill(unit, Ids.of(holders));
     }

@@ -30,7 +30,7 @@ final class TopDuties {
 
     void tick() {
         LocalGroup top = known.top();
-        if (top == null || !top.acts() || top.isRetired()) {
+        if (top == null || !top.holdsLease() || top.isRetired()) {
             single = 0;
             aloneSinceNanos = Long.MAX_VALUE;
         } else if (isSingleForLong(top)) {
@@ -43,7 +43,7 @@ final class TopDuties {
     /** The delay lets the groups of a new unit report, and a group return from a short outage. */
     private boolean isSingleForLong(LocalGroup top) {
         LocalGroup below = groups.at(top.level() - 1);
-        if (below == null || !below.acts() || groups.size(top.level()) > 1) {
+        if (below == null || !below.holdsLease() || groups.size(top.level()) > 1) {
             single = 0;
         } else if (single != top.group()) {
             single = top.group();

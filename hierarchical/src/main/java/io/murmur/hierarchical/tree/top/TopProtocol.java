@@ -7,7 +7,7 @@ import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
 import io.murmur.hierarchical.tree.group.LostGroups;
 import io.murmur.hierarchical.tree.group.Roles;
-import io.murmur.hierarchical.tree.group.Seats;
+import io.murmur.hierarchical.tree.group.TieBreakers;
 import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.Descriptor;
@@ -45,7 +45,7 @@ public final class TopProtocol {
 
     private @Nullable LossSync sync;
     private @Nullable TopDuties duties;
-    private @Nullable Farewells farewells;
+    private @Nullable GroupLeaves groupLeaves;
 
     public TopProtocol(AgentContext local, HierarchySettings settings, LocalGroups groups, Summaries summaries) {
         this.local = local;
@@ -136,7 +136,7 @@ public final class TopProtocol {
 
     private void fillSeats(LocalGroup unit) {
         SeatOffers open = offers(unit.group());
-        if (open == null && groups.size(unit.level()) < Seats.VOTERS_MIN) {
+        if (open == null && groups.size(unit.level()) < TieBreakers.VOTERS_MIN) {
             open = new SeatOffers(local, groups, unit.group());
             offers = Stream.concat(offers.stream(), Stream.of(open)).toList();
         }
@@ -187,7 +187,7 @@ public final class TopProtocol {
         long from = datagram.sender();
         return switch (TopCodec.read(body)) {
             case null -> TreeEvent.Reason.MALFORMED;
-            case TopMessage.Farewell(long group) -> onFarewell(group, datagram);
+            case TopMessage.GroupLeave(long group) -> onGroupLeave(group, datagram);
             case TopMessage.SeatResponse response -> onSeatResponse(response, from);
             case TopMessage.LossesAck ack ->
                 sync != null && sync.receive(ack, from, reply) ? null : TreeEvent.Reason.UNASKED;
@@ -237,7 +237,7 @@ public final class TopProtocol {
     }
 
     /** Accepts the announcement from a member or node of the group. Only its leader's unlists it at once. */
-    private TreeEvent.@Nullable Reason onFarewell(long group, DatagramReader datagram) {
+    private TreeEvent.@Nullable Reason onGroupLeave(long group, DatagramReader datagram) {
         for (Directory directory : groups.tree().directories()) {
             Descriptor listed = directory.find(group);
             if (listed != null && datagram.group() != group && listed.numberOf(datagram.sender()) < 0) {
@@ -292,10 +292,10 @@ public final class TopProtocol {
 
     /** Starts or continues to announce the groups that end with this agent's departure. */
     public void sayFarewell() {
-        if (farewells == null) {
-            farewells = new Farewells(local, groups);
+        if (groupLeaves == null) {
+            groupLeaves = new GroupLeaves(local, groups);
         }
-        farewells.fire();
+        groupLeaves.fire();
     }
 
     private LossSync sync() {

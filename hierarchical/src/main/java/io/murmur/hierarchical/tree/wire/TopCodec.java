@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class TopCodec {
     private static final int LOSSES = 1;
     private static final int LOSSES_ACK = 2;
-    private static final int FAREWELL = 3;
+    private static final int GROUP_LEAVE = 3;
     private static final int SEAT_OFFER = 4;
     private static final int SEAT_RESPONSE = 5;
     private static final int TERM_FLOOR = 6;
@@ -44,7 +44,7 @@ public final class TopCodec {
                 losses.forEach(loss -> loss(to, loss));
             }
             case TopMessage.LossesAck(long version) -> to.put((byte) LOSSES_ACK).putLong(version);
-            case TopMessage.Farewell(long group) -> to.put((byte) FAREWELL).putLong(group);
+            case TopMessage.GroupLeave(long group) -> to.put((byte) GROUP_LEAVE).putLong(group);
             case TopMessage.SeatOffer(int level, long unit) ->
                 to.put((byte) SEAT_OFFER).put((byte) level).putLong(unit);
             case TopMessage.SeatResponse(long unit, boolean accepted) ->
@@ -87,7 +87,7 @@ public final class TopCodec {
                 new TopMessage.Losses(
                         from.u64(), from.list(TreeParts.count(from, TopMessage.LOSSES_MAX), TopCodec::readLoss));
             case LOSSES_ACK -> new TopMessage.LossesAck(from.u64());
-            case FAREWELL -> new TopMessage.Farewell(from.u64());
+            case GROUP_LEAVE -> new TopMessage.GroupLeave(from.u64());
             case SEAT_OFFER -> new TopMessage.SeatOffer(TreeParts.level(from), from.u64());
             case SEAT_RESPONSE -> new TopMessage.SeatResponse(from.u64(), TreeParts.flag(from));
             case TERM_FLOOR -> readFloor(from);

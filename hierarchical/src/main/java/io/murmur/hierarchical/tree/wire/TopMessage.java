@@ -28,7 +28,7 @@ public sealed interface TopMessage {
     record LossesAck(long version) implements TopMessage {}
 
     /** Announces that all members of a group or unit have left gracefully. */
-    record Farewell(long group) implements TopMessage {}
+    record GroupLeave(long group) implements TopMessage {}
 
     /** Asks an agent below a unit to take, or to keep, a seat in the unit's election. */
     record SeatOffer(int level, long unit) implements TopMessage {}

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.agent.Hierarchy;
-import io.murmur.hierarchical.testing.MixedSwarm;
 import io.murmur.hierarchical.tree.group.ElectionStore;
 import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
@@ -24,7 +23,6 @@ import io.murmur.protocol.testing.Swarm;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -53,8 +53,8 @@ class GatherCodecProperties {
                 new UnitQuery(-3),
                 new ServiceQuery("a", 5, -7),
                 new ForgetQuery(-1));
-        Arbitrary<Share> shares =
-                Arbitraries.of(Share.SWARM, new Share(0, 3, List.of()), new Share(2, -3, List.of(1L, -1L)));
+        Arbitrary<Subtree> shares =
+                Arbitraries.of(Subtree.SWARM, new Subtree(0, 3, List.of()), new Subtree(2, -3, List.of(1L, -1L)));
         Arbitrary<Long> numbers = Arbitraries.longs();
         return Arbitraries.oneOf(
                 Combinators.combine(numbers, shares, numbers, queries)

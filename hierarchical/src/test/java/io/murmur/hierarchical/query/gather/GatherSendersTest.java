@@ -33,7 +33,7 @@ class GatherSendersTest {
     private final int top = tree.leading(2).getFirst();
     private final int liar = tree.leading(0).getLast();
 
-    private void request(int from, long number, Share share, GatherQuery<?> query) {
+    private void request(int from, long number, Subtree share, GatherQuery<?> query) {
         tree.inject(
                 from,
                 top,
@@ -51,7 +51,7 @@ class GatherSendersTest {
     void aFloodOfRequestsLeavesRoomForTheOthers() {
         tree.swarm.history().clear();
         for (int i = 0; i < 300; i++) {
-            request(liar, i, Share.SWARM, new MemberQuery(LIVE, i, 1));
+            request(liar, i, Subtree.SWARM, new MemberQuery(LIVE, i, 1));
         }
         tree.swarm.run(Swarm.MILLI);
         assertTrue(busy() > 0);
@@ -62,7 +62,7 @@ class GatherSendersTest {
 
     @Test
     void requestsForTheTopUnitDoNotEvadeTheRateLimit() {
-        Share unit = Share.all(tree.hierarchy(top).tree().chain().getLast());
+        Subtree unit = Subtree.all(tree.hierarchy(top).tree().chain().getLast());
         int stranger = tree.swarm.add(Roster.of(List.of(Swarm.member(SIZE))), tree.swarm.emptyState(), List.of());
         tree.swarm.history().clear();
         for (int i = 0; i < 200; i++) {
@@ -79,12 +79,12 @@ class GatherSendersTest {
     @Test
     void repeatedPollsGetAQuarterOfTheSendLimit() {
         MemberQuery query = new MemberQuery(LIVE, 0, 100);
-        request(liar, 1, Share.SWARM, query);
+        request(liar, 1, Subtree.SWARM, query);
         tree.swarm.run(Swarm.SECOND / 10);
         tree.swarm.history().clear();
         int capacity = Settings.lan().allowance().capacity();
         for (int i = 0; i < capacity / 2; i++) {
-            request(liar, 1, Share.SWARM, query);
+            request(liar, 1, Subtree.SWARM, query);
         }
         tree.swarm.run(0);
 

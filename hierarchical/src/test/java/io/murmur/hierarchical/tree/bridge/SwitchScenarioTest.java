@@ -5,10 +5,8 @@ import static io.murmur.hierarchical.testing.MixedSwarm.Kind.TREE;
 import static io.murmur.protocol.testing.Swarm.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.murmur.hierarchical.testing.MixedSwarm;
-import io.murmur.hierarchical.testing.MixedSwarm.Kind;
 import io.murmur.hierarchical.testing.Scene;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
@@ -69,8 +67,7 @@ class SwitchScenarioTest {
     @Tag("campaign")
     void writesAndDeletionsCrossWithManySeeds() {
         LongStream.range(0, Long.getLong("murmur.seeds", 200))
-                .forEach(
-                        seed -> rollingRestart(100 + seed, 4 + (int) (seed * 7 % 40)));
+                .forEach(seed -> rollingRestart(100 + seed, 4 + (int) (seed * 7 % 40)));
     }
 
     /** Restarts the agents in random order, each with one random seed, at 2 % loss. */

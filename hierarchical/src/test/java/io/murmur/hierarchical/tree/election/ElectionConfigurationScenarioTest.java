@@ -36,7 +36,7 @@ class ElectionConfigurationScenarioTest {
             group.links().partition(minority, majority);
             minority.forEach(id -> group.node(id).members(Ids.of(old, peer)));
             group.runFor(20 * Group.SECOND);
-            minority.forEach(id -> assertFalse(group.node(id).acts()));
+            minority.forEach(id -> assertFalse(group.node(id).holdsLease()));
             assertTrue(majority.contains(group.leader().orElseThrow().id), "seed " + seed);
             group.links().heal();
             setMembers(group, Group.ids(5));
@@ -61,7 +61,7 @@ class ElectionConfigurationScenarioTest {
             group.links().heal();
             group.links().partition(Set.of(late, peer), Set.of(leader.id, 4L, 5L));
             group.runFor(10 * Group.SECOND);
-            assertTrue(leader.acts(), "seed " + seed);
+            assertTrue(leader.holdsLease(), "seed " + seed);
         }
     }
 
@@ -77,7 +77,7 @@ class ElectionConfigurationScenarioTest {
         setMembers(group, fewer);
         group.runFor(4 * Group.SECOND);
         assertEquals(fewer.sorted(), leader.election().configuration().members());
-        assertTrue(leader.acts());
+        assertTrue(leader.holdsLease());
     }
 
     /** Dead members count until a configuration removes them. */
@@ -119,7 +119,7 @@ class ElectionConfigurationScenarioTest {
         assertEquals(leader.id, lost.election().leader());
         group.node((leader.id + 1) % 3 + 1).crash();
         group.runFor(2 * Group.SECOND);
-        assertTrue(leader.acts(), "its acknowledgements count");
+        assertTrue(leader.holdsLease(), "its acknowledgements count");
         leader.crash();
         leader.restart();
         assertFalse(group.runUntil(() -> group.leader().isPresent(), 8 * Group.SECOND), "its vote was counted");
@@ -134,7 +134,7 @@ class ElectionConfigurationScenarioTest {
             group.nodes().stream().filter(node -> node != leader).forEach(Node::restart);
             assertTrue(group.runUntil(
                     () -> group.leader().filter(node -> node != leader).isPresent(), 4 * Group.SECOND));
-            assertFalse(leader.acts());
+            assertFalse(leader.holdsLease());
         }
     }
 }

@@ -33,7 +33,7 @@ class ElectionDelayScenarioTest {
     @ValueSource(longs = {80, 300})
     void aLeaderIsElectedAndActsWithoutAGap(long roundTripMillis) {
         Node leader = electAt(roundTripMillis);
-        assertFalse(group.runUntil(() -> !leader.acts(), 30 * SECOND));
+        assertFalse(group.runUntil(() -> !leader.holdsLease(), 30 * SECOND));
     }
 
     @Test
@@ -42,7 +42,7 @@ class ElectionDelayScenarioTest {
         assertTrue(group.runUntil(() -> remainingNanos(leader) > ACTING_NANOS - 100 * MILLI, 5 * SECOND));
         assertEquals(leader, electAt(1));
         group.runFor(10 * SECOND);
-        assertFalse(group.runUntil(() -> !leader.acts() || remainingNanos(leader) > ACTING_NANOS, 10 * SECOND));
+        assertFalse(group.runUntil(() -> !leader.holdsLease() || remainingNanos(leader) > ACTING_NANOS, 10 * SECOND));
     }
 
     /** The group's checker fails the run if two members act at once. */
@@ -67,7 +67,7 @@ class ElectionDelayScenarioTest {
     void aLeaderSurvivesHeavyLoss() {
         Node leader = electAt(1);
         group.links().loss = 0.15;
-        assertFalse(group.runUntil(() -> !leader.acts(), 20 * SECOND));
+        assertFalse(group.runUntil(() -> !leader.holdsLease(), 20 * SECOND));
     }
 
     @Test

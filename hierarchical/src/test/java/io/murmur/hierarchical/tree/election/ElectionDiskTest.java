@@ -103,7 +103,7 @@ class ElectionDiskTest {
         member.fire(nowNanos, host.token());
         assertEquals(2, host.sent.size());
         acknowledge();
-        assertTrue(member.acts(nowNanos));
+        assertTrue(member.holdsLease(nowNanos));
     }
 
     @Test
@@ -122,7 +122,7 @@ class ElectionDiskTest {
         }
         assertTrue(nowNanos - stuckNanos >= SETTINGS.leaseNanos(), "a disk may be slow");
         assertTrue(host.sent.stream().anyMatch(sent -> sent instanceof ElectionMessage.Transfer));
-        assertFalse(member.acts(nowNanos));
+        assertFalse(member.holdsLease(nowNanos));
     }
 
     /** Times out, and grants the pre-vote. */

@@ -75,7 +75,7 @@ class ElectionFoundingScenarioTest {
         Node next = group.leader().orElseThrow();
         group.node(3).restart();
         group.runFor(BOUND_NANOS);
-        assertTrue(next.acts());
+        assertTrue(next.holdsLease());
         assertTrue(group.node(3).events.stream()
                 .filter(event -> event instanceof ElectionEvent.BecamePreCandidate)
                 .allMatch(event -> ((ElectionEvent.BecamePreCandidate) event).term() == 1));

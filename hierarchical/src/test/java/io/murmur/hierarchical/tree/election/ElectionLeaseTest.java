@@ -59,7 +59,7 @@ class ElectionLeaseTest {
         host.events.clear();
         leader.receive(nowNanos, from, message);
         assertEquals(List.of(ElectionRejection.UNASKED), host.rejections());
-        assertFalse(leader.acts(nowNanos));
+        assertFalse(leader.holdsLease(nowNanos));
     }
 
     @Test
@@ -67,12 +67,12 @@ class ElectionLeaseTest {
         long sentNanos = nowNanos;
         nowNanos += 20_000_000;
         for (int i = 0; i < 2; i++) {
-            assertFalse(leader.acts(nowNanos));
+            assertFalse(leader.holdsLease(nowNanos));
             long relay = host.sentTo.get(i);
             leader.receive(nowNanos, relay, answer(heartbeats().get(i), relay, 1));
         }
-        assertTrue(leader.acts(sentNanos + SETTINGS.actingNanos() - 1));
-        assertFalse(leader.acts(sentNanos + SETTINGS.actingNanos()));
+        assertTrue(leader.holdsLease(sentNanos + SETTINGS.actingNanos() - 1));
+        assertFalse(leader.holdsLease(sentNanos + SETTINGS.actingNanos()));
     }
 
     @Test
@@ -85,8 +85,8 @@ class ElectionLeaseTest {
         for (int i = 0; i < 2; i++) {
             leader.receive(nowNanos, relays.get(i), answer(first.get(i), relays.get(i), 1));
         }
-        assertTrue(leader.acts(nowNanos));
-        assertFalse(leader.acts(sentNanos + SETTINGS.actingNanos()));
+        assertTrue(leader.holdsLease(nowNanos));
+        assertFalse(leader.holdsLease(sentNanos + SETTINGS.actingNanos()));
     }
 
     @Test
@@ -94,8 +94,8 @@ class ElectionLeaseTest {
         long sentNanos = nowNanos;
         beat();
         allAcknowledge(new Stamp(1, 1));
-        assertTrue(leader.acts(nowNanos));
-        assertFalse(leader.acts(sentNanos + SETTINGS.actingNanos()));
+        assertTrue(leader.holdsLease(nowNanos));
+        assertFalse(leader.holdsLease(sentNanos + SETTINGS.actingNanos()));
     }
 
     @Test
@@ -106,7 +106,7 @@ class ElectionLeaseTest {
             }
             beat();
         }
-        assertTrue(leader.acts(nowNanos));
+        assertTrue(leader.holdsLease(nowNanos));
         host.events.clear();
         leader.receive(nowNanos, 2, new ElectionMessage.HeartbeatAck(GROUP, 1, 3, new Stamp(1, 1), 50));
         assertEquals(List.of(), host.rejections());
@@ -123,7 +123,7 @@ class ElectionLeaseTest {
     @Test
     void aStampFromAnotherTermDoesNotCommitTheConfiguration() {
         allAcknowledge(new Stamp(0, 1));
-        assertTrue(leader.acts(nowNanos));
+        assertTrue(leader.holdsLease(nowNanos));
         leader.members(nowNanos, MEMBERS.without(2));
         assertEquals(MEMBERS, leader.configuration().members());
         allAcknowledge(new Stamp(1, 1));
@@ -144,8 +144,8 @@ class ElectionLeaseTest {
             assertEquals(1, again.get(i).round());
             leader.receive(nowNanos, relay, answer(again.get(i), relay, 1));
         }
-        assertTrue(leader.acts(nowNanos));
-        assertFalse(leader.acts(sentNanos + SETTINGS.actingNanos()));
+        assertTrue(leader.holdsLease(nowNanos));
+        assertFalse(leader.holdsLease(sentNanos + SETTINGS.actingNanos()));
     }
 
     @Test

@@ -96,8 +96,8 @@ class ElectionLivenessScenarioTest {
             Node old = group.leader().orElseThrow();
             cutOff(group, old);
             assertTrue(group.runUntil(
-                    () -> group.nodes().stream().anyMatch(node -> node != old && node.acts()), BOUND_NANOS));
-            assertFalse(old.acts(), "seed " + seed);
+                    () -> group.nodes().stream().anyMatch(node -> node != old && node.holdsLease()), BOUND_NANOS));
+            assertFalse(old.holdsLease(), "seed " + seed);
             slow += old.id == 1 ? 1 : 0;
         }
         assertTrue(slow > RUNS / 2, "the slow one hardly ever led");
@@ -136,7 +136,7 @@ class ElectionLivenessScenarioTest {
             assertEquals(leader.election().term(), lonely.election().term());
             long term = leader.election().term();
             group.runFor(3 * Group.SECOND);
-            assertTrue(leader.acts(), "seed " + seed);
+            assertTrue(leader.holdsLease(), "seed " + seed);
             assertEquals(term, leader.election().term());
             assertTrue(group.agrees());
         }

@@ -117,7 +117,7 @@ class ElectionReachTest {
         group.nodes().forEach(node -> node.events.clear());
         for (int second = 0; second < 20; second++) {
             group.runFor(Group.SECOND);
-            assertTrue(leader.acts() && group.agrees(), "seed " + seed + ", second " + second);
+            assertTrue(leader.holdsLease() && group.agrees(), "seed " + seed + ", second " + second);
         }
         assertFalse(group.nodes().stream()
                 .flatMap(node -> node.events.stream())

@@ -69,7 +69,7 @@ class ElectionRemovalScenarioTest {
             Node leader = group.leader().orElseThrow();
             group.nodes().stream().filter(node -> node != out && node != leader).forEach(Node::leave);
             leader.crash();
-            assertTrue(group.runUntil(out::acts, 3 * Group.SECOND), "seed " + seed);
+            assertTrue(group.runUntil(out::holdsLease, 3 * Group.SECOND), "seed " + seed);
         }
     }
 

@@ -105,7 +105,7 @@ class ElectionTrafficScenarioTest {
                 relays(group).forEach(Node::crash);
                 group.runFor(Group.SECOND);
             }
-            assertTrue(leader.acts(), "seed " + seed);
+            assertTrue(leader.holdsLease(), "seed " + seed);
             assertFalse(group.nodes().stream()
                     .flatMap(node -> node.events.stream())
                     .anyMatch(event -> event instanceof ElectionEvent.BecamePreCandidate));

@@ -34,7 +34,7 @@ class ElectionTransferScenarioTest {
             long successor = old.election().deputies().at(0);
             long before = group.nowNanos();
             old.leave();
-            assertFalse(old.acts());
+            assertFalse(old.holdsLease());
             assertTrue(group.runUntil(() -> group.leader().isPresent(), GAP_NANOS_MAX), "seed " + seed);
             assertEquals(successor, group.leader().orElseThrow().id);
             assertTrue(group.nowNanos() - before <= GAP_NANOS_MAX);
@@ -112,7 +112,7 @@ class ElectionTransferScenarioTest {
         Group group = settled(2, 5, id -> 50 + (int) id);
         Node leader = group.leader().orElseThrow();
         group.runFor(20 * Group.SECOND);
-        assertTrue(leader.acts());
+        assertTrue(leader.holdsLease());
     }
 
     @Test
@@ -134,6 +134,6 @@ class ElectionTransferScenarioTest {
         assertTrue(group.runUntil(() -> group.leader().isPresent(), Group.SECOND));
         group.leader().orElseThrow().crash();
         assertTrue(group.runUntil(() -> group.leader().isPresent(), 3 * Group.SECOND));
-        assertFalse(leaving.acts());
+        assertFalse(leaving.holdsLease());
     }
 }

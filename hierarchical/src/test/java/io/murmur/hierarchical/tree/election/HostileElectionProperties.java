@@ -126,7 +126,7 @@ class HostileElectionProperties {
                     election.leader(),
                     election.deputies(),
                     election.configuration(),
-                    election.acts(nowNanos));
+                    election.holdsLease(nowNanos));
         }
     }
 
@@ -245,7 +245,7 @@ class HostileElectionProperties {
     @Example
     void aLeaderWithALeaseIsNotDeposed() {
         Election election = leader();
-        assertTrue(election.acts(nowNanos));
+        assertTrue(election.holdsLease(nowNanos));
         assertRejects(election, 4, vote(4, 9, new Stamp(8, 1)), ElectionRejection.LEASE);
         assertRejects(election, 4, heartbeat(4, 1, 8, LEASE), ElectionRejection.SECOND_LEADER);
         assertRejects(election, 4, transfer(4, 1, 4), ElectionRejection.NOT_THE_LEADER);

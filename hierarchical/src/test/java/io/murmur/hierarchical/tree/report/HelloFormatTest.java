@@ -24,7 +24,7 @@ class HelloFormatTest {
 
     private static void assertEndsWith(String hex, Consumer<DatagramWriter> message) {
         DatagramWriter datagram = new DatagramWriter();
-        datagram.lend(new byte[256], 0, 256);
+        datagram.wrap(new byte[256], 0, 256);
         message.accept(datagram.header(1, 2, 3, 4, Hash.of(5, 5, 5, 5)));
         int end = datagram.length();
         assertEquals(hex, HexFormat.of().formatHex(datagram.bytes(), end - hex.length() / 2, end));

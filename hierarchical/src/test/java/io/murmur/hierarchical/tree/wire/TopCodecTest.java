@@ -27,7 +27,7 @@ class TopCodecTest {
                 new TopMessage.Losses(9, full),
                 new TopMessage.Losses(1, List.of(new Loss(1, Loss.State.GONE, 5, null))),
                 new TopMessage.LossesAck(9),
-                new TopMessage.Farewell(-3),
+                new TopMessage.GroupLeave(-3),
                 new TopMessage.SeatOffer(2, 4),
                 new TopMessage.SeatResponse(4, true),
                 new TopMessage.TermFloor(new SwarmTerm(4, SwarmTerm.GENERATION + 1)),

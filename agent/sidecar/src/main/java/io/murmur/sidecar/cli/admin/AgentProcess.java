@@ -103,7 +103,7 @@ final class AgentProcess {
         try {
             Keyring keyring = Keys.of(config, source.devKey());
             Sidecar sidecar = Sidecar.start(config, keyring, source, Build.VERSION, List.of(swarmLog));
-            sidecar.add(swarmLog.start(sidecar.node()));
+            sidecar.add(swarmLog.start(sidecar.node(), sidecar.voting().board()::view));
             return sidecar;
         } catch (StoreException | IOException | IllegalArgumentException e) {
             throw new Failure(Failure.MISUSE, String.valueOf(e.getMessage()));

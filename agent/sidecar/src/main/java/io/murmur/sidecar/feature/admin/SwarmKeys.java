@@ -6,7 +6,6 @@ import io.murmur.hierarchical.query.gather.question.MemberFilter;
 import io.murmur.hierarchical.query.gather.question.MemberQuery;
 import io.murmur.hierarchical.query.gather.question.Page;
 import io.murmur.hierarchical.query.gather.question.TallyQuery;
-import io.murmur.hierarchical.tree.bridge.FlatEvidence;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
@@ -155,8 +154,7 @@ public final class SwarmKeys {
             throw new OperationException(
                     Reason.CUT, why.formatted(names + (unnamed > 0 ? " and " + unnamed + " more" : "")));
         }
-        if (node.config().hierarchical()
-                && node.view().flatAgents() != null) {
+        if (node.config().hierarchical() && node.view().flatAgents() != null) {
             throw new OperationException(
                     Reason.BUSY,
                     "the swarm still has flat agents, whose keys a tree cannot count: finish the switch first");

@@ -5,6 +5,7 @@ import io.murmur.hierarchical.query.aggregate.Definition;
 import io.murmur.hierarchical.query.summary.Reading;
 import io.murmur.hierarchical.query.summary.Shape;
 import io.murmur.schema.MurmurAttributes.AggregateOperation;
+import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
@@ -77,7 +78,7 @@ public final class ReportRoutes implements Feature {
                     name + (text ? " takes numbers, not texts" : " takes texts; use --text, or text=true")));
         }
         Reading reading = AggregateRequests.parse(() -> text ? Reading.ofText(body) : Reading.parse(body));
-        Entries.requireAdmitted(requests.node());
+        AgentCalls.requireAdmitted(requests.node());
         requests.entries().awaitWrite(own.report(name, reading));
         return document();
     }

@@ -127,7 +127,7 @@ public final class SwarmCopies implements Feature {
     private void report() {
         View view = node.view();
         Leadership leadership = view.leadership();
-        boolean leader = leadership != null && leadership.acts(node.nowNanos());
+        boolean leader = leadership != null && leadership.holdsLease(node.nowNanos());
         Bytes dead = isNeeded() ? remote.report(node.self().id(), leader, view.roster()) : null;
         var _ = dead == null
                 ? publisher.withdraw(RemoteAgents.REPORT)

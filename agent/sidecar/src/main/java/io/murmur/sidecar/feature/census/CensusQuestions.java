@@ -3,13 +3,13 @@ package io.murmur.sidecar.feature.census;
 import io.murmur.bls.Bls;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.sidecar.feature.event.QuestionSource;
-import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.feature.voting.Voting;
 import io.murmur.voting.chain.VoteOutcome;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** The censuses that await this agent's vote. */
-public record CensusQuestions(Node node) implements QuestionSource {
+public record CensusQuestions(Voting voting) implements QuestionSource {
     @Override
     public String electorate() {
         return "census";
@@ -17,7 +17,7 @@ public record CensusQuestions(Node node) implements QuestionSource {
 
     @Override
     public List<Unanswered> unanswered() {
-        return node.decisions().censuses().view().stream()
+        return voting.board().censuses().view().stream()
                 .filter(view -> CensusDescriptions.mayAnswer(view) && Bls.isAvailable())
                 .map(view -> new Unanswered(
                         view.id(), view.question().question(), view.question().asker()))
@@ -26,12 +26,12 @@ public record CensusQuestions(Node node) implements QuestionSource {
 
     @Override
     public VoteOutcome vote(Hash question, int choice) {
-        return cast(node, question, choice)
+        return cast(voting, question, choice)
                 .exceptionally(notRunning -> VoteOutcome.NOT_SAVED)
                 .join();
     }
 
-    static CompletableFuture<VoteOutcome> cast(Node node, Hash census, int choice) {
-        return node.census((censuses, now) -> censuses.vote(now, census, choice), VoteOutcome.NOT_SAVED::equals);
+    static CompletableFuture<VoteOutcome> cast(Voting voting, Hash census, int choice) {
+        return voting.census((censuses, now) -> censuses.vote(now, census, choice), VoteOutcome.NOT_SAVED::equals);
     }
 }

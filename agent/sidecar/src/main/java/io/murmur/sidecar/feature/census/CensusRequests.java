@@ -3,15 +3,16 @@ package io.murmur.sidecar.feature.census;
 import io.murmur.bls.Bls;
 import io.murmur.bls.BlsUnavailableException;
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.feature.census.CensusDocuments.CensusDocument;
 import io.murmur.sidecar.feature.census.CensusDocuments.RollRequestDocument;
-import io.murmur.sidecar.feature.kv.Entries;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.CertificateDocument;
 import io.murmur.sidecar.feature.voting.QuestionBodies;
+import io.murmur.sidecar.feature.voting.Voting;
 import io.murmur.sidecar.feature.voting.VotingPreconditions;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.trust.authority.RollRequest;
@@ -41,12 +42,14 @@ final class CensusRequests {
     /** How long a request waits for this agent's place, or for the disk. Shorter than a client's timeout. */
     private static final Duration SHORT_WAIT = Duration.ofSeconds(3);
 
+    private final Voting voting;
     private final Node node;
     private final OwnerKey owner;
     private final @Nullable RollLoader loader;
 
-    CensusRequests(Node node, OwnerKey owner, @Nullable RollLoader loader) {
-        this.node = node;
+    CensusRequests(Voting voting, OwnerKey owner, @Nullable RollLoader loader) {
+        this.voting = voting;
+        this.node = voting.node();
         this.owner = owner;
         this.loader = loader;
     }
@@ -54,7 +57,7 @@ final class CensusRequests {
     /** Returns the board. Rejects the request if no authority is configured. */
     CensusBoard board() throws ApiException {
         new VotingPreconditions(node).requireAuthority();
-        return node.decisions().censuses();
+        return voting.board().censuses();
     }
 
     RollRequestDocument rollRequest() throws ApiException {
@@ -78,7 +81,7 @@ final class CensusRequests {
         }
         Roll roll = requireRoll(board);
         long nonce = new SecureRandom().nextLong();
-        AskOutcome outcome = Entries.await(node.census(
+        AskOutcome outcome = AgentCalls.await(voting.census(
                 (censuses, now) -> censuses.ask(now, roll.header().root(), question, nonce),
                 AskOutcome.Declined.NOT_SAVED::equals));
         return switch (outcome) {
@@ -96,7 +99,7 @@ final class CensusRequests {
     private Roll requireRoll(CensusBoard board) throws ApiException {
         String error = loader == null
                 ? "set security.roll at this agent to the file that `murmur ca roll` writes"
-                : Entries.await(loader.current());
+                : AgentCalls.await(loader.current());
         Roll roll = board.roll();
         if (error.isEmpty() && roll != null) {
             return roll;
@@ -129,7 +132,7 @@ final class CensusRequests {
         int choice = QuestionBodies.choice(body, census.question().question());
         requireLibrary();
         await(census.id().hex(), view -> view.hasPlace() || !view.result().isOpen(), SHORT_WAIT);
-        Problem problem = switch (Entries.await(CensusQuestions.cast(node, census.id(), choice))) {
+        Problem problem = switch (AgentCalls.await(CensusQuestions.cast(voting, census.id(), choice))) {
             case CAST -> null;
             case NO_SUCH_QUESTION ->
                 Problem.of(ProblemKind.CLOSED, "the census has closed, or its deadline has passed");
@@ -158,7 +161,8 @@ final class CensusRequests {
         if (census.result().stage() == CensusResult.Stage.CANCELLED) {
             return CensusDescriptions.describe(census); // a retry
         }
-        if (!Entries.await(node.<Boolean>census((censuses, now) -> censuses.cancel(now, census.id()), _ -> false))) {
+        if (!AgentCalls.await(
+                voting.<Boolean>census((censuses, now) -> censuses.cancel(now, census.id()), _ -> false))) {
             throw new ApiException(Problem.of(ProblemKind.CLOSED, "it cannot be changed any more"));
         }
         await(census.id().hex(), view -> !view.result().isOpen(), SHORT_WAIT);
@@ -176,8 +180,8 @@ final class CensusRequests {
             throw new ApiException(
                     Problem.notFound("the census has no certificate: " + CensusDescriptions.explain(census)));
         }
-        Optional<CensusCertificate> certificate = Entries.await(
-                node.census((censuses, _) -> Optional.ofNullable(censuses.certificate(census.id())), _ -> false));
+        Optional<CensusCertificate> certificate = AgentCalls.await(
+                voting.census((censuses, _) -> Optional.ofNullable(censuses.certificate(census.id())), _ -> false));
         if (certificate.isEmpty()) {
             String asker = Encodings.hex(census.question().asker());
             throw new ApiException(Problem.notFound("only agent " + asker

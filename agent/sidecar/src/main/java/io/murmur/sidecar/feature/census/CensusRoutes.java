@@ -28,6 +28,7 @@ import io.murmur.sidecar.feature.census.CensusDocuments.RollRequestDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.AnswerDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.AskDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.CertificateDocument;
+import io.murmur.sidecar.feature.voting.Voting;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.trust.authority.AuthorityKey;
@@ -45,21 +46,23 @@ public final class CensusRoutes implements Feature {
     /** How often a watch at the asker reports new counts. */
     private static final long COUNTS_NANOS = 1_000_000_000;
 
+    private final Voting voting;
     private final Node node;
     private final @Nullable RollLoader loader;
     private final CensusRequests requests;
 
-    public CensusRoutes(Node node, OwnerKey owner) {
-        Config.Security security = node.config().security();
-        this.node = node;
+    public CensusRoutes(Voting voting, OwnerKey owner) {
+        Config.Security security = voting.node().config().security();
+        this.voting = voting;
+        this.node = voting.node();
         this.loader = security.roll().isEmpty()
                 ? null
                 : new RollLoader(
                         Path.of(security.roll()),
                         AuthorityKey.read(security.authority()),
-                        node.decisions().censuses(),
+                        voting.board().censuses(),
                         task -> Thread.ofPlatform().daemon().name("murmur-roll").start(task));
-        this.requests = new CensusRequests(node, owner, loader);
+        this.requests = new CensusRequests(voting, owner, loader);
     }
 
     @Override
@@ -141,7 +144,7 @@ public final class CensusRoutes implements Feature {
     @Override
     public void tick() {
         String error = loader == null ? "" : loader.poll();
-        if (error.isEmpty() && node.decisions().censuses().view().stream().anyMatch(CensusView::hasPlace)) {
+        if (error.isEmpty() && voting.board().censuses().view().stream().anyMatch(CensusView::hasPlace)) {
             try {
                 Bls.requireLibrary();
             } catch (BlsUnavailableException e) {

@@ -10,6 +10,7 @@ import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
@@ -69,12 +70,14 @@ final class BatchRequests {
     }
 
     private List<Entry> apply(List<GuardedDraft> drafts, ApiRequest request) throws ApiException {
-        Entries.requireAdmitted(node);
-        return switch (Entries.await(node.writes().write(drafts, request.creation()))) {
+        AgentCalls.requireAdmitted(node);
+        return switch (AgentCalls.await(node.writes().write(drafts, request.creation()))) {
             case BatchOutcome.Written(List<Entry> applied) -> applied;
             case BatchOutcome.Rejected(WriteRejection reason, int draft) ->
                 throw new ApiException(
-                        drafts.size() > 1 ? entries.problemFor(reason).forChange(draft) : entries.problemFor(reason));
+                        drafts.size() > 1
+                                ? AgentCalls.problemFor(node, reason).forChange(draft)
+                                : AgentCalls.problemFor(node, reason));
         };
     }
 

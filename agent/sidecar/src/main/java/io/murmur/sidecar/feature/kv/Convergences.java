@@ -7,6 +7,7 @@ import io.murmur.protocol.gossip.Convergence;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
+import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.api.gather.Covered;
 import io.murmur.sidecar.api.gather.GatherRequest;
@@ -37,7 +38,7 @@ record Convergences(Node node) {
             throw new ApiException(Problem.badRequest("keys of scope agent are not replicated"));
         }
         CompletableFuture<Convergence.@Nullable Estimate> pending = node.convergence(key);
-        Convergence.Estimate estimate = Entries.await(pending);
+        Convergence.Estimate estimate = AgentCalls.await(pending);
         View view = node.view();
         Entry entry = view.state().get(key);
         if (estimate == null || entry == null) {
@@ -62,7 +63,7 @@ record Convergences(Node node) {
     }
 
     private boolean isSmall() throws ApiException {
-        Counted counted = Entries.await(node.count()
+        Counted counted = AgentCalls.await(node.count()
                 .copy()
                 .completeOnTimeout(new Counted.Unanswered(), WITHIN.toNanos(), TimeUnit.NANOSECONDS));
         return counted instanceof Counted.Answered(Headcount headcount)

@@ -19,6 +19,7 @@ import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.Encodings;
@@ -30,26 +31,21 @@ import io.murmur.sidecar.feature.kv.EntryDocuments.EntriesDocument;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.feature.kv.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.host.node.Node;
-import io.murmur.sidecar.host.node.NotPersistedException;
 import io.murmur.sidecar.host.node.View;
 import io.murmur.sidecar.host.write.Condition;
 import io.murmur.sidecar.host.write.Creation;
-import io.murmur.sidecar.os.health.Trouble;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads, writes and proves entries. Calls may block, so run them on a virtual thread. */
 public final class Entries {
-    private static final long TIMEOUT_SECONDS = 5;
     private static final long PAGE_BYTES_MAX = 8 << 20;
 
     private final Node node;
@@ -101,7 +97,7 @@ public final class Entries {
             byte[] key, byte[] value, Scope scope, Lifetime lifetime, Condition condition, Creation creation)
             throws ApiException {
         requireKeySize(key);
-        requireAdmitted(node);
+        AgentCalls.requireAdmitted(node);
         if (isLarge(value)) {
             return node.putLarge(key, value, scope, lifetime, condition, creation);
         }
@@ -118,9 +114,9 @@ public final class Entries {
 
     /** Responds to a write once it has finished, with the problems of {@link #awaitEntry} but without blocking. */
     PendingResponse respond(CompletableFuture<Outcome> writing, Function<Entry, ApiResponse> response) {
-        return new PendingResponse(writing, TIMEOUT_SECONDS, () -> {
+        return new PendingResponse(writing, AgentCalls.TIMEOUT_SECONDS, () -> {
             try {
-                return response.apply(written(await(writing, 0)));
+                return response.apply(written(AgentCalls.await(writing, 0)));
             } catch (ApiException e) {
                 return ApiResponse.problem(e.problem());
             }
@@ -134,8 +130,9 @@ public final class Entries {
         }
         CompletableFuture<@Nullable Bytes> fetching = node.content(entry);
         // The fetch continues after the timeout, so a retry may succeed.
-        Bytes bytes =
-                await(fetching.copy().completeOnTimeout(null, TIMEOUT_SECONDS, TimeUnit.SECONDS), 2 * TIMEOUT_SECONDS);
+        Bytes bytes = AgentCalls.await(
+                fetching.copy().completeOnTimeout(null, AgentCalls.TIMEOUT_SECONDS, TimeUnit.SECONDS),
+                2 * AgentCalls.TIMEOUT_SECONDS);
         if (bytes == null) {
             String why = fetching.isDone() ? "no agent that has it responded" : "it is still being fetched";
             throw new ApiException(Problem.of(ProblemKind.ELSEWHERE, why + "; retry later"));
@@ -145,7 +142,7 @@ public final class Entries {
 
     public Entry delete(byte[] key, Scope scope, Condition condition, Creation creation) throws ApiException {
         get(key, scope);
-        requireAdmitted(node);
+        AgentCalls.requireAdmitted(node);
         return awaitEntry(node.writes().delete(key, scope, condition, creation));
     }
 
@@ -154,7 +151,8 @@ public final class Entries {
         if (copies == 1) {
             return;
         }
-        int known = await(node.awaitCopies(entry, copies, within.toNanos()), within.toSeconds() + TIMEOUT_SECONDS);
+        int known = AgentCalls.await(
+                node.awaitCopies(entry, copies, within.toNanos()), within.toSeconds() + AgentCalls.TIMEOUT_SECONDS);
         if (known < copies) {
             throw new ApiException(Problem.copies(known, copies));
         }
@@ -275,14 +273,6 @@ public final class Entries {
         return new Convergences(node).of(keyHash(key, scope), scope, groupOnly);
     }
 
-    /** A write at an agent that the swarm refuses would spread later, even after a revocation and a new identity. */
-    public static void requireAdmitted(Node node) throws ApiException {
-        String reason = node.troubles().reason(Trouble.ADMISSION);
-        if (!reason.isEmpty()) {
-            throw new ApiException(Problem.of(ProblemKind.NOT_ADMITTED, reason));
-        }
-    }
-
     private Hash keyHash(byte[] key, Scope scope) throws ApiException {
         requireKeySize(key);
         return scope.position(key, new Hasher());
@@ -290,18 +280,18 @@ public final class Entries {
 
     private void requireKeySize(byte[] key) throws ApiException {
         if (key.length == 0 || key.length > limits.keyBytesMax()) {
-            throw new ApiException(problemFor(WriteRejection.KEY_SIZE));
+            throw new ApiException(AgentCalls.problemFor(node, WriteRejection.KEY_SIZE));
         }
     }
 
     Entry awaitEntry(CompletableFuture<Outcome> writing) throws ApiException {
-        return written(await(writing));
+        return written(AgentCalls.await(writing));
     }
 
     private Entry written(Outcome outcome) throws ApiException {
         return switch (outcome) {
             case Outcome.Written(Entry entry) -> entry;
-            case Outcome.Rejected(WriteRejection reason) -> throw new ApiException(problemFor(reason));
+            case Outcome.Rejected(WriteRejection reason) -> throw new ApiException(AgentCalls.problemFor(node, reason));
         };
     }
 
@@ -310,53 +300,8 @@ public final class Entries {
      * needed.
      */
     public void awaitWrite(CompletableFuture<@Nullable Outcome> writing) throws ApiException {
-        if (await(writing) instanceof Outcome.Rejected(WriteRejection reason)) {
-            throw new ApiException(problemFor(reason));
+        if (AgentCalls.await(writing) instanceof Outcome.Rejected(WriteRejection reason)) {
+            throw new ApiException(AgentCalls.problemFor(node, reason));
         }
-    }
-
-    /** Waits up to five seconds for a result from the agent, and maps a failure or timeout to a problem. */
-    public static <T extends @Nullable Object> T await(CompletableFuture<T> future) throws ApiException {
-        return await(future, TIMEOUT_SECONDS);
-    }
-
-    private static <T extends @Nullable Object> T await(CompletableFuture<T> future, long seconds) throws ApiException {
-        try {
-            return future.get(seconds, TimeUnit.SECONDS);
-        } catch (TimeoutException | ExecutionException e) {
-            if (e.getCause() instanceof Condition.Unmet unmet) {
-                Problem problem = Preconditions.unmet(unmet.current());
-                throw new ApiException(unmet.isInBatch() ? problem.forChange(unmet.draft()) : problem);
-            }
-            if (e.getCause() instanceof NotPersistedException unsaved) {
-                String detail = String.valueOf(unsaved.getMessage());
-                throw new ApiException(Problem.of(ProblemKind.NOT_SAVED, detail));
-            }
-            throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "it is busy or has stopped"));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the server is stopping"));
-        }
-    }
-
-    public Problem problemFor(WriteRejection reason) {
-        return switch (reason) {
-            case KEY_SIZE ->
-                Problem.of(ProblemKind.KEY_SIZE, "a key must have 1 to " + limits.keyBytesMax() + " bytes");
-            case KEY_OWNER -> Problem.of(ProblemKind.KEY_OWNER, "only its writers may change it");
-            case VALUE_SIZE -> Problem.of(ProblemKind.VALUE_SIZE, "the limit is " + limits.valueBytesMax() + " bytes");
-            case FULL -> Problem.of(ProblemKind.FULL, "delete entries, or raise the agent's limits or memory");
-            case BUSY -> Problem.of(ProblemKind.BUSY, "earlier writes are waiting to be gossiped; retry later");
-            case LEAVING -> Problem.of(ProblemKind.LEAVING, "write to another agent");
-            case CLOCK -> Problem.of(ProblemKind.CLOCK, node.troubles().reason(Trouble.CLOCK));
-            case IDENTITY -> duplicateIdentity();
-        };
-    }
-
-    /** Returns the problem of an agent that is silent because of a duplicate identity, and so cannot spread writes. */
-    public static Problem duplicateIdentity() {
-        return Problem.of(
-                ProblemKind.IDENTITY,
-                "the other agent started first, so this one is silent; stop one of them, or start it once with --new-identity");
     }
 }

@@ -2,10 +2,10 @@ package io.murmur.sidecar.feature.kv;
 
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Version;
+import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.Problem;
-import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.host.write.Condition;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.util.ArrayList;
@@ -73,11 +73,6 @@ record Preconditions(@Nullable Tags match, @Nullable Tags noneMatch) implements 
         return "\"" + Version.text(entry.version()) + "\"";
     }
 
-    static Problem unmet(@Nullable Entry held) {
-        String found = held == null ? "no entry under this key" : "version " + Version.text(held.version());
-        return Problem.of(ProblemKind.PRECONDITION, "this agent holds " + found);
-    }
-
     /** Returns {@link Condition#NONE}, which needs no lookup, if the request has no conditions. */
     Condition asCondition() {
         return match == null && noneMatch == null ? Condition.NONE : this;
@@ -95,7 +90,7 @@ record Preconditions(@Nullable Tags match, @Nullable Tags noneMatch) implements 
     /** Returns whether the client already has this version. Throws if {@code If-Match} fails. */
     boolean isNotModified(Entry held) throws ApiException {
         if (!matches(held)) {
-            throw new ApiException(unmet(held));
+            throw new ApiException(AgentCalls.unmet(held));
         }
         return !holds(held);
     }

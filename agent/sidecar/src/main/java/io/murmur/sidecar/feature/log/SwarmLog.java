@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,7 @@ public final class SwarmLog implements Observer, AutoCloseable {
     private final ScheduledExecutorService executor;
     private volatile boolean joining;
     private volatile @Nullable Node node;
+    private volatile Supplier<DecisionView> decisions = () -> DecisionView.NONE;
 
     public SwarmLog() {
         this(Executors.newSingleThreadScheduledExecutor(
@@ -57,8 +59,9 @@ public final class SwarmLog implements Observer, AutoCloseable {
     }
 
     /** Returns the feature that checks whether the started agent is cut off. */
-    public Feature start(Node started) {
+    public Feature start(Node started, Supplier<DecisionView> published) {
         node = started;
+        decisions = published;
         CutOffWatch watch = new CutOffWatch();
         return Feature.every(1, () -> watch.tick(started.view()));
     }
@@ -78,10 +81,7 @@ public final class SwarmLog implements Observer, AutoCloseable {
 
     /** Called after a delay, so that the published view already contains the question's text. */
     private void onDecision(DecisionEvent event) {
-        Node current = node;
-        DecisionView decisions =
-                current == null ? DecisionView.NONE : current.decisions().view();
-        new DecisionLines(decisions, this::name).log(event);
+        new DecisionLines(decisions.get(), this::name).log(event);
     }
 
     private void onLifecycle(Lifecycle lifecycle) {

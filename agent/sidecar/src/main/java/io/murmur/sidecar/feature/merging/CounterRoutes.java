@@ -13,6 +13,7 @@ import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.state.Entry;
 import io.murmur.schema.MurmurAttributes.MergingKind;
 import io.murmur.schema.MurmurAttributes.MergingOutcome;
+import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
@@ -24,7 +25,6 @@ import io.murmur.sidecar.api.http.Parameter;
 import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
-import io.murmur.sidecar.feature.kv.Entries;
 import io.murmur.sidecar.feature.merging.CounterDocuments.AddedDocument;
 import io.murmur.sidecar.feature.merging.CounterDocuments.AdditionDocument;
 import io.murmur.sidecar.feature.merging.CounterDocuments.CounterDocument;
@@ -142,7 +142,7 @@ public final class CounterRoutes implements Feature {
     private View currentView(String name) throws ApiException {
         long wanted = accepted.get();
         if (flushed.get() < wanted) {
-            Entries.await(node.flushCounters());
+            AgentCalls.await(node.flush());
             flushed.accumulateAndGet(wanted, Math::max);
         }
         return requests.view(ValueKind.COUNTER, name);
@@ -156,7 +156,7 @@ public final class CounterRoutes implements Feature {
         AddedDocument added = add(name, Objects.requireNonNull(addition.amount()), addition.id());
         try {
             if (node.config().store().sync() == Config.Sync.ALWAYS) {
-                Entries.await(node.flushCounters());
+                AgentCalls.await(node.flush());
             } else {
                 accepted.incrementAndGet();
             }
@@ -188,10 +188,10 @@ public final class CounterRoutes implements Feature {
     private AddedDocument add(String name, long amount, @Nullable String id) throws ApiException {
         MergingOutcome result = MergingOutcome.REFUSED;
         try {
-            Entries.requireAdmitted(node);
+            AgentCalls.requireAdmitted(node);
             AddedDocument added = document(
                     name,
-                    Entries.await(
+                    AgentCalls.await(
                             node.write((agent, now) -> MergingValues.of(agent).add(agent, now, name, amount, id))));
             result = MergingOutcome.APPLIED;
             return added;
@@ -212,7 +212,7 @@ public final class CounterRoutes implements Feature {
                 throw MergingRequests.wrongKind(ValueKind.COUNTER, name, actual);
             case AddOutcome.Exceeded(AddOutcome.Limit limit) -> throw new ApiException(exceeded(name, limit));
             case AddOutcome.Rejected(WriteRejection reason) ->
-                throw new ApiException(requests.entries().problemFor(reason));
+                throw new ApiException(AgentCalls.problemFor(node, reason));
         };
     }
 
@@ -241,7 +241,7 @@ public final class CounterRoutes implements Feature {
     @Override
     public void close() {
         if (flushed.get() < accepted.get() && node.running()) {
-            node.flushCounters().orTimeout(CLOSE_SECONDS, TimeUnit.SECONDS).join();
+            node.flush().orTimeout(CLOSE_SECONDS, TimeUnit.SECONDS).join();
         }
     }
 }

@@ -12,6 +12,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.schema.MurmurAttributes.MergingKind;
 import io.murmur.schema.MurmurAttributes.MergingOutcome;
+import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
@@ -124,8 +125,8 @@ public record MergingRequests(Node node, Entries entries, FeatureSignals signals
     List<Entry> write(ValueChange change, Creation creation) throws ApiException {
         MergingOutcome result = MergingOutcome.REFUSED;
         try {
-            Entries.requireAdmitted(node);
-            ChangeOutcome outcome = Entries.await(
+            AgentCalls.requireAdmitted(node);
+            ChangeOutcome outcome = AgentCalls.await(
                     node.write((agent, now) -> MergingValues.of(agent).apply(agent, now, change, creation.at(now))));
             List<Entry> written = entriesOf(change, outcome);
             result = MergingOutcome.APPLIED;
@@ -155,7 +156,7 @@ public record MergingRequests(Node node, Entries entries, FeatureSignals signals
             case VALUE_SIZE ->
                 Problem.of(ProblemKind.VALUE_SIZE, "the limit is " + Math.max(0, valueBytesMax) + " bytes");
             case KEY_SIZE -> Problem.of(ProblemKind.KEY_SIZE, "limits.key is too low for this name and element");
-            default -> entries.problemFor(reason);
+            default -> AgentCalls.problemFor(node, reason);
         };
     }
 

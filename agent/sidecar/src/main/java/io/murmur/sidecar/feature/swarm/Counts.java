@@ -2,12 +2,12 @@ package io.murmur.sidecar.feature.swarm;
 
 import io.murmur.hierarchical.query.gather.question.HolderQuery;
 import io.murmur.hierarchical.tree.group.Headcount;
-import io.murmur.hierarchical.tree.bridge.FlatEvidence;
 import io.murmur.hierarchical.tree.model.Summary;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
+import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.gather.Covered;
 import io.murmur.sidecar.api.gather.GatherRequest;
 import io.murmur.sidecar.api.http.ApiException;
@@ -27,7 +27,7 @@ public record Counts(Node node, Entries entries) {
 
     /** Counts the swarm. */
     public CountDocument count() throws ApiException {
-        return document(Entries.await(node.count()), null, null);
+        return document(AgentCalls.await(node.count()), null, null);
     }
 
     /** Counts the swarm, and the agents that have this agent's version of a swarm-scoped key, or a later one. */
@@ -36,7 +36,7 @@ public record Counts(Node node, Entries entries) {
         CompletableFuture<Counted> counted = node.count();
         Covered<Integer> holders =
                 node.config().hierarchical() ? gather.run(node, new HolderQuery(entry.key(), entry.version())) : null;
-        return document(Entries.await(counted), Version.text(entry.version()), holders);
+        return document(AgentCalls.await(counted), Version.text(entry.version()), holders);
     }
 
     private CountDocument document(Counted counted, @Nullable String version, @Nullable Covered<Integer> holders)

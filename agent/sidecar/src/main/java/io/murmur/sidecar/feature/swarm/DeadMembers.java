@@ -4,6 +4,7 @@ import io.murmur.hierarchical.query.gather.question.ForgetQuery;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
+import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.gather.Covered;
 import io.murmur.sidecar.api.gather.GatherRequest;
 import io.murmur.sidecar.api.gather.RecentGathers;
@@ -11,7 +12,6 @@ import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
-import io.murmur.sidecar.feature.kv.Entries;
 import io.murmur.sidecar.host.node.Node;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -40,7 +40,7 @@ record DeadMembers(Node node) {
             throw unknown(id);
         }
         requireNotSilent();
-        if (!Entries.await(node.dismiss(parsed))) {
+        if (!AgentCalls.await(node.dismiss(parsed))) {
             throw notDead(known);
         }
         return known.with(Status.LEFT);
@@ -65,7 +65,7 @@ record DeadMembers(Node node) {
 
     private void requireNotSilent() throws ApiException {
         if (node.view().lifecycle() == Lifecycle.SILENT) {
-            throw new ApiException(Entries.duplicateIdentity());
+            throw new ApiException(AgentCalls.duplicateIdentity());
         }
     }
 

@@ -1,6 +1,5 @@
 package io.murmur.sidecar.feature.swarm;
 
-import java.util.stream.Stream;
 import static io.murmur.sidecar.api.http.Encodings.hex;
 import static io.murmur.sidecar.api.http.Encodings.lower;
 
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON documents of members. */
@@ -142,9 +142,7 @@ public final class MemberDocuments {
             String kind, String witness, @Nullable String agent) {
         static LegacyDocument of(FlatEvidence evidence) {
             return new LegacyDocument(
-                    "flat",
-                    hex(evidence.witness()),
-                    evidence.agent() == 0 ? null : hex(evidence.agent()));
+                    "flat", hex(evidence.witness()), evidence.agent() == 0 ? null : hex(evidence.agent()));
         }
     }
 }

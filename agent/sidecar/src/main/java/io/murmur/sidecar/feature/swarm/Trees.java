@@ -9,12 +9,12 @@ import io.murmur.hierarchical.tree.model.Summary;
 import io.murmur.hierarchical.tree.wire.Ids;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
+import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.LatestValueStream.Snapshot;
 import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
-import io.murmur.sidecar.feature.kv.Entries;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.LostDocument;
 import io.murmur.sidecar.feature.swarm.TreeDocuments.GroupDocument;
 import io.murmur.sidecar.feature.swarm.TreeDocuments.LeaderDocument;
@@ -73,7 +73,7 @@ record Trees(Node node) {
 
     private LeaderDocument leader(TreeView tree, boolean top) {
         Leadership leadership = leadership(tree, top);
-        boolean acts = leadership.acts(node.nowNanos());
+        boolean acts = leadership.holdsLease(node.nowNanos());
         Descriptor unit = top ? tree.tree().unit(tree.leader().level()) : null;
         return new LeaderDocument(
                 leadership.group() == 0 ? null : Encodings.hex(leadership.group()),
@@ -93,7 +93,7 @@ record Trees(Node node) {
                 .filter(group -> Encodings.hex(group.group()).equalsIgnoreCase(id))
                 .findFirst()
                 .orElse(null);
-        if (lost == null || !Entries.await(node.forgetGroup(lost.group()))) {
+        if (lost == null || !AgentCalls.await(node.forgetGroup(lost.group()))) {
             throw new ApiException(Problem.notFound("no lost group has the id " + id + "; see `murmur doctor`"));
         }
         return LostDocument.of(lost);
@@ -118,7 +118,7 @@ record Trees(Node node) {
 
     /** Describes a group that this agent is a member of. */
     private GroupDocument joined(TreeView.GroupView membership, @Nullable Descriptor group) {
-        boolean acts = membership.acts(node.nowNanos());
+        boolean acts = membership.holdsLease(node.nowNanos());
         boolean leads = membership.state() == ElectionState.LEADER;
         return new GroupDocument(
                 membership.level(),

@@ -35,6 +35,7 @@ import io.murmur.telemetry.metric.SwarmGauges;
 import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;
 import io.murmur.telemetry.vocabulary.Loss;
+import io.murmur.voting.chain.DecisionView;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.exporter.prometheus.PrometheusHttpServer;
 import io.opentelemetry.instrumentation.runtimetelemetry.RuntimeTelemetry;
@@ -143,8 +144,8 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
     }
 
     /** Starts reporting the node's state, members, lost groups, decisions and swarm patterns. */
-    public void start(Node node) {
-        telemetry.observeDecisions(node.decisions()::view);
+    public void start(Node node, Supplier<DecisionView> decisions) {
+        telemetry.observeDecisions(decisions);
         telemetry.observeState(() -> {
             View view = node.view();
             return AgentSnapshot.of(agent, view.state(), view.roster(), view.tree(), node.nowNanos());

@@ -1,13 +1,12 @@
 package io.murmur.sidecar.feature.voting;
 
 import io.murmur.protocol.roster.Member;
+import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.gather.MemberFinder;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
-import io.murmur.sidecar.feature.kv.Entries;
-import io.murmur.sidecar.host.node.Node;
 import io.murmur.voting.agreement.Block;
 import io.murmur.voting.chain.DecisionView;
 import io.murmur.voting.countersign.Collected;
@@ -18,7 +17,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Waits for the countersignatures of one block, and explains why they are missing. */
-record CountersignatureRequest(Node node, Block block) {
+record CountersignatureRequest(Voting voting, Block block) {
 
     private static final int NAMED_MAX = 20;
 
@@ -26,7 +25,7 @@ record CountersignatureRequest(Node node, Block block) {
     Collected.Complete await(Duration within) throws ApiException {
         long deadlineNanos = System.nanoTime() + within.toNanos();
         while (true) {
-            DecisionView seen = node.decisions().view();
+            DecisionView seen = voting.board().view();
             long leftNanos = Math.max(0, deadlineNanos - System.nanoTime());
             switch (collect(leftNanos)) {
                 case Collected.Complete complete -> {
@@ -41,14 +40,14 @@ record CountersignatureRequest(Node node, Block block) {
 
     /** Starts or extends the collection, and returns its state. */
     Collected collect(long waitNanos) throws ApiException {
-        return Entries.await(
-                node.decide((decisions, now) -> decisions.collectCountersignatures(now, block, waitNanos)));
+        return AgentCalls.await(
+                voting.decide((decisions, now) -> decisions.collectCountersignatures(now, block, waitNanos)));
     }
 
     @SuppressWarnings("ReferenceEquality") // a quorum of countersignatures publishes a new view, which may be equal
     private void awaitChange(DecisionView seen, long timeoutNanos) throws ApiException {
         try {
-            Object _ = node.decisions().await(view -> view == seen ? null : view, timeoutNanos);
+            Object _ = voting.board().await(view -> view == seen ? null : view, timeoutNanos);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the server is stopping"));
@@ -73,7 +72,7 @@ record CountersignatureRequest(Node node, Block block) {
     private Problem problem(Collected.Pending pending) throws ApiException {
         List<Collected.Absent> named =
                 pending.missing().stream().limit(NAMED_MAX).toList();
-        Map<Long, Member> members = new MemberFinder(node)
+        Map<Long, Member> members = new MemberFinder(voting.node())
                 .byId(named.stream().map(Collected.Absent::agent).collect(Collectors.toSet()));
         String voters = named.stream()
                 .map(each -> describe(each, members.get(each.agent())))

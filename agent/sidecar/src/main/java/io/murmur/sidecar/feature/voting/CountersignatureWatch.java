@@ -31,7 +31,7 @@ final class CountersignatureWatch implements PolledWatches.Source {
 
     private CountersignatureWatch(CountersignatureRequest request) {
         this.request = request;
-        this.members = new MemberFinder(request.node());
+        this.members = new MemberFinder(request.voting().node());
     }
 
     /** Starts the collection, so that a refusal is the response to the request. */

@@ -33,7 +33,6 @@ import io.murmur.sidecar.feature.voting.DecisionDocuments.QuestionsDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.TrailDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.VotersDocument;
 import io.murmur.sidecar.feature.voting.FactorDocuments.SupportDocument;
-import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.trust.access.AccessRole;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -45,11 +44,11 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
     private static final Parameter QUESTION = Parameter.query(
             "question", "Only the question whose id starts with this. A result that exists already is sent at once.");
 
-    public static DecisionRoutes of(Node node, Entries entries) {
+    public static DecisionRoutes of(Voting voting, Entries entries) {
         return new DecisionRoutes(
-                new QuestionRequests(node, entries),
-                new VoterRequests(node, entries),
-                new SupportRequests(node, entries));
+                new QuestionRequests(voting, entries),
+                new VoterRequests(voting, entries),
+                new SupportRequests(voting, entries));
     }
 
     @Override

@@ -12,6 +12,7 @@ import static io.murmur.sidecar.api.http.ProblemKind.WATCHERS;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
+import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
@@ -53,14 +54,16 @@ public final class PostQuantumRoutes implements Feature {
             Duration.ofMinutes(1),
             "10s");
 
+    private final Voting voting;
     private final Node node;
     private final Entries entries;
     private final OwnerKey identity;
     private final VotingPreconditions needs;
     private final PolledWatches watches;
 
-    public PostQuantumRoutes(Node node, Entries entries, OwnerKey identity) {
-        this.node = node;
+    public PostQuantumRoutes(Voting voting, Entries entries, OwnerKey identity) {
+        this.voting = voting;
+        this.node = voting.node();
         this.entries = entries;
         this.identity = identity;
         this.needs = new VotingPreconditions(node);
@@ -123,7 +126,7 @@ public final class PostQuantumRoutes implements Feature {
             throw new ApiException(Problem.of(
                     ProblemKind.VALUE_SIZE, "the limit for inline values must be at least " + value.length + " bytes"));
         }
-        byte[] key = Entries.await(node.decide((decisions, now) -> decisions.attestationKey(attestation)));
+        byte[] key = AgentCalls.await(voting.decide((decisions, now) -> decisions.attestationKey(attestation)));
         var _ = entries.put(key, value, Scope.SWARM, Condition.NONE, request.creation());
         List<Hash> keys = attestation.fingerprints();
         return new AttestationDocument(keys.size(), keys.size() - Collections.frequency(keys, Hash.ZERO));
@@ -139,19 +142,19 @@ public final class PostQuantumRoutes implements Feature {
     }
 
     private DecisionProof proof(ApiRequest request) throws ApiException {
-        return new QuestionRequests(node, entries).proof(new String(request.key(), StandardCharsets.UTF_8));
+        return new QuestionRequests(voting, entries).proof(new String(request.key(), StandardCharsets.UTF_8));
     }
 
     private ApiResponse watch(ApiRequest request) throws ApiException {
         Block block = proof(request).certificate().block();
-        return watches.watch(block.hash(), CountersignatureWatch.start(new CountersignatureRequest(node, block)));
+        return watches.watch(block.hash(), CountersignatureWatch.start(new CountersignatureRequest(voting, block)));
     }
 
     private CertificateDocument certificate(ApiRequest request) throws ApiException {
         Duration within = request.duration(WITHIN);
         DecisionProof proof = proof(request);
         Collected.Complete collected =
-                new CountersignatureRequest(node, proof.certificate().block()).await(within);
+                new CountersignatureRequest(voting, proof.certificate().block()).await(within);
         DecisionProof fromAttested =
                 new DecisionProof(collected.trail(), proof.questionKey(), proof.encodedQuestion(), proof.certificate());
         return new CertificateDocument(SwarmFile.CERTIFICATE.text(fromAttested)

@@ -5,6 +5,7 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.Encodings;
@@ -36,19 +37,21 @@ import org.jspecify.annotations.Nullable;
 /** Handles the requests that ask, read, answer and cancel questions. */
 final class QuestionRequests {
 
+    private final Voting voting;
     private final Node node;
     private final Entries entries;
     private final VotingPreconditions needs;
 
-    QuestionRequests(Node node, Entries entries) {
-        this.node = node;
+    QuestionRequests(Voting voting, Entries entries) {
+        this.voting = voting;
+        this.node = voting.node();
         this.entries = entries;
         this.needs = new VotingPreconditions(node);
     }
 
     QuestionsDocument list() throws ApiException {
         needs.requireAuthority();
-        return QuestionFinder.describe(node.decisions().view());
+        return QuestionFinder.describe(voting.board().view());
     }
 
     ApiResponse watch(@Nullable String id) throws ApiException {
@@ -57,7 +60,7 @@ final class QuestionRequests {
             throw new ApiException(Problem.badRequest("question must be the id of a question, or its first digits"));
         }
         return QuestionStream.response(
-                node.decisions(),
+                voting.board(),
                 id == null ? "" : id.toLowerCase(Locale.ROOT),
                 node.config().api().heartbeat().nanos());
     }
@@ -68,13 +71,13 @@ final class QuestionRequests {
         if (wait.isPositive()) {
             await(id, wait.toNanos());
         }
-        DecisionView view = node.decisions().view();
+        DecisionView view = voting.board().view();
         return QuestionFinder.describe(view, find(view, id));
     }
 
     private void await(String id, long timeoutNanos) throws ApiException {
         try {
-            Object _ = node.decisions().await(view -> closed(view, id), timeoutNanos);
+            Object _ = voting.board().await(view -> closed(view, id), timeoutNanos);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the server is stopping"));
@@ -106,10 +109,10 @@ final class QuestionRequests {
     }
 
     QuestionDocument ask(byte[] body, Creation creation) throws ApiException {
-        needs.requireVoters();
+        needs.requireVoters(voting.board());
         Bytes question =
                 QuestionBodies.question(body, node.wallMillis(node.nowNanos())).encode();
-        byte[] key = Entries.await(node.decide((decisions, now) ->
+        byte[] key = AgentCalls.await(voting.decide((decisions, now) ->
                 decisions.mayAsk() ? decisions.questionKey(UUID.randomUUID().toString()) : new byte[0]));
         if (key.length == 0) {
             throw new ApiException(Problem.of(
@@ -117,23 +120,23 @@ final class QuestionRequests {
                     "wait for a result or cancel a question; a non-voter may ask once a second"));
         }
         var _ = entries.put(key, question.toArray(), Scope.SWARM, Condition.NONE, creation);
-        DecisionView view = node.decisions().view();
+        DecisionView view = voting.board().view();
         return QuestionFinder.describe(
                 view, find(view, Question.id(key, question, new Hasher()).hex()));
     }
 
     /** Withdraws a question. The voters must agree on the cancellation, so the result follows later. */
     QuestionDocument cancel(String id, Creation creation) throws ApiException {
-        needs.requireVoters();
-        DecisionView view = node.decisions().view();
+        needs.requireVoters(voting.board());
+        DecisionView view = voting.board().view();
         Open open = findOpen(view, id);
         AskedQuestion asked = open.poll().asked();
         if (asked.author() != node.self().id()) {
             String author = Encodings.hex(asked.author());
             throw new ApiException(Problem.of(ProblemKind.KEY_OWNER, "only agent " + author + " can cancel it"));
         }
-        Optional<Bytes> withdrawal =
-                Entries.await(node.decide((decisions, now) -> Optional.ofNullable(decisions.cancellation(asked.id()))));
+        Optional<Bytes> withdrawal = AgentCalls.await(
+                voting.decide((decisions, now) -> Optional.ofNullable(decisions.cancellation(asked.id()))));
         if (withdrawal.isEmpty()) {
             throw new ApiException(Problem.of(ProblemKind.CLOSED, "the result preceded the cancellation"));
         }
@@ -142,19 +145,19 @@ final class QuestionRequests {
     }
 
     QuestionDocument answer(String id, byte[] body) throws ApiException {
-        needs.requireVoters();
+        needs.requireVoters(voting.board());
         if (node.view().lifecycle() == Lifecycle.SILENT) {
-            throw new ApiException(Entries.duplicateIdentity());
+            throw new ApiException(AgentCalls.duplicateIdentity());
         }
-        Open open = findOpen(node.decisions().view(), id);
+        Open open = findOpen(voting.board().view(), id);
         int choice = QuestionBodies.choice(body, open.poll().asked().question());
         Hash question = open.id();
-        VoteOutcome outcome = Entries.await(node.vote(question, choice));
+        VoteOutcome outcome = AgentCalls.await(voting.vote(question, choice));
         Problem problem = problem(outcome);
         if (problem != null) {
             throw new ApiException(problem);
         }
-        DecisionView view = node.decisions().view();
+        DecisionView view = voting.board().view();
         return QuestionFinder.describe(view, find(view, question.hex()));
     }
 
@@ -180,8 +183,8 @@ final class QuestionRequests {
     }
 
     DecisionProof proof(String id) throws ApiException {
-        needs.requireVoters();
-        DecisionView view = node.decisions().view();
+        needs.requireVoters(voting.board());
+        DecisionView view = voting.board().view();
         if (!(find(view, id) instanceof Closed closed)) {
             throw new ApiException(Problem.notFound("the question has no result yet"));
         }

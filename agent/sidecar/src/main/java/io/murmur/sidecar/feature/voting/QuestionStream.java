@@ -6,7 +6,6 @@ import io.murmur.sidecar.api.http.ChangeStream;
 import io.murmur.sidecar.api.http.EventStream;
 import io.murmur.sidecar.feature.voting.QuestionFinder.Closed;
 import io.murmur.sidecar.feature.voting.QuestionFinder.Finding;
-import io.murmur.sidecar.host.node.DecisionBoard;
 import io.murmur.voting.chain.DecisionView;
 import java.util.HashSet;
 import java.util.Set;

@@ -3,6 +3,7 @@ package io.murmur.sidecar.feature.voting;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Scope;
+import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.gather.MemberFinder;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Encodings;
@@ -11,7 +12,6 @@ import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.feature.kv.Entries;
 import io.murmur.sidecar.feature.voting.FactorDocuments.SupportDocument;
 import io.murmur.sidecar.feature.voting.FactorDocuments.SupporterDocument;
-import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.write.Condition;
 import io.murmur.sidecar.host.write.Creation;
 import io.murmur.sidecar.trust.authority.SwarmFile;
@@ -25,16 +25,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Handles the request that collects the voters' support for weight factors. */
-record SupportRequests(Node node, Entries entries) {
+record SupportRequests(Voting voting, Entries entries) {
     SupportDocument collect(Duration wait, Creation creation) throws ApiException {
-        new VotingPreconditions(node).requireAuthority();
-        byte[] key =
-                Entries.await(node.decide((decisions, now) -> decisions.survey().requestKey()));
-        byte[] request =
-                Entries.await(node.decide((decisions, now) -> decisions.survey().request()));
+        new VotingPreconditions(voting.node()).requireAuthority();
+        byte[] key = AgentCalls.await(
+                voting.decide((decisions, now) -> decisions.survey().requestKey()));
+        byte[] request = AgentCalls.await(
+                voting.decide((decisions, now) -> decisions.survey().request()));
         var _ = entries.put(key, request, Scope.SWARM, Condition.NONE, creation);
         try {
-            Boolean _ = node.decisions().await(_ -> isPending() ? null : true, wait.toNanos());
+            Boolean _ = voting.board().await(_ -> isPending() ? null : true, wait.toNanos());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the server is stopping"));
@@ -51,7 +51,8 @@ record SupportRequests(Node node, Entries entries) {
     }
 
     private Responses responses() throws ApiException {
-        return Entries.await(node.decide((decisions, now) -> decisions.survey().responses()));
+        return AgentCalls.await(
+                voting.decide((decisions, now) -> decisions.survey().responses()));
     }
 
     private SupportDocument describe(Responses responses) throws ApiException {
@@ -61,7 +62,7 @@ record SupportRequests(Node node, Entries entries) {
                 .statements()
                 .forEach(each ->
                         supports.put(OwnerKey.idOf(each.key()), each.isAuthentic(new VoteSignatures(), new Hasher())));
-        Map<Long, Member> members = new MemberFinder(node).byId(supports.keySet());
+        Map<Long, Member> members = new MemberFinder(voting.node()).byId(supports.keySet());
         List<SupporterDocument> agents = new ArrayList<>();
         supports.forEach((id, does) -> {
             Member member = members.get(id);

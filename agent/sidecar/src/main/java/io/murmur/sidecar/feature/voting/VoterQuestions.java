@@ -2,7 +2,6 @@ package io.murmur.sidecar.feature.voting;
 
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.sidecar.feature.event.QuestionSource;
-import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.voting.chain.DecisionView;
 import io.murmur.voting.chain.VoteOutcome;
@@ -14,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The questions that await this agent's vote as a named voter. */
-public record VoterQuestions(Node node) implements QuestionSource {
+public record VoterQuestions(Voting voting) implements QuestionSource {
     @Override
     public String electorate() {
         return "voters";
@@ -23,7 +22,7 @@ public record VoterQuestions(Node node) implements QuestionSource {
     /** Questions of voters come first, so that non-voters cannot delay them. */
     @Override
     public List<Unanswered> unanswered() {
-        DecisionView view = node.decisions().view();
+        DecisionView view = voting.board().view();
         SignedEpoch current = view.currentEpoch();
         if (current == null || view.self() < 0 || view.open().isEmpty()) {
             return List.of();
@@ -43,7 +42,7 @@ public record VoterQuestions(Node node) implements QuestionSource {
 
     @Override
     public VoteOutcome vote(Hash question, int choice) {
-        return node.vote(question, choice)
+        return voting.vote(question, choice)
                 .exceptionally(notRunning -> VoteOutcome.NOT_SAVED)
                 .join();
     }

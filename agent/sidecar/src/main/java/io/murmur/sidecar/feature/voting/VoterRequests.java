@@ -3,6 +3,7 @@ package io.murmur.sidecar.feature.voting;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.gather.MemberFinder;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiResponse;
@@ -37,14 +38,16 @@ import java.util.stream.IntStream;
 final class VoterRequests {
     static final String EVENT = "voters";
 
+    private final Voting voting;
     private final Node node;
     private final Entries entries;
     private final VotingPreconditions needs;
     private final MemberFinder members;
     private final PolledWatches watches;
 
-    VoterRequests(Node node, Entries entries) {
-        this.node = node;
+    VoterRequests(Voting voting, Entries entries) {
+        this.voting = voting;
+        this.node = voting.node();
         this.entries = entries;
         this.needs = new VotingPreconditions(node);
         this.members = new MemberFinder(node);
@@ -53,7 +56,7 @@ final class VoterRequests {
 
     private VoterFinder finder() throws ApiException {
         boolean isStalled = !node.troubles().reason(Trouble.QUORUM).isEmpty();
-        DecisionView view = node.decisions().view();
+        DecisionView view = voting.board().view();
         return new VoterFinder(view, node.view(), members.byId(VoterFinder.ids(view)), isStalled);
     }
 
@@ -73,16 +76,16 @@ final class VoterRequests {
 
     /** Returns the proof of the current voter set, for the authority. */
     TrailDocument trail() throws ApiException {
-        needs.requireVoters();
-        DecisionView view = node.decisions().view();
+        needs.requireVoters(voting.board());
+        DecisionView view = voting.board().view();
         EpochTrail trail = VotingPreconditions.requireTrail(view, view.epochs().lastKey());
         return new TrailDocument(SwarmFile.VOTERS.text(trail));
     }
 
     /** Returns the proof that a voter signed conflicting messages. */
     EvidenceDocument evidence(String voter) throws ApiException {
-        needs.requireVoters();
-        DecisionView view = node.decisions().view();
+        needs.requireVoters(voting.board());
+        DecisionView view = voting.board().view();
         Bytes key = finder().key(voter);
         if (key == null) {
             throw new ApiException(Problem.notFound("there is no voter \"" + voter + "\""));
@@ -101,7 +104,7 @@ final class VoterRequests {
         SignedEpoch founding = founding(body);
         needs.requireSigned(authority -> founding.isSignedBy(authority, new VoteSignatures(), new Hasher()));
         Epoch epoch = founding.epoch();
-        DecisionView view = node.decisions().view();
+        DecisionView view = voting.board().view();
         Epoch named = view.named();
         StartedEpoch started = view.epochs().get(epoch.number());
         boolean hasStarted =
@@ -116,7 +119,7 @@ final class VoterRequests {
                                     + " if they have permanently lost their quorum, start over with a new authority"));
         }
         if (!isKnown) {
-            byte[] key = Entries.await(node.decide((decisions, now) -> decisions.epochKey(epoch)));
+            byte[] key = AgentCalls.await(voting.decide((decisions, now) -> decisions.epochKey(epoch)));
             var _ = entries.put(key, founding.encode().toArray(), Scope.SWARM, Condition.NONE, creation);
         }
         return QuestionFinder.epoch(epoch, self(epoch));

@@ -21,9 +21,9 @@ public record VotingPreconditions(Node node) {
     }
 
     /** Rejects the request if no authority is configured, or no voter set is known. */
-    void requireVoters() throws ApiException {
+    void requireVoters(DecisionBoard board) throws ApiException {
         requireAuthority();
-        if (node.decisions().view().currentEpoch() == null) {
+        if (board.view().currentEpoch() == null) {
             throw new ApiException(Problem.of(
                     ProblemKind.NO_VOTERS,
                     "sign a voter set with `murmur ca found`, and publish it with `murmur found`"));

@@ -133,7 +133,7 @@ final class BackgroundTasks implements Observer {
             return;
         }
         if (node.view().parts().count(ValueKind.COUNTER) > 0) {
-            node.flushCounters()
+            node.flush()
                     .orTimeout(FLUSH_MILLIS, TimeUnit.MILLISECONDS)
                     .exceptionally(_ -> false)
                     .join();

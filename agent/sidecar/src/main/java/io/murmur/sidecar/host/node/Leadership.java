@@ -30,7 +30,7 @@ public record Leadership(long group, long leader, long term, long actsUntilNanos
     }
 
     /** Returns whether this agent may act as leader at the given time. */
-    public boolean acts(long nowNanos) {
+    public boolean holdsLease(long nowNanos) {
         return nowNanos < actsUntilNanos;
     }
 }

@@ -71,7 +71,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     private final WriteQueue writes;
     private final EventLoop loop;
     private final TreeViewCache treeCache = new TreeViewCache();
-    private final DecisionBoard decisions = new DecisionBoard();
+    private final Protocols protocols;
     private final List<Runnable> leadershipListeners = new CopyOnWriteArrayList<>();
     private final DeferredWork deferred = new DeferredWork(clock, this::verifySeals);
     private final SealWorker seals = new SealWorker();
@@ -83,8 +83,16 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     private volatile @Nullable View view;
 
     /** Binds the socket. Datagrams are ignored until {@link #start}. */
-    NettyHost(Config config, Keyring keyring, Admission admission, Store store, EventLoop loop, Observer observer)
+    NettyHost(
+            Config config,
+            Keyring keyring,
+            Admission admission,
+            Store store,
+            EventLoop loop,
+            Observer observer,
+            Protocols protocols)
             throws InterruptedException {
+        this.protocols = protocols;
         Config.Transport transport = config.transport();
         int mtu = transport.mtu().intBytes();
         this.observer = observer;
@@ -95,7 +103,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         this.plain = new byte[Envelope.STAMP_BYTES + mtu - Envelope.OVERHEAD_BYTES];
         this.channel = new SecureChannel(
                 config, new SecureChannel.Keys(keyring, owner, admission), clock, this::transmit, observer);
-        this.timers = new LoopTimers(loop, clock, this::fire, this::settle);
+        this.timers = new LoopTimers(loop, clock, this::fire, this::afterInput);
         this.lag = new InputLag(loop);
         this.time = new Timekeeper(clock, timers::wake);
         this.port = DatagramPort.open(
@@ -145,7 +153,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         }
         running.start(time.now(running), seeds);
         running.restoreDead(time.now(running), restored.dead());
-        settle();
+        afterInput();
     }
 
     /** Applies the reloadable settings and keys. */
@@ -170,10 +178,6 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     }
 
     /** Returns the published questions and results. Thread-safe. */
-    DecisionBoard decisions() {
-        return decisions;
-    }
-
     /** A call into the kernel. */
     interface Command<T> {
         T on(Agent agent, long nowNanos);
@@ -183,7 +187,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     <T> T command(Command<T> command) {
         Agent running = running();
         T result = command.on(running, time.now(running));
-        settle();
+        afterInput();
         return result;
     }
 
@@ -191,7 +195,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     <T> void write(Command<T> write, CompletableFuture<T> outcome) {
         Agent running = running();
         writes.add(running, write, outcome, time.now(running));
-        settle();
+        afterInput();
         scheduleWriteTimeout();
     }
 
@@ -206,7 +210,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
 
     private void onWriteTimeout() {
         writeTimeoutScheduled = false;
-        settle();
+        afterInput();
         scheduleWriteTimeout();
     }
 
@@ -296,7 +300,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
             var _ = loop.schedule(
                     () -> {
                         drainDeferred();
-                        settle();
+                        afterInput();
                     },
                     0,
                     TimeUnit.NANOSECONDS);
@@ -317,7 +321,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         if (!draining) {
             drainDeferred();
         }
-        settle();
+        afterInput();
     }
 
     private void fire(long token, long lateNanos) {
@@ -339,7 +343,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
      * flushes the socket. In this order, an observer can read a change as soon as it is notified, and a leader that
      * hands over stops appearing as leader before its successor hears of it.
      */
-    private void settle() {
+    private void afterInput() {
         Agent running = agent;
         if (running != null) {
             writes.drain(running, time.now(running));
@@ -351,7 +355,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     }
 
     private void publishView(Agent running) {
-        decisions.refresh(running);
+        protocols.publish(running);
         View previous = view;
         TreeView tree = treeCache.get(running, clock.getAsLong());
         if (previous == null || !previous.isCurrent(running, tree)) {
@@ -403,8 +407,8 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     // --- outputs ---------------------------------------------------------------------------------------------------
 
     @Override
-    public DatagramWriter lend(Endpoint to) {
-        writer.lend(plain, Envelope.STAMP_BYTES, plain.length - Envelope.STAMP_BYTES);
+    public DatagramWriter borrowBuffer(Endpoint to) {
+        writer.wrap(plain, Envelope.STAMP_BYTES, plain.length - Envelope.STAMP_BYTES);
         return writer;
     }
 

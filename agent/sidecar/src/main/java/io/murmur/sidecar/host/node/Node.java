@@ -32,16 +32,12 @@ import io.murmur.sidecar.trust.pair.Admission;
 import io.murmur.sidecar.trust.pair.HostChannel;
 import io.murmur.sidecar.trust.security.Keyring;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import io.murmur.voting.Decisions;
-import io.murmur.voting.census.Censuses;
-import io.murmur.voting.chain.VoteOutcome;
 import io.netty.channel.EventLoop;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The thread-safe facade of a running agent. Commands run on the agent's event loop and return futures. */
@@ -93,6 +89,19 @@ public final class Node implements AutoCloseable {
         this.left = observers.left();
     }
 
+    /** Starts an agent that runs only the basic protocols. */
+    public static Node start(
+            Config config,
+            Keyring keyring,
+            Store store,
+            EventLoop loop,
+            List<Observer> observers,
+            Troubles troubles,
+            Admission admission)
+            throws InterruptedException {
+        return start(config, keyring, store, loop, observers, troubles, admission, Protocols.BASIC);
+    }
+
     /**
      * Starts an agent. On return, its socket is bound and it is contacting its seeds.
      *
@@ -107,18 +116,19 @@ public final class Node implements AutoCloseable {
             EventLoop loop,
             List<Observer> observers,
             Troubles troubles,
-            Admission admission)
+            Admission admission,
+            Protocols protocols)
             throws InterruptedException {
         NodeObservers own = NodeObservers.of(config, store, troubles);
         RestoredState restored = store.restored();
-        NettyHost host = new NettyHost(config, keyring, admission, store, loop, own.after(observers, config, troubles));
+        NettyHost host = new NettyHost(
+                config, keyring, admission, store, loop, own.after(observers, config, troubles), protocols);
         try {
             SeedList first = own.seeds().resolve();
             AdvertisedAddress address = AdvertisedAddress.of(
                             config.agent().advertise(), host.bound(), first.addresses(), Links.now())
                     .log();
-            AgentStart start =
-                    new AgentStart(config, store, host, ExtensionFactory.of(config, store, host.decisions()));
+            AgentStart start = new AgentStart(config, store, host, protocols.extension(config, store));
             Member self = start.self(address.address(), Member.following(restored.incarnation()));
             store.saveIncarnation(self.incarnation());
             Node node = new Node(config, loop, store, host, start, self, own, troubles);
@@ -362,41 +372,6 @@ public final class Node implements AutoCloseable {
         return execute((agent, now) -> agent.extension() instanceof Hierarchy tree && tree.forgetGroup(now, group));
     }
 
-    /** Returns the published questions and results, which stay empty in a swarm without voting. */
-    public DecisionBoard decisions() {
-        return host.decisions();
-    }
-
-    /** A call into the agent's decision protocol. */
-    @FunctionalInterface
-    public interface DecisionCommand<T> {
-        T apply(Decisions decisions, long nowNanos);
-    }
-
-    /** Runs a command on the decision protocol. Fails in a swarm without voting, and while the agent is silent. */
-    public <T> CompletableFuture<T> decide(DecisionCommand<T> command) {
-        return execute((agent, now) -> {
-            Decisions decisions = DecisionBoard.of(agent);
-            // a silent agent shares its key pair with a duplicate, which may vote differently
-            if (decisions == null || agent.lifecycle() == Lifecycle.SILENT) {
-                throw NettyHost.notRunning();
-            }
-            return command.apply(decisions, now);
-        });
-    }
-
-    /** Casts this agent's ballot. The event loop waits only briefly for the disk, so a slow save is retried once. */
-    public CompletableFuture<VoteOutcome> vote(Hash question, int choice) {
-        return durability.withRetry(
-                () -> decide((decisions, now) -> decisions.vote(now, question, choice)),
-                outcome -> outcome == VoteOutcome.NOT_SAVED);
-    }
-
-    /** Runs a command on the agent's censuses, and again after a sync if its result says that the disk was slow. */
-    public <T> CompletableFuture<T> census(BiFunction<Censuses, Long, T> command, Predicate<T> isLate) {
-        return durability.withRetry(() -> execute((agent, now) -> DecisionBoard.apply(agent, now, command)), isLate);
-    }
-
     /** Leaves the swarm. Completes when the other members have been notified. */
     public CompletableFuture<Void> leave() {
         CompletableFuture<Boolean> leaving = execute((agent, now) -> {
@@ -408,15 +383,15 @@ public final class Node implements AutoCloseable {
 
     /** Runs a command of a program on the event loop. Unlike a {@link #write}, it does not wait for agent or disk. */
     public <T extends @Nullable Object> CompletableFuture<T> run(BiFunction<Agent, Long, T> command) {
-        CompletableFuture<T> result = execute(command::apply);
+        CompletableFuture<T> result = execute(command);
         var _ = result.thenRun(tasks::saveSoon); // an addition to a counter may not change the view
         return result;
     }
 
     /** Runs a command on the event loop. */
-    <T extends @Nullable Object> CompletableFuture<T> execute(NettyHost.Command<T> command) {
+    public <T extends @Nullable Object> CompletableFuture<T> execute(BiFunction<Agent, Long, T> command) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        onLoop(() -> result.complete(host.command(command)), result);
+        onLoop(() -> result.complete(host.command(command::apply)), result);
         return result;
     }
 
@@ -434,8 +409,8 @@ public final class Node implements AutoCloseable {
         });
     }
 
-    /** Writes the additions to counters that are only in memory. Completes as {@code store.sync} demands. */
-    public CompletableFuture<Boolean> flushCounters() {
+    /** Writes the changes that the kernel has only buffered. Completes as {@code store.sync} demands. */
+    public CompletableFuture<Boolean> flush() {
         return execute((agent, now) -> MergingValues.of(agent).flush(agent, now))
                 .thenCompose(durability::synced);
     }

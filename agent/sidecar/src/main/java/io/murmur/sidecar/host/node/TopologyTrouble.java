@@ -1,7 +1,6 @@
 package io.murmur.sidecar.host.node;
 
 import io.murmur.hierarchical.tree.bridge.FlatAgentsEvent;
-import io.murmur.hierarchical.tree.bridge.FlatEvidence;
 import io.murmur.protocol.host.Event;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;

@@ -1,6 +1,5 @@
 package io.murmur.sidecar.host.node;
 
-import java.util.Objects;
 import io.murmur.crdt.MergingExtension;
 import io.murmur.crdt.part.Parts;
 import io.murmur.hierarchical.agent.Bridged;
@@ -24,6 +23,7 @@ import io.murmur.sidecar.host.store.RestoredState;
 import io.murmur.sidecar.host.store.SavedState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,5 @@
 package io.murmur.sidecar.trust.security;
 
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.List;

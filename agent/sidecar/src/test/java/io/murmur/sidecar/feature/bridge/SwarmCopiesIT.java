@@ -1,9 +1,8 @@
 package io.murmur.sidecar.feature.bridge;
 
-import static org.junit.jupiter.api.Assertions.assertNull;
-import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.ServiceSpec;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,7 +55,7 @@ class SwarmCopiesIT {
 
     private static boolean leads(Sidecar agent) {
         return Objects.requireNonNull(agent.node().view().leadership())
-                .acts(agent.node().nowNanos());
+                .holdsLease(agent.node().nowNanos());
     }
 
     @BeforeEach

@@ -30,7 +30,7 @@ class CutOffWatchTest {
                 0,
                 ExpiryIndex.NONE,
                 null,
-                List.of(),
+                null,
                 null,
                 true,
                 History.NONE,

@@ -68,7 +68,7 @@ class VotingIT {
             swarm.kill(2);
             swarm.kill(3);
             swarm.await(() -> node.view().roster().live() == 2);
-            tick(new QuorumTrouble(node.troubles()), node, QuorumTrouble.UNREACHABLE_SECONDS, 0);
+            tick(new QuorumTrouble(node.troubles()), swarm.voting(0), QuorumTrouble.UNREACHABLE_SECONDS, 0);
             String health = swarm.succeedAt(0, "health");
             assertTrue(health.contains("quorum: the reachable voters hold no quorum"), health);
             String voters = swarm.succeedAt(0, "voters");
@@ -94,22 +94,22 @@ class VotingIT {
             String id = swarm.ask(0, "roll out v2");
             Troubles troubles = new Troubles();
             QuorumTrouble quorum = new QuorumTrouble(troubles);
-            tick(quorum, node, QuorumTrouble.OVERDUE_SECONDS, 0);
-            tick(quorum, node, QuorumTrouble.OVERDUE_SECONDS - 1, Long.MAX_VALUE);
+            tick(quorum, swarm.voting(0), QuorumTrouble.OVERDUE_SECONDS, 0);
+            tick(quorum, swarm.voting(0), QuorumTrouble.OVERDUE_SECONDS - 1, Long.MAX_VALUE);
             assertEquals("", troubles.reason(Trouble.QUORUM), "the time before the question's end does not count");
-            tick(quorum, node, 1, Long.MAX_VALUE);
+            tick(quorum, swarm.voting(0), 1, Long.MAX_VALUE);
             assertTrue(troubles.reason(Trouble.QUORUM).startsWith("a result is overdue"));
 
             vote(swarm, 0, 3, id);
             assertEquals(QuestionOutcome.DECIDED, swarm.result(id).outcome());
-            tick(quorum, node, 1, Long.MAX_VALUE);
+            tick(quorum, swarm.voting(0), 1, Long.MAX_VALUE);
             assertEquals("", troubles.reason(Trouble.QUORUM));
         }
     }
 
-    private static void tick(QuorumTrouble quorum, Node node, int seconds, long nowMillis) {
+    private static void tick(QuorumTrouble quorum, Voting voting, int seconds, long nowMillis) {
         for (int second = 0; second < seconds; second++) {
-            quorum.tick(node.view(), node.decisions().view(), nowMillis);
+            quorum.tick(voting.node().view(), voting.board().view(), nowMillis);
         }
     }
 
@@ -132,7 +132,7 @@ class VotingIT {
                 String id = swarm.ask(0, "roll out v" + block);
                 vote(swarm, 0, QUORUM, id);
                 assertEquals(QuestionOutcome.DECIDED, swarm.result(id).outcome());
-                Certificate certificate = VotingSwarm.certificate(swarm.node(0), id);
+                Certificate certificate = VotingSwarm.certificate(swarm.voting(0), id);
                 assertNotNull(certificate);
                 failedRounds += certificate.round();
             }
@@ -154,7 +154,7 @@ class VotingIT {
             swarm.start();
             assertEquals(before, swarm.result(decided));
             // the last voter has not voted yet, so it may have crashed before it saved the question
-            swarm.await(() -> !swarm.node(QUORUM - 1).decisions().view().open().isEmpty());
+            swarm.await(() -> !swarm.voting(QUORUM - 1).board().view().open().isEmpty());
             CommandResult failed = swarm.command(0, "vote", open, "reject");
             assertEquals(1, failed.code());
             assertTrue(failed.err().startsWith("murmur: The agent has already answered: "), failed.err());
@@ -224,7 +224,7 @@ class VotingIT {
                     swarm, 0, "Invalid request", "found", swarm.authorityFile().toString());
             String output = swarm.succeedAt(0, "found", founding.toString());
             assertTrue(output.contains("nothing is decided if one voter fails"), output);
-            swarm.await(() -> swarm.node(3).decisions().view().currentEpoch() != null);
+            swarm.await(() -> swarm.voting(3).board().view().currentEpoch() != null);
             assertRejected(swarm, 0, "Invalid request", "propose", "anything", "--until=yesterday");
             assertRejected(swarm, 0, "Invalid request", "propose", "anything", "--choice=one", "--until=1m");
             assertRejected(swarm, 0, "Invalid request: text", "propose", "caf\uFFFD", "--until=1m");
@@ -247,7 +247,7 @@ class VotingIT {
             String id =
                     swarm.succeedAt(0, "propose", "the order?", "--choice=cancelled", "--choice=sent", "--until=9999d");
             Question asked =
-                    swarm.node(0).decisions().view().open().getFirst().asked().question();
+                    swarm.voting(0).board().view().open().getFirst().asked().question();
             swarm.succeedAt(0, "vote", id, "cancelled");
 
             String output = swarm.succeedAt(0, "decisions", id, "--wait=60s");
@@ -288,7 +288,7 @@ class VotingIT {
                     "--out=" + next,
                     swarm.passport(1).toString());
             swarm.succeedAt(0, "found", next.toString());
-            swarm.await(() -> swarm.node(1).decisions().view().self() == 0);
+            swarm.await(() -> swarm.voting(1).board().view().self() == 0);
             swarm.succeedAt(1, "voters", "--out=" + current);
             Path after = certificate(swarm, 1, "after");
 

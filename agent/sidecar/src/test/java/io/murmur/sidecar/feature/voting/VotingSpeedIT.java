@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.merkle.Hash;
-import io.murmur.sidecar.host.node.Node;
 import io.murmur.voting.chain.VoteOutcome;
 import io.murmur.voting.proof.Certificate;
 import java.nio.file.Path;
@@ -56,23 +55,23 @@ class VotingSpeedIT {
         for (int i = 0; i < questions; i++) {
             String id = swarm.ask(0, "question " + i);
             for (int voter = 0; voter < QUORUM - 1; voter++) {
-                assertEquals(VoteOutcome.CAST, vote(swarm.node(voter), id));
+                assertEquals(VoteOutcome.CAST, vote(swarm.voting(voter), id));
             }
-            swarm.await(() -> swarm.nodes().stream()
-                    .allMatch(node ->
-                            node.decisions().view().open().getFirst().weights().getFirst() == QUORUM - 1));
+            swarm.await(() -> swarm.votings().stream()
+                    .allMatch(voting ->
+                            voting.board().view().open().getFirst().weights().getFirst() == QUORUM - 1));
             long start = System.nanoTime();
-            assertEquals(VoteOutcome.CAST, vote(swarm.node(QUORUM - 1), id));
+            assertEquals(VoteOutcome.CAST, vote(swarm.voting(QUORUM - 1), id));
             swarm.result(id);
             double took = (System.nanoTime() - start) / 1e6;
-            Certificate certificate = VotingSwarm.certificate(swarm.node(0), id);
+            Certificate certificate = VotingSwarm.certificate(swarm.voting(0), id);
             if (certificate != null && certificate.round() < millis.size()) {
                 millis.get(certificate.round()).add(took);
             }
         }
     }
 
-    private static VoteOutcome vote(Node node, String id) throws Exception {
-        return node.vote(Hash.parse(id), 1).get();
+    private static VoteOutcome vote(Voting voting, String id) throws Exception {
+        return voting.vote(Hash.parse(id), 1).get();
     }
 }

@@ -113,23 +113,23 @@ public final class VotingSwarm implements AutoCloseable {
     void found(int voters) throws Exception {
         start();
         succeedAt(0, "found", founding(voters, folder).toString());
-        await(() -> nodes().stream().allMatch(node -> node.decisions().view().currentEpoch() != null));
+        await(() -> running().allMatch(each -> each.voting().board().view().currentEpoch() != null));
     }
 
     /** Proposes a question at an agent, and waits until all have it. */
     String ask(int agent, String text) throws InterruptedException {
         String id = succeedAt(agent, "propose", text, "--until=10m");
-        await(() -> nodes().stream()
-                .allMatch(node -> node.decisions().view().open().stream()
+        await(() -> running()
+                .allMatch(each -> each.voting().board().view().open().stream()
                         .anyMatch(poll -> poll.asked().id().hex().equals(id))));
         return id;
     }
 
     /** Waits until all running agents have the result of a question, and returns it. */
     QuestionResult result(String id) throws InterruptedException {
-        await(() -> nodes().stream().allMatch(node -> certificate(node, id) != null));
-        List<QuestionResult> results = nodes().stream()
-                .map(node -> certificate(node, id))
+        await(() -> votings().stream().allMatch(voting -> certificate(voting, id) != null));
+        List<QuestionResult> results = votings().stream()
+                .map(voting -> certificate(voting, id))
                 .filter(Objects::nonNull)
                 .flatMap(certificate -> certificate.block().results().stream())
                 .filter(result -> result.question().hex().equals(id))
@@ -140,8 +140,8 @@ public final class VotingSwarm implements AutoCloseable {
     }
 
     /** Returns the agent's certificate with the result of a question, or null if it has none. */
-    static @Nullable Certificate certificate(Node node, String id) {
-        return node.decisions().view().certificates().values().stream()
+    static @Nullable Certificate certificate(Voting voting, String id) {
+        return voting.board().view().certificates().values().stream()
                 .filter(certificate -> certificate.block().results().stream()
                         .anyMatch(result -> result.question().hex().equals(id)))
                 .findFirst()
@@ -178,14 +178,22 @@ public final class VotingSwarm implements AutoCloseable {
     }
 
     /** Returns the running agents. */
+    List<Voting> votings() {
+        return running().map(Sidecar::voting).toList();
+    }
+
     List<Node> nodes() {
         return running().map(Sidecar::node).toList();
     }
 
     Node node(int agent) {
+        return voting(agent).node();
+    }
+
+    Voting voting(int agent) {
         Sidecar sidecar = agents[agent];
         assertNotNull(sidecar);
-        return sidecar.node();
+        return sidecar.voting();
     }
 
     /** Stops an agent as a crash would. */

@@ -31,7 +31,7 @@ class DeferredWorkTest {
     private boolean bypasses(Message message) {
         byte[] bytes = new byte[1_200];
         DatagramWriter writer = new DatagramWriter();
-        writer.lend(bytes, 0, bytes.length);
+        writer.wrap(bytes, 0, bytes.length);
         assertTrue(writer.header(1, 2, 3, 4, Hash.ZERO).write(message));
         return work.isBypassedBy(bytes, 0, writer.length());
     }

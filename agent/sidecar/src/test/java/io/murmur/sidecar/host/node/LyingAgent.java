@@ -110,7 +110,7 @@ final class LyingAgent {
 
     private void send(Address to, long sender, long group, long watermark, Message message) {
         Hash nothing = hasher.root(Trie.<Entry>empty().hash(hasher), watermark);
-        DatagramWriter datagram = host.lend(to).header(sender, group, 0, watermark, nothing);
+        DatagramWriter datagram = host.borrowBuffer(to).header(sender, group, 0, watermark, nothing);
         datagram.write(message);
         host.send(to, datagram);
     }

@@ -52,7 +52,7 @@ class SealWorkerTest {
     private static byte[] datagram(Entry entry) {
         byte[] bytes = new byte[1_200];
         DatagramWriter writer = new DatagramWriter();
-        writer.lend(bytes, 0, bytes.length);
+        writer.wrap(bytes, 0, bytes.length);
         assertTrue(writer.header(1, 2, 3, 4, Hash.ZERO).write(new Message.Push(1, entry)));
         return Arrays.copyOf(bytes, writer.length());
     }

@@ -96,8 +96,7 @@ class PairKeysIT {
                     swarm.start(PROVEN, counting(limited, new Refused(Refused.UNKNOWN, Refusal.RATE)::equals));
             swarm.start(PROVEN, counting(exchanges, Event.ExchangeCompleted.class::isInstance));
             swarm.awaitMembers();
-            Envelope envelope =
-                    new Envelope(swarm.keyring(), new Envelope.Settings(Wire.MTU, 1), Wire.RANDOM, () -> 1);
+            Envelope envelope = new Envelope(swarm.keyring(), new Envelope.Settings(Wire.MTU, 1), Wire.RANDOM, () -> 1);
             socket.connect(Addresses.socket(flooded.node().self().address()));
             byte[] hello = new byte[Wire.MTU];
             byte[] sealed = new byte[Wire.MTU];

@@ -138,7 +138,7 @@ final class Wire {
     Bytes probe(long sender) {
         byte[] bytes = new byte[MTU];
         DatagramWriter writer = new DatagramWriter();
-        writer.lend(bytes, 0, bytes.length);
+        writer.wrap(bytes, 0, bytes.length);
         writer.header(sender, 0, 0, 0, Hash.ZERO).write(new Message.Ack(++numbered));
         return Bytes.copyOf(bytes, 0, writer.length());
     }

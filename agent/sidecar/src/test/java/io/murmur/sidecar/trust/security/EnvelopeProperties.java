@@ -2,7 +2,6 @@ package io.murmur.sidecar.trust.security;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -33,8 +32,7 @@ class EnvelopeProperties {
     private final Envelope receiver = envelope("swarm", KEY);
 
     @Property
-    void openReturnsTheSealedDatagram(
-            @ForAll @Size(max = MTU - Envelope.OVERHEAD_BYTES) byte[] datagram) {
+    void openReturnsTheSealedDatagram(@ForAll @Size(max = MTU - Envelope.OVERHEAD_BYTES) byte[] datagram) {
         byte[] sealed = seal(envelope("swarm", KEY), datagram);
         assertEquals(OpenResult.OPENED, open(receiver, sealed));
         assertEquals(2, receiver.version());
@@ -78,9 +76,9 @@ class EnvelopeProperties {
 
     @Example
     void rejectsAReplay() {
-            byte[] sealed = seal(envelope("swarm", KEY), new byte[100]);
-            assertEquals(OpenResult.OPENED, open(receiver, sealed));
-            assertEquals(OpenResult.REPLAYED, open(receiver, sealed));
+        byte[] sealed = seal(envelope("swarm", KEY), new byte[100]);
+        assertEquals(OpenResult.OPENED, open(receiver, sealed));
+        assertEquals(OpenResult.REPLAYED, open(receiver, sealed));
     }
 
     @Example
@@ -91,10 +89,10 @@ class EnvelopeProperties {
 
     @Example
     void authenticatesTheSwarmsFullName() {
-            byte[] sealed = seal(envelope("other", KEY), new byte[100]);
-            byte[] mine = seal(envelope("swarm", KEY), new byte[100]);
-            System.arraycopy(mine, 1, sealed, 1, 2);
-            assertEquals(OpenResult.FORGED, open(receiver, sealed));
+        byte[] sealed = seal(envelope("other", KEY), new byte[100]);
+        byte[] mine = seal(envelope("swarm", KEY), new byte[100]);
+        System.arraycopy(mine, 1, sealed, 1, 2);
+        assertEquals(OpenResult.FORGED, open(receiver, sealed));
     }
 
     @Example
@@ -102,24 +100,24 @@ class EnvelopeProperties {
         Envelope old = envelope("swarm", KEY);
         Envelope both = envelope("swarm", OTHER, KEY);
         Envelope next = envelope("swarm", OTHER);
-            assertEquals(OpenResult.OPENED, open(both, seal(old, new byte[10])));
-            byte[] fromBoth = seal(both, new byte[10]);
-            assertEquals(OpenResult.OPENED, open(next, fromBoth));
-            assertEquals(OpenResult.OTHER_KEY, open(old, fromBoth));
+        assertEquals(OpenResult.OPENED, open(both, seal(old, new byte[10])));
+        byte[] fromBoth = seal(both, new byte[10]);
+        assertEquals(OpenResult.OPENED, open(next, fromBoth));
+        assertEquals(OpenResult.OTHER_KEY, open(old, fromBoth));
     }
 
     @Example
     void replayWindowsAreBoundedAndTheOldestIsEvicted() {
-            Envelope bounded = new Envelope(ring("swarm", KEY), new Envelope.Settings(MTU, 2), RANDOM, () -> 0);
-            byte[] first = seal(envelope("swarm", KEY), new byte[1]);
-            byte[] last = first;
-            assertEquals(OpenResult.OPENED, open(bounded, first));
-            for (int i = 0; i < 2; i++) {
-                last = seal(envelope("swarm", KEY), new byte[1]);
-                assertEquals(OpenResult.OPENED, open(bounded, last));
-            }
-            assertEquals(OpenResult.REPLAYED, open(bounded, last));
-            assertEquals(OpenResult.OPENED, open(bounded, first));
+        Envelope bounded = new Envelope(ring("swarm", KEY), new Envelope.Settings(MTU, 2), RANDOM, () -> 0);
+        byte[] first = seal(envelope("swarm", KEY), new byte[1]);
+        byte[] last = first;
+        assertEquals(OpenResult.OPENED, open(bounded, first));
+        for (int i = 0; i < 2; i++) {
+            last = seal(envelope("swarm", KEY), new byte[1]);
+            assertEquals(OpenResult.OPENED, open(bounded, last));
+        }
+        assertEquals(OpenResult.REPLAYED, open(bounded, last));
+        assertEquals(OpenResult.OPENED, open(bounded, first));
     }
 
     @Example

@@ -8,7 +8,6 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Datagrams that released agents encrypted. */
 class ReleasedEnvelopesTest {
@@ -37,8 +36,9 @@ class ReleasedEnvelopesTest {
     void versionOneIsRejectedForItsVersion() {
         assertEquals(
                 OpenResult.OTHER_VERSION,
-                open("01ecd314c1b120454e523cd3fa000000008cb3e23aba247b925e3934f2babe6a68ad176704256101fad427060fe70a2d1c48ea"
-                        + "1c772026fdf29f2f"));
+                open(
+                        "01ecd314c1b120454e523cd3fa000000008cb3e23aba247b925e3934f2babe6a68ad176704256101fad427060fe70a2d1c48ea"
+                                + "1c772026fdf29f2f"));
     }
 
     @Test

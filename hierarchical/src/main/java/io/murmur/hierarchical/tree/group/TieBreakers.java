@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * none of its groups. It takes part in the unit's election and in nothing else, and passes the leadership on if it
  * wins.
  */
-public final class Seats {
+public final class TieBreakers {
     /** The number of voters that tolerates one failure. */
     public static final int VOTERS_MIN = 3;
 
@@ -31,7 +31,7 @@ public final class Seats {
 
     private record Seat(LocalGroup membership, long offeredBy, long offeredNanos) {}
 
-    Seats(AgentContext local, LocalGroups groups, FormationSettings settings) {
+    TieBreakers(AgentContext local, LocalGroups groups, FormationSettings settings) {
         this.local = local;
         this.groups = groups;
         this.settings = settings;

@@ -21,7 +21,7 @@ import java.util.Set;
  * Collects agents of other groups, which can confirm a write. It starts with the nodes in this agent's view of the
  * tree, and asks them for the agents that they know. Each is asked once.
  */
-final class Outsiders {
+final class RemotePeers {
     private static final int KNOWN_MAX = 512;
     /** The agents may move or fail, so the collection is discarded after this time. */
     private static final long LIFETIME_NANOS = 10_000_000_000L;
@@ -40,7 +40,7 @@ final class Outsiders {
 
     private final long createdNanos;
 
-    Outsiders(AgentContext local, LocalGroups groups) {
+    RemotePeers(AgentContext local, LocalGroups groups) {
         this.local = local;
         this.groups = groups;
         this.createdNanos = local.nowNanos();

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * Announces that a group is gone, so that it never counts as lost. A leaving agent does so once all other members of
  * its group have left too, and likewise for each unit above whose groups are all gone.
  */
-final class Farewells {
+final class GroupLeaves {
     private static final long CHECK_NANOS = 100_000_000L;
 
     /** How often each announcement is sent. Nothing acknowledges it, because the agent is about to stop. */
@@ -30,7 +30,7 @@ final class Farewells {
     private final LocalGroups groups;
     private final int[] sent = new int[Descriptor.LEVEL_MAX];
 
-    Farewells(AgentContext local, LocalGroups groups) {
+    GroupLeaves(AgentContext local, LocalGroups groups) {
         this.local = local;
         this.groups = groups;
     }
@@ -45,7 +45,7 @@ final class Farewells {
             }
         }
         if (local.lifecycle() != Lifecycle.LEFT) {
-            local.schedule(CHECK_NANOS, Timer.token(TimerKinds.FAREWELL, 0));
+            local.schedule(CHECK_NANOS, Timer.token(TimerKinds.GROUP_LEAVE, 0));
         }
     }
 
@@ -82,6 +82,6 @@ final class Farewells {
                 .distinct()
                 .filter(node -> node.id() != local.id())
                 .forEach(node ->
-                        local.sendUrgent(node.address(), TopCodec.wrap(new TopMessage.Farewell(group.group()))));
+                        local.sendUrgent(node.address(), TopCodec.wrap(new TopMessage.GroupLeave(group.group()))));
     }
 }

@@ -1,4 +1,4 @@
-package io.murmur.sidecar.host.node;
+package io.murmur.sidecar.feature.voting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;

@@ -1,7 +1,6 @@
-package io.murmur.sidecar.host.node;
+package io.murmur.sidecar.feature.voting;
 
 import io.murmur.protocol.agent.Agent;
-import io.murmur.protocol.host.Lifecycle;
 import io.murmur.sidecar.trust.roll.CensusBoard;
 import io.murmur.voting.Decider;
 import io.murmur.voting.Decisions;
@@ -10,7 +9,6 @@ import io.murmur.voting.chain.DecisionView;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -41,15 +39,6 @@ public final class DecisionBoard {
 
     public CensusBoard censuses() {
         return censuses;
-    }
-
-    /** Runs a command on an agent's censuses. A silent agent's duplicate may vote differently, so that fails. */
-    static <T> T apply(Agent agent, long nowNanos, BiFunction<Censuses, Long, T> command) {
-        Censuses running = censusesOf(agent);
-        if (running == null || agent.lifecycle() == Lifecycle.SILENT) {
-            throw NettyHost.notRunning();
-        }
-        return command.apply(running, nowNanos);
     }
 
     /** Publishes a new view if anything has changed. Runs on the event loop. */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * tree, for whatever reason. It replaces a lost unit by the groups that it knew there, and otherwise
  * {@linkplain LossProbe probes} the agents that it knew, to find out where they are now.
  */
-final class LossResolver {
+final class LostGroupResolver {
     private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final int FORMER_MAX = 16;
     private static final int UNLISTED_MAX = 128;
@@ -38,7 +38,7 @@ final class LossResolver {
 
     private record FormerUnit(long leftMillis, Directory groups) {}
 
-    LossResolver(AgentContext local, LocalGroups groups) {
+    LostGroupResolver(AgentContext local, LocalGroups groups) {
         this.local = local;
         this.groups = groups;
     }

@@ -9,13 +9,13 @@ import java.util.List;
  * @param unit the group or unit at that level; 0 for the whole swarm, whatever its top is
  * @param children the ids of some of the unit's groups, or of the group's members; empty for all
  */
-record Share(int level, long unit, List<Long> children) {
-    static final Share SWARM = new Share(0, 0, List.of());
+record Subtree(int level, long unit, List<Long> children) {
+    static final Subtree SWARM = new Subtree(0, 0, List.of());
 
     /** Keeps a request within one datagram. */
     static final int CHILDREN_MAX = 16;
 
-    Share {
+    Subtree {
         children = List.copyOf(children);
         if (level > Descriptor.LEVEL_MAX
                 || children.size() > CHILDREN_MAX
@@ -25,8 +25,8 @@ record Share(int level, long unit, List<Long> children) {
         }
     }
 
-    static Share all(Descriptor unit) {
-        return new Share(unit.level(), unit.group(), List.of());
+    static Subtree all(Descriptor unit) {
+        return new Subtree(unit.level(), unit.group(), List.of());
     }
 
     boolean isSwarm() {

@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
  * A request that this agent serves, and the requesters that share its answer. The answer is retained briefly, so that
  * a lost part costs one datagram rather than another gather.
  */
-final class Service {
+final class ServedRequest {
     private static final int REQUESTERS_MAX = 32;
     /** How many intervals an answer is retained for. */
     private static final int RETAINED_INTERVALS = 5;
 
     private final GatherContext context;
-    private final Share share;
+    private final Subtree share;
     private final int bytes;
     private final Task<?> task;
     private final Quota<Long> quota;
@@ -52,7 +52,7 @@ final class Service {
      * @param quota the parts that each requester may be sent
      * @param admitted whether it counts as a new gather, rather than as a part of one that another agent admitted
      */
-    Service(
+    ServedRequest(
             GatherContext context,
             GatherMessage.Request request,
             long deadlineNanos,
