@@ -4,7 +4,6 @@ import static io.murmur.protocol.wire.DatagramLayout.FLAGS_AT;
 import static io.murmur.protocol.wire.DatagramLayout.HEADER_BYTES;
 import static io.murmur.protocol.wire.DatagramLayout.SENDER_AT;
 
-import io.murmur.protocol.wire.DatagramLayout;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -86,11 +85,6 @@ final class DatagramRecord {
 
     static int sender(byte[] slab, int at) {
         return (int) order(slab, at);
-    }
-
-    static long pinger(byte[] slab, int at) {
-        boolean pings = length(slab, at) > HEADER_BYTES && slab[at + BYTES_MIN] == DatagramLayout.PING;
-        return pings ? DatagramLayout.sender(slab, at + DATAGRAM_AT) : 0;
     }
 
     static int receiver(byte[] slab, int at) {

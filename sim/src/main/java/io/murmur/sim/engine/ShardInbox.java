@@ -115,11 +115,6 @@ final class ShardInbox {
         return DatagramRecord.sender(slab(tickets[index]), DatagramQueue.at(tickets[index]));
     }
 
-    /** Returns the id of a datagram's sender if its first message is a ping, and otherwise 0. */
-    long pinger(int index) {
-        return DatagramRecord.pinger(slab(tickets[index]), DatagramQueue.at(tickets[index]));
-    }
-
     /** Returns a datagram's time, in nanoseconds from the start of the step. */
     int time(int index) {
         return DatagramRecord.time(slab(tickets[index]), DatagramQueue.at(tickets[index]));

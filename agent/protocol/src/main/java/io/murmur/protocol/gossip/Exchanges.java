@@ -139,8 +139,4 @@ final class Exchanges {
     long openedNanos() {
         return openedNanos;
     }
-
-    int prefetch() {
-        return otherPeers.length;
-    }
 }

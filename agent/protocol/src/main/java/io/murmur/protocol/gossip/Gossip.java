@@ -258,21 +258,6 @@ public final class Gossip {
         return repair != null && repair.isCopying();
     }
 
-    /** Touches the objects that an exchange needs, to load them into the CPU cache. The result is meaningless. */
-    public int prefetch() {
-        return exchanges.prefetch() + rumours.size() + sync.prefetch() + (timer.backedOff() ? 1 : 0);
-    }
-
-    /** Returns how many peers the round of a timer will probably draw. */
-    public int expectedContacts(long turn) {
-        if (!timer.isLatest(turn) || local.peers() == 0) {
-            return 0;
-        }
-        return timer.backedOff() && rumours.isEmpty()
-                ? 1
-                : spread(local.peers()).contactsAfter(0);
-    }
-
     private Spread spread(int peers) {
         return local.tools().round().spread(settings.fanout(), peers, exchanges.loss());
     }

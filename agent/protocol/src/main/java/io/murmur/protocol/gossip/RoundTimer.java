@@ -40,14 +40,9 @@ final class RoundTimer {
         active = false;
     }
 
-    /** Returns whether a timer is the latest one. */
-    boolean isLatest(long timerTurn) {
-        return (int) timerTurn == turn;
-    }
-
     /** Returns whether the timer that fired is the latest one, and if so consumes it. */
     boolean isDue(long firedTurn) {
-        if (!isLatest(firedTurn)) {
+        if ((int) firedTurn != turn) {
             return false;
         }
         dueNanos = Long.MAX_VALUE;

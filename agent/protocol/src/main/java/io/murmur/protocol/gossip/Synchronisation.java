@@ -143,10 +143,6 @@ public final class Synchronisation {
         return Math.min(earlier.gapAfter(millis), follows ? earlier.endMillis() : Long.MAX_VALUE);
     }
 
-    int prefetch() {
-        return (int) agreedNanos;
-    }
-
     /** Handles a received entry that was applied. */
     void onApplied(long ageNanos) {
         if (ageNanos < IN_FLIGHT_NANOS) {

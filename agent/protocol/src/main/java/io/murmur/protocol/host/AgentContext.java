@@ -353,11 +353,6 @@ public final class AgentContext {
 
     // --- host ------------------------------------------------------------------------------------------------------
 
-    /** Touches the objects that most inputs need, to load them into the CPU cache. The result is meaningless. */
-    public int prefetch() {
-        return (int) id + limiter.prefetch() + (extras == null ? 0 : 1);
-    }
-
     public Toolkit tools() {
         return tools;
     }

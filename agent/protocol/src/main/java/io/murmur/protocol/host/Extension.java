@@ -75,11 +75,6 @@ public interface Extension {
      */
     default void afterInput() {}
 
-    /** Touches the objects that most of this protocol's inputs need, to cache them. The result is meaningless. */
-    default int prefetch() {
-        return 0;
-    }
-
     /** Called when the agent is about to leave. */
     default void leave() {}
 

@@ -15,14 +15,8 @@ public final class SeededRandom {
     }
 
     public long nextLong() {
-        long next = peek(0);
         state += SplitMix64.GAMMA;
-        return next;
-    }
-
-    /** Returns what {@link #nextLong} will return after {@code after} other calls, without advancing. */
-    public long peek(int after) {
-        return SplitMix64.mix(state + (after + 1L) * SplitMix64.GAMMA);
+        return SplitMix64.mix(state);
     }
 
     /**

@@ -148,10 +148,6 @@ public final class SendLimiter {
         return budget.intervalNanos() - Math.floorMod(local.nowNanos(), budget.intervalNanos());
     }
 
-    int prefetch() {
-        return sent;
-    }
-
     private short currentLoad() {
         long ofDatagrams = (long) LOAD_MAX * (sent + sentUrgent) / budget.datagramsMax();
         long ofBytes = Math.ceilDiv((long) LOAD_MAX * bytes, budget.bytesMax()); // any traffic is some load

@@ -59,11 +59,6 @@ public final class Membership implements Piggyback {
         discovery.start();
     }
 
-    /** Touches the objects that most inputs need, to load them into the CPU cache. The result is meaningless. */
-    public int prefetch() {
-        return (prober.isIdle() ? 0 : 1) + (claims.isEmpty() ? 0 : 1);
-    }
-
     MembershipSettings settings() {
         return settings;
     }

@@ -117,7 +117,7 @@ public final class Prober {
         Roster roster = local.roster();
         int slots = roster.slots();
         for (int attempt = 0; attempt < slots; attempt++) {
-            if (expectedSlot() < 0) {
+            if (remaining <= 0 || slot >= slots) {
                 shuffle(slots);
             }
             Member member = roster.at(slot);
@@ -128,11 +128,6 @@ public final class Prober {
             }
         }
         return null;
-    }
-
-    /** Returns the slot of the next target, or -1 if a new cycle begins at a random slot. */
-    public int expectedSlot() {
-        return remaining <= 0 || slot >= local.roster().slots() ? -1 : slot;
     }
 
     private void shuffle(int slots) {

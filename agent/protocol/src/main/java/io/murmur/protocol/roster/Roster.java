@@ -143,25 +143,10 @@ public final class Roster {
     }
 
     /** Returns the slot that {@link #draw} reads. The roster must not be empty. */
-    public int slotFor(long randomBits) {
+    private int slotFor(long randomBits) {
         int width = blocks.length == 1 ? blocks[0].length : BLOCK_MAX;
         int block = (int) (((randomBits >>> 32) * blocks.length) >>> 32);
         return block * BLOCK_MAX + (int) (((randomBits & 0xFFFFFFFFL) * width) >>> 32);
-    }
-
-    /** Touches where {@link #find} starts its search, to load that into the CPU cache. The result is meaningless. */
-    @SuppressWarnings("ReferenceEquality") // reads the references, but not yet the members
-    public long prefetch(long id) {
-        int block = blockOf(id);
-        if (block < 0) {
-            return 0;
-        }
-        int last = blocks[block].length - 1;
-        int index = Math.clamp(expectedIndex(block, id), 0, last);
-        return idAt(block, index)
-                + idAt(block, Math.max(index - IDS_PER_LINE, 0))
-                + idAt(block, Math.min(index + IDS_PER_LINE, last))
-                + (blocks[block][index] == blocks[block][last] ? 1 : 0);
     }
 
     /** Returns the member in a slot, 0 to {@link #slots()} - 1, or null if the slot is vacant. */
