@@ -69,9 +69,10 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
 
-    <lint>-Xplugin:ErrorProne -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/(target/generated-|signals/generated/).*</lint>
-    <!-- A build without the linter has its own folders, or the next full build would take its classes for checked. -->
+    <!-- Each way to compile has its own folders, or the linter would take the classes of another for checked. -->
     <classes>classes</classes>
+    <!-- When the rules of Maven Enforcer are checked. -->
+    <lint.phase>none</lint.phase>
 
     <!-- What a test JVM gets: two cores and 24 GB are assumed, shared with other work. -->
     <test.forks>1</test.forks>
@@ -79,7 +80,7 @@
     <!-- The JVM's compiler shares the cores with the tests, so it takes small pieces. -->
     <test.compiler>-XX:InlineSmallCode=500 -XX:FreqInlineSize=100 -XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0</test.compiler>
     <test.groups/>
-    <test.groups.excluded>campaign</test.groups.excluded>
+    <test.groups.excluded>campaign,slow</test.groups.excluded>
     <test.tries>1000</test.tries>
     <!-- Whether tests check the pages that are made from the code, or write them. -->
     <manual>check</manual>
@@ -446,6 +447,7 @@
         <executions>
           <execution>
             <id>build</id>
+            <phase>${lint.phase}</phase>
             <goals>
               <goal>enforce</goal>
             </goals>
@@ -468,10 +470,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
     </plugins>
 
@@ -556,43 +554,18 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <!-- Forked, because Error Prone needs javac's internals opened and Maven itself may run on an older JDK. -->
+            <!-- Forked, because Maven itself may run on an older JDK. -->
             <fork>true</fork>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-classfile</arg>
               <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>${lint}</arg>
               <!-- A compiler lives for seconds: the JVM's second compiler would cost more than it saves. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J-Xms512m</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
@@ -609,6 +582,7 @@
             <excludedGroups>${test.groups.excluded}</excludedGroups>
             <argLine>@{argLine} -Xmx${test.heap} ${test.compiler} -XX:+UseCompactObjectHeaders --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <systemPropertyVariables>
               <murmur.live-check>${project.build.directory}/live-check</murmur.live-check>
               <murmur.manual>${manual}</murmur.manual>
@@ -634,6 +608,7 @@
             <excludedGroups>${test.groups.excluded}</excludedGroups>
             <argLine>@{argLine} -Xmx${test.heap} ${test.compiler} -XX:+UseCompactObjectHeaders --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <systemPropertyVariables>
               <murmur.live-check>${project.build.directory}/live-check</murmur.live-check>
             </systemPropertyVariables>
@@ -702,18 +677,61 @@
       </dependencies>
     </profile>
 
-    <!-- `mvn -Pquick test`: no linter, fewer tries of each property, and no test that is tagged "slow". -->
+    <!-- `mvn -Pslow verify` runs the tests tagged "slow", and only those. -->
     <profile>
-      <id>quick</id>
+      <id>slow</id>
       <properties>
-        <lint>-proc:none</lint>
-        <classes>quick-classes</classes>
-        <test.tries>100</test.tries>
-        <test.groups.excluded>campaign,slow</test.groups.excluded>
+        <test.groups>slow</test.groups>
+        <test.groups.excluded>campaign</test.groups.excluded>
       </properties>
     </profile>
+    <!-- `mvn -Plint test-compile` runs Error Prone, NullAway and the rules for dependencies. -->
+    <profile>
+      <id>lint</id>
+      <properties>
+        <classes>linted-classes</classes>
+        <lint.phase>validate</lint.phase>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/(target/generated-|signals/generated/).*</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
 
-    <!-- How the launcher builds, with Maven on a JDK 25: one compiler for all modules, and no linter. -->
+    <!-- How the launcher builds, with Maven on a JDK 25: one compiler for all modules. -->
     <profile>
       <id>plain</id>
       <activation>
@@ -745,36 +763,12 @@
               <fork>false</fork>
               <proc>none</proc>
               <compilerArgs combine.self="override"/>
-              <annotationProcessorPaths combine.self="override"/>
             </configuration>
           </plugin>
         </plugins>
       </build>
     </profile>
 
-    <!-- Spotless formats in Maven's own JVM, which must therefore understand the sources. -->
-    <profile>
-      <id>format</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <phase>verify</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
 
     <!-- `mvn -Pmanual test` writes the pages of the manual that are made from the code. -->
     <profile>

@@ -18,7 +18,7 @@
   <properties>
     <measure>update 10</measure>
     <!-- Tests of real agents mostly wait. -->
-    <test.forks>2</test.forks>
+    <test.forks>3</test.forks>
     <!-- They run much code a few times, so the JVM's second compiler would only take the cores from them. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
   </properties>
@@ -147,6 +147,7 @@
         <executions>
           <execution>
             <id>direction</id>
+            <phase>${lint.phase}</phase>
             <goals>
               <goal>enforce</goal>
             </goals>
@@ -174,6 +175,10 @@
             <phase>package</phase>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

@@ -30,6 +30,7 @@
         <executions>
           <execution>
             <id>direction</id>
+            <phase>${lint.phase}</phase>
             <goals>
               <goal>enforce</goal>
             </goals>

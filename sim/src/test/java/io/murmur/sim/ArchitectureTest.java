@@ -3,12 +3,10 @@ package io.murmur.sim;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.junit.AnalyzeClasses;
-import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.murmur.protocol.testing.MainClasses;
 
-@ArchTag("slow")
 @AnalyzeClasses(packages = "io.murmur.sim", importOptions = MainClasses.class)
 class ArchitectureTest {
     @ArchTest

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("slow")
 class MainTest {
     private final StringWriter out = new StringWriter();
 
@@ -57,6 +56,7 @@ class MainTest {
     }
 
     @Test
+    @Tag("slow")
     void theHeapIsMeasuredOnlyOnRequest(@TempDir Path directory) {
         assertFalse(printsHeap());
         assertTrue(printsHeap("--heap"));
@@ -175,6 +175,7 @@ class MainTest {
     }
 
     @Test
+    @Tag("slow")
     void aChaosRunPrintsItsReplayCommand(@TempDir Path directory) {
         String file = directory.resolve("chaos.json").toString();
         assertEquals(0, run("--chaos", "0.1", "--agents", "8", "--timing", "lockstep", "--json", file), out::toString);

@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code sim --program}. In commands, {@code @} stands for the test's directory, and {@code #} for the samples. */
 @NullMarked
-@Tag("slow")
 class ProgramCommandTest {
     private final Path directory;
     private String out = "";
@@ -80,6 +79,7 @@ class ProgramCommandTest {
         "200, 2, --topology hierarchical",
         "200, 2, --with bootstrap=elected --timing network"
     })
+    @Tag("slow")
     void everyCallbackWorksAndNothingDependsOnThreads(int agents, int groups, String swarm) throws IOException {
         String command = "--program #Everything --set dissenters=1 --agents " + agents + " " + swarm;
         JsonNode result = result(command + " --threads 1");
@@ -189,6 +189,7 @@ class ProgramCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void aProgramThatHangsIsNamedWithAgentRoundAndReplayCommand() {
         run(1, "--program #Faulty --set hangs=true --agents 40 --with program.timeout=4s");
 

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The HTML report's data, and how a browser renders it. */
-@Tag("slow")
 class ReportScenarioTest {
     private static final Pattern DATA =
             Pattern.compile("<script type=\"application/json\" id=\"data\">(.*?)</script>", Pattern.DOTALL);
@@ -138,6 +137,7 @@ class ReportScenarioTest {
     }
 
     @Test
+    @Tag("slow")
     void aReportOfSeveralRunsDetailsTheWorst() throws IOException {
         JsonNode data = data(report(0, "--agents", "150", "--runs", "8", "--loss", "0.2"));
         long worst = 0;

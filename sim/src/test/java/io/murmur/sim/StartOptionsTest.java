@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,7 @@ class StartOptionsTest {
             topology: hierarchical | --topology flat                           | known   | 0
             topology: hierarchical | --with settings.groupMax=64               | known   | 0
             """)
+    @Tag("slow")
     void aTreeStartsElectedUnlessTheUserChoosesOrItMustSplit(String key, String options, String start, int writeRound)
             throws IOException {
         Path scenario = Files.writeString(directory.resolve("test.yaml"), "agents: 20\n" + key);
@@ -69,6 +71,7 @@ class StartOptionsTest {
             --topology hierarchical --with settings.groupMax=8       | 165
             --topology hierarchical --with settings.groupMax=64      | 15
             """)
+    @Tag("slow")
     void theUpdateWaitsUntilTheSwarmHasFormed(String options, int writeRound) throws IOException {
         JsonNode settings = json("--agents 40 " + options).path("settings");
         assertEquals(writeRound, settings.path("workload").path("from").asInt());

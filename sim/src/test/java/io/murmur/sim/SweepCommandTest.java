@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Sweeps over a scenario's keys, and in parts. In commands, {@code @} stands for the test's directory. */
 @NullMarked
-@Tag("slow")
 class SweepCommandTest {
     private static final String LOSSY = """
             agents: 20
@@ -193,6 +192,7 @@ class SweepCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void aProgramThatThrowsOrHangsIsNamedWithItsReplayCommand() {
         run(1, PROGRAM + "1,0");
         assertTrue(out.matches("(?s).*by zero.*Replay it with: [^\n]*--with program.settings.step.size=0.*"), out);

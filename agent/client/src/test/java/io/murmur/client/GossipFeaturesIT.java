@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -218,6 +219,7 @@ class GossipFeaturesIT {
     }
 
     @Test
+    @Tag("slow")
     void aWatchReconnectsIfItsConnectionFallsSilent() throws IOException {
         try (ConnectionRelay relay = swarm.relay(0);
                 Watch<Delivery> watch = relay.client()

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -58,6 +59,7 @@ class LeaderIT {
     }
 
     @Test
+    @Tag("slow")
     void aFlatSwarmHasNoLeader() throws Exception {
         try (LocalSwarm swarm = LocalSwarm.flat(1)) {
             MurmurClient client = swarm.client(0);

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -118,6 +119,7 @@ class LedgerIT {
     }
 
     @Test
+    @Tag("slow")
     void aLockExcludesOthersBeyondItsTtlUntilItIsClosed() {
         HeldLock lock = locks.withTtl(Duration.ofSeconds(12)).withValue("me").acquire(name);
         try (lock) {
@@ -145,6 +147,7 @@ class LedgerIT {
     }
 
     @Test
+    @Tag("slow")
     void aHolderThatIsCutOffNoticesItsLossWithoutAResponse() throws IOException {
         try (ConnectionRelay relay = swarm.relay(0)) {
             HeldLock lock = relay.client()

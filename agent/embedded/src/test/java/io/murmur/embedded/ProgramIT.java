@@ -26,6 +26,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -106,6 +107,7 @@ class ProgramIT {
     }
 
     @Test
+    @Tag("slow")
     void aBlockedProgramLeavesItsAgentWorkingAndThenGetsTheLatestValue() throws Exception {
         Blocker program = new Blocker();
         EmbeddedAgent blocked = agents.start(agents.builder("ada")

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ class QuotaIT {
     private static final int CAPACITY = 200_000;
 
     @Test
+    @Tag("slow")
     void aHundredThousandSimulatedAgentsShareTheCapacity(@TempDir Path directory) throws Exception {
         Path result = directory.resolve("result.json");
         Path output = directory.resolve("output");

@@ -25,6 +25,7 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.DoubleRange;
 import net.jqwik.api.constraints.IntRange;
 
@@ -46,6 +47,7 @@ class FollowingProperties {
     }
 
     @Property(tries = 200, edgeCases = EdgeCasesMode.NONE)
+    @Tag("slow")
     void forgedFlagsCannotExceedTheRateLimit(
             @ForAll long seed,
             @ForAll @DoubleRange(max = 1) double share,
@@ -75,6 +77,7 @@ class FollowingProperties {
     }
 
     @Property(tries = 50, edgeCases = EdgeCasesMode.NONE)
+    @Tag("slow")
     void forgedFlagsCannotUseUpTheApplicationsRate(
             @ForAll long seed, @ForAll @IntRange(min = 1, max = 30) int perSecond) {
         SeededRandom random = new SeededRandom(seed);

@@ -11,6 +11,7 @@ import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.network.Regions;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -72,6 +73,7 @@ class DeterminismTest {
 
     @ParameterizedTest
     @EnumSource(TimingKind.class)
+    @Tag("slow")
     void anotherSeedIsAnotherRun(TimingKind timing) {
         assertNotEquals(run(timing, 7, 2, 64), run(timing, 8, 2, 64));
     }

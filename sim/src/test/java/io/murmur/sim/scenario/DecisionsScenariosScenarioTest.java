@@ -50,7 +50,6 @@ class DecisionsScenariosScenarioTest {
         return DecisionsRun.of(Objects.requireNonNull(DecisionsScenarioReader.parse("mine.yaml", scenario, null)));
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @MethodSource("ready")
     void everyQuestionGetsOneResult(String name) {

@@ -6,6 +6,7 @@ import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Progress;
 import io.murmur.sim.run.Simulation;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -75,6 +76,7 @@ class HeavyChurnScenarioTest {
     /** Units that lost their leaders would be given up, and their groups reported lost. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
+    @Tag("slow")
     void aTreeOfThreeLevelsStaysWholeUnderLoss(long seed) {
         assertHolds(seed, """
                 agents: 600

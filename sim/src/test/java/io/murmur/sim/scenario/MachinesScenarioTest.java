@@ -14,6 +14,7 @@ import io.murmur.sim.run.SavedRun;
 import io.murmur.sim.run.Simulation;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ class MachinesScenarioTest {
             """;
 
     @Test
+    @Tag("slow")
     void theResultDoesNotDependOnThreadsOrShards() {
         Result one = run(TROUBLED);
         Result many = Simulation.run(scenario(TROUBLED), new Options(1, 3, 10, Options.End.HELD), Progress.NONE);

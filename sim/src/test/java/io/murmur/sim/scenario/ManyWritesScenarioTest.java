@@ -12,9 +12,11 @@ import io.murmur.sim.run.Result;
 import io.murmur.sim.run.Simulation;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Streams of writes in a tree. Every run also checks that no agent exceeds its bandwidth. */
+@Tag("slow")
 class ManyWritesScenarioTest {
     private int rejected;
     private int abandoned;

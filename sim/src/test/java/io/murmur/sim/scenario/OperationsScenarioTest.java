@@ -13,13 +13,11 @@ import io.murmur.sim.run.Progress;
 import io.murmur.sim.run.Result;
 import io.murmur.sim.run.Simulation;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Scenarios with facts and operations. */
-@Tag("slow")
 class OperationsScenarioTest {
     private static final String TREE = """
         agents: 400

@@ -20,7 +20,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs each ready scenario with its own seed. The campaign runs more seeds, including those that once failed. */
-@Tag("slow")
 class ReadyScenariosScenarioTest {
     /** These take too long, so only the campaign runs them. */
     private static final List<String> LONG = List.of(
@@ -43,6 +42,7 @@ class ReadyScenariosScenarioTest {
 
     @ParameterizedTest
     @MethodSource("ready")
+    @Tag("slow")
     void everyInvariantAndExpectationHolds(String name) {
         Scenario scenario = ReadyScenarios.read(name);
         Result result = Simulation.run(scenario, new Options(scenario.seed(), 2, 0), Progress.NONE);
@@ -55,6 +55,7 @@ class ReadyScenariosScenarioTest {
     /** Heavy loss causes suspicions all the time. Their budget must not slow the repair of entries. */
     @ParameterizedTest
     @ValueSource(longs = {2, 4, 9, 12, 14})
+    @Tag("slow")
     void suspicionsDoNotSlowRecoveryFromLoss(long seed) {
         Result result = Simulation.run(ReadyScenarios.read("packet-loss"), new Options(seed, 2, 0), Progress.NONE);
         assertEquals(List.of(), result.violations());

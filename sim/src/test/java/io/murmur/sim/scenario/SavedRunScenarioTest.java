@@ -13,13 +13,13 @@ import io.murmur.sim.run.Simulation;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A run that is saved halfway and resumed has the same result as an uninterrupted one. */
-@Tag("slow")
 class SavedRunScenarioTest {
     private static final String VERSION = "test";
 
@@ -32,7 +32,13 @@ class SavedRunScenarioTest {
                 .toList();
     }
 
+    @Test
+    void aResumedTreeHasTheSameResult() {
+        aResumedRunHasTheSameResult("tree-leaders-crash");
+    }
+
     /** Covers both topologies and both timings, saved during a fault. */
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -45,7 +51,6 @@ class SavedRunScenarioTest {
                 "opinions-split",
                 "rolling-restart",
                 "sleeping-machines",
-                "tree-leaders-crash",
                 "values-merge"
             })
     void aRunResumedDuringAFaultHasTheSameResult(String name) {

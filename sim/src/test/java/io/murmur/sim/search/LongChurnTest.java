@@ -115,6 +115,7 @@ class LongChurnTest {
     }
 
     @Test
+    @Tag("slow")
     void aSmallSwarmStaysBounded() {
         staysBounded("flat", 12, 6);
         staysBounded("hierarchical", 12, 6);

@@ -13,10 +13,12 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SearchTest {
     @Test
+    @Tag("slow")
     void noneOfFiftyRandomScenariosFails() throws InterruptedException {
         List<String> failures = new CopyOnWriteArrayList<>();
         Space small = new Space(Space.AGENTS_MIN, 60, null, null, Map.of());

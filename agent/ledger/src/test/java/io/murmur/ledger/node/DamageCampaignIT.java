@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Seeded damage to one replica of three while another lags. The seed of a case also selects its kind. */
+@Tag("slow")
 class DamageCampaignIT {
     private static final List<Fault> FAULTS = faults();
 

@@ -14,12 +14,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A state machine that hangs stalls its shard, but not the agent's status reports. */
 @Timeout(180)
+@Tag("slow")
 class HangingMachineIT {
     private record Waiting(String name, CompletableFuture<Bytes> answer) implements LedgerMachine {
         @Override

@@ -54,6 +54,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -119,6 +120,7 @@ class LedgerBackupIT {
     private Path folder = Path.of("");
 
     @Test
+    @Tag("slow")
     void everyBackupIsConsistentWhileTransfersAndDependentWritesRun() throws IOException {
         String first = keyIn(2, "first");
         String second = keyIn(0, "second");
@@ -155,6 +157,7 @@ class LedgerBackupIT {
     }
 
     @Test
+    @Tag("slow")
     void aLeaderAcknowledgesNothingDuringAHoldAndReleasesAnAbandonedOne() throws IOException {
         try (LedgerCluster cluster = cluster("old", 1, "a");
                 PeerLinks links = new PeerLinks(
@@ -204,6 +207,7 @@ class LedgerBackupIT {
     }
 
     @Test
+    @Tag("slow")
     void theDirectoryOfOneSurvivorIsRestoredIntoALedgerWithOtherShards() throws IOException {
         long lostToken;
         try (LedgerCluster old = cluster("old", 3, "a", "b", "c")) {
@@ -244,6 +248,7 @@ class LedgerBackupIT {
     }
 
     @Test
+    @Tag("slow")
     void aRecoveryTakesTheNewestCopyAndNamesALogThatEndsTooEarly() throws IOException {
         try (LedgerCluster old = cluster("old", 1, "a", "b", "c")) {
             old.at("a").transact(List.of(new LedgerStep.Add("n", 1))).join();
@@ -286,6 +291,7 @@ class LedgerBackupIT {
     }
 
     @Test
+    @Tag("slow")
     void anErasureLeavesNoDeletedValueAtTheReplicasThatConfirm() throws IOException {
         try (LedgerCluster cluster = cluster("old", 1, "a", "b", "c")) {
             writeAndDeleteSecrets(cluster);
@@ -313,6 +319,7 @@ class LedgerBackupIT {
     }
 
     @Test
+    @Tag("slow")
     void anErasureDoesNotWaitForAnAgentThatWasReplaced() throws IOException {
         try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a", "b", "c")) {
             cluster.pacing = new LedgerSettings.Pacing(
@@ -334,6 +341,7 @@ class LedgerBackupIT {
     }
 
     @Test
+    @Tag("slow")
     void aDeletedValueIsErasedFromDiskAutomatically() throws IOException {
         try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a")) {
             LedgerSettings.Pacing usual = cluster.pacing;

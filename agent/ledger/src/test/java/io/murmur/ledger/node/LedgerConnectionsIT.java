@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connections between agents that break, or lose their key. */
 @Timeout(180)
+@Tag("slow")
 class LedgerConnectionsIT {
     @Test
     void anEntryCommitsThoughItsAcknowledgementIsLostWithTheConnection(@TempDir Path folder) throws IOException {

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What damaged replicas report, and the ways of healing that {@link DamageCampaignIT} does not reach. */
 @Timeout(180)
+@Tag("slow")
 class LedgerDamageIT {
     private final Random random = new Random(1);
 

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LedgerMembersIT {
 
     @Test
+    @Tag("slow")
     void anAgentWithoutItsDiskNeitherFoundsAgainNorVotesUnderItsOldId(@TempDir Path folder) throws IOException {
         try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a", "b", "c")) {
             cluster.start("a", "b");

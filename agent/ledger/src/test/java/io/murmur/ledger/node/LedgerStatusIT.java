@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What agents report while an operator restarts them, moves them and replaces their disks. */
 @Timeout(180)
+@Tag("slow")
 class LedgerStatusIT {
     private static final List<String> FOUNDERS = List.of("a", "b", "c");
 

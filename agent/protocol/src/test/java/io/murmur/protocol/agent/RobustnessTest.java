@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Random;
 import net.jqwik.api.Example;
 import net.jqwik.api.RandomGenerator;
+import net.jqwik.api.Tag;
 
 /** Feeds an agent a million inputs of every kind, some hostile. It must not throw, hang or use unbounded memory. */
 class RobustnessTest {
@@ -38,6 +39,7 @@ class RobustnessTest {
     private long incarnation;
 
     @Example
+    @Tag("slow")
     void aMillionRandomInputsNeverThrow() {
         List<byte[]> corpus = corpus();
         Mutations mutations = new Mutations(SEED, corpus);

@@ -23,6 +23,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.DoubleRange;
 import net.jqwik.api.constraints.IntRange;
 
@@ -100,6 +101,7 @@ class ContentFetcherProperties {
 
     /** One of many agents fetches a value that only the owner has. */
     @Property(tries = 2)
+    @Tag("slow")
     void fetchesAValueThatOnlyItsOwnerHasInAQuietLossySwarm(
             @ForAll long seed, @ForAll @DoubleRange(min = 0, max = 0.1) double loss) {
         Swarm swarm = Swarm.of(40, Settings.lan(), seed);

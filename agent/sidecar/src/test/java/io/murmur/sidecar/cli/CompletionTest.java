@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ class CompletionTest {
     }
 
     @Test
+    @Tag("slow")
     void everyCommandHasAPageThatManCanShow() throws Exception {
         ManPages.main(directory.toString());
         List<Path> pages;

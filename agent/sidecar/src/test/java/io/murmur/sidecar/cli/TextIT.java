@@ -19,10 +19,12 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands read text exactly as it was typed or saved, and print it safely. */
+@Tag("slow")
 class TextIT {
     @TempDir
     private static Path directory = Path.of("");

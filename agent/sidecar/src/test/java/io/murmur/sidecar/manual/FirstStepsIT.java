@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,7 @@ class FirstStepsIT {
 
     @Test
     @Timeout(600)
+    @Tag("slow")
     void gettingStarted() throws Exception {
         Map<String, String> printed = follow("docs/start/getting-started.md");
         assertContains("holding the lock", printed.get("./murmur lock backup -- echo holding the lock"));
@@ -62,6 +64,7 @@ class FirstStepsIT {
 
     @Test
     @Timeout(600)
+    @Tag("slow")
     void recipes() throws Exception {
         String page = "docs/guides/recipes.md";
         for (MatchResult script : SCRIPT.matcher(Files.readString(Page.root().resolve(page)))

@@ -88,6 +88,7 @@ class DevIT {
     }
 
     @Test
+    @Tag("slow")
     void aSignalDuringTheStartLeavesNothingBehind() throws Exception {
         try (Program dev = start("26")) {
             dev.await(

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>{@code -Dmurmur.pace=1} runs the campaign at the shipped intervals, and {@code -Dmurmur.rows=killed,frozen}
  * selects rows.
  */
+@Tag("slow")
 class TroubleIT {
     private static final Speedup PACE = new Speedup(Integer.getInteger("murmur.pace", 15));
     private static final Path TABLE = Path.of("target", "troubles.md");

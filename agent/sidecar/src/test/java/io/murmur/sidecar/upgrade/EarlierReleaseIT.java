@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real agents of release 0.3 share a swarm with those of this release. */
 @Timeout(600)
+@Tag("slow")
 class EarlierReleaseIT {
     @BeforeAll
     static void needsTheRelease() {

@@ -14,12 +14,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Voters of release 0.3 and of this release change to a rule with factors, once both have signed their support. */
 @Timeout(180)
+@Tag("slow")
 class WeightFactorsIT {
     @TempDir
     private Path folder = Path.of("");

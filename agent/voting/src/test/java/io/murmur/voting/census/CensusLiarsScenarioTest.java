@@ -19,6 +19,7 @@ import io.murmur.voting.census.proof.CensusQuestion;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -168,6 +169,7 @@ class CensusLiarsScenarioTest {
     }
 
     @Test
+    @Tag("slow")
     void aFloodOfForgedSumsCostsTheAskerTimeButDoesNotDelayHonestOnes() {
         CensusSwarm flat = new CensusSwarm(9, 1);
         Hash id = flat.open(60);

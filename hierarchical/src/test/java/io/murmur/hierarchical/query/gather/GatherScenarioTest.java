@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -151,6 +152,7 @@ class GatherScenarioTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
+    @Tag("slow")
     void noPartialAnswerIsCalledWholeWhileTheTreeGrowsAndLosesLeaders(long seed) {
         GrownTree tree = new GrownTree(20, 4, seed).settle();
         tree.swarm.network().loss(0.03);

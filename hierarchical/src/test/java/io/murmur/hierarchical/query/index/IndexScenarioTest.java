@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -119,6 +120,7 @@ class IndexScenarioTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
+    @Tag("slow")
     void replacingTheTopLeaderDropsNoLiveInstanceUnlessAUnitIsLost(long seed) {
         IndexedTree index = watched(seed);
         index.swarm.crash(Collections.max(index.all(), Comparator.comparingInt(index::leads)));

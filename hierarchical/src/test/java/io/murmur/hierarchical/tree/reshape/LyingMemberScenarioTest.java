@@ -41,6 +41,7 @@ import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -85,6 +86,7 @@ class LyingMemberScenarioTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void aLieHasNoEffectOnceSendersAreProven(Lie lie) {
         boolean alwaysRefused = lie == Lie.ACKNOWLEDGES_THE_LAST_TERM;
         assertEquals(

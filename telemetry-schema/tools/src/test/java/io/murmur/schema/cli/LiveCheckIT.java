@@ -29,6 +29,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@code murmur schema live-check} as a separate process, fed by {@code emit} or by an in-process SDK. */
@@ -116,6 +117,7 @@ class LiveCheckIT {
     }
 
     @Test
+    @Tag("slow")
     void aViolationIsReportedAndFailsTheCheck() throws Exception {
         Listening live = listen("--json");
         violate(live.http());
@@ -144,6 +146,7 @@ class LiveCheckIT {
     }
 
     @Test
+    @Tag("slow")
     void aSignalStillProducesTheReportAndExitCode() throws Exception {
         Listening live = listen();
         violate(live.http());
@@ -159,6 +162,7 @@ class LiveCheckIT {
     }
 
     @Test
+    @Tag("slow")
     void stopsAfterTheInactivityTimeout() throws Exception {
         Listening live = listen("--inactivity-timeout", "1");
 
@@ -168,6 +172,7 @@ class LiveCheckIT {
     }
 
     @Test
+    @Tag("slow")
     void stopsAfterTheGivenDuration() throws Exception {
         Listening live = listen("--seconds", "1");
 
@@ -176,6 +181,7 @@ class LiveCheckIT {
     }
 
     @Test
+    @Tag("slow")
     void aPortInUseIsReported() throws Exception {
         Listening live = listen();
         Process second = run(

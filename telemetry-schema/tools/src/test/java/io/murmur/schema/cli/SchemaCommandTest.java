@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,6 +90,7 @@ class SchemaCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void documentsAreWrittenOnceAndThenCurrent() throws IOException {
         for (String target : List.of("docs", "rules", "dashboards", "java")) {
             copy(

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -96,6 +97,7 @@ class EmissionIT {
     }
 
     @Test
+    @Tag("slow")
     void anUnreachableReceiverIsReported() throws IOException {
         String unreachable;
         try (OtlpServer server = new OtlpServer(0, 0, samples -> {})) {

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -122,6 +123,7 @@ class SwarmPageBrowserIT {
     }
 
     @Test
+    @Tag("slow")
     void inATreeTheHeadlineCountsTheSwarmAndShowsALostGroup() throws Exception {
         try (TestSwarm swarm = new TestSwarm();
                 Chromium browser = new Chromium(directory)) {
@@ -143,6 +145,7 @@ class SwarmPageBrowserIT {
     }
 
     @Test
+    @Tag("slow")
     void findsTheDeadAgentAmongAHundredThousandWithoutListingThem() throws Exception {
         SyntheticTree tree = new SyntheticTree(100_000);
         try (SyntheticSwarm swarm = new SyntheticSwarm(tree);
@@ -167,6 +170,7 @@ class SwarmPageBrowserIT {
     }
 
     @Test
+    @Tag("slow")
     void drawsAThousandChangingMembersAndShowsTheRemedyForADeadOne() throws Exception {
         try (SyntheticSwarm swarm = new SyntheticSwarm(0, 1_000);
                 Chromium browser = new Chromium(directory)) {

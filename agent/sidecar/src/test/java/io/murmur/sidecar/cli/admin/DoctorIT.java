@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ class DoctorIT {
     }
 
     @Test
+    @Tag("slow")
     void reportsMismatchedKeysAtBothAgents() {
         try (TestSwarm ours = new TestSwarm();
                 TestSwarm theirs = new TestSwarm()) {

@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -149,6 +150,7 @@ class KeyRotationIT {
     }
 
     @Test
+    @Tag("slow")
     void anAgentWithOnlyTheOldKeyJoinsBeforeThatKeyIsRemoved() throws Exception {
         try (RotatingSwarm swarm = new RotatingSwarm(directory)) {
             swarm.start();
@@ -166,6 +168,7 @@ class KeyRotationIT {
     }
 
     @Test
+    @Tag("slow")
     void rejectsUsingAKeyThatAnAgentCouldNotSave() throws Exception {
         try (RotatingSwarm swarm = new RotatingSwarm(directory)) {
             swarm.start();

@@ -22,12 +22,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Key rotation in a tree of two groups. */
 @Timeout(120)
+@Tag("slow")
 class TreeKeysIT {
     private static final int AGENTS = 6;
 

@@ -89,6 +89,7 @@ class AdmissionIT {
     }
 
     @Test
+    @Tag("slow")
     void aRevokedMemberIsRemovedAlthoughThePublisherDeletesTheRevocation() {
         try (PassportSwarm swarm = new PassportSwarm(folder, Topology.FLAT)) {
             swarm.form(3);

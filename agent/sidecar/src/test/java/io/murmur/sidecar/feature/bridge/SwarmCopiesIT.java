@@ -24,11 +24,13 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A tree with evidence of a flat agent. The test writes that evidence, and reads what a flat agent would. */
 @Timeout(90)
+@Tag("slow")
 class SwarmCopiesIT {
     private static final byte[] MARKER = "murmur/flat".getBytes(US_ASCII);
     private static final String WEB = FactNames.service("web", "web");

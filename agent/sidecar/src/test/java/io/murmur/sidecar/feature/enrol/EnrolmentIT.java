@@ -163,6 +163,7 @@ class EnrolmentIT {
     }
 
     @Test
+    @Tag("slow")
     void anAgentRenewsAtAnIssuerThatItFindsInTheSwarm() throws IOException {
         Sidecar issuer = startIssuer("issuer");
         Sidecar ada = start("ada", "joinTokenFile", folder.resolve("deleted.token"));

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +82,7 @@ class HandlersIT extends InBothTopologies {
     }
 
     @Test
+    @Tag("slow")
     void aHandlerDoesNotStartAfterItsQueryHasEnded() throws Exception {
         Path log = directory.resolve("log");
         Path gate = directory.resolve("gate");

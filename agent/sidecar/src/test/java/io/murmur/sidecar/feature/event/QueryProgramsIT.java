@@ -14,11 +14,13 @@ import io.murmur.sidecar.testing.InBothTopologies;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Queries that a running program answers. */
 @Timeout(120)
+@Tag("slow")
 class QueryProgramsIT extends InBothTopologies {
     @Override
     protected void startAgents() {

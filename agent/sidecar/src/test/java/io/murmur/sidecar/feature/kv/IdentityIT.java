@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +61,7 @@ class IdentityIT {
     }
 
     @Test
+    @Tag("slow")
     void theYoungerDuplicateIsSilentUntilItIsAloneOrHasANewIdentity() throws Exception {
         Sidecar first = start("first", "");
         Sidecar original = start("original", "original");

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -62,6 +63,7 @@ class LifetimeIT extends InBothTopologies {
     }
 
     @Test
+    @Tag("slow")
     void anEntryWithOwnerLifetimeExpiresWhenItsOwnerDies() throws Exception {
         Sidecar owner = swarm.start();
         swarm.awaitMembers();

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Agents of a hierarchical swarm that have a data directory rejoin their group after a restart. */
 @Timeout(120)
+@Tag("slow")
 class RestartIT {
     private final TestSwarm fixture = new TestSwarm();
     private final List<Sidecar> swarm = new ArrayList<>();

@@ -21,11 +21,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A tree of real agents takes a burst of writes. It delivers all that it accepts, and applies back-pressure. */
 @Timeout(120)
+@Tag("slow")
 class WriteBurstIT {
     private static final int AGENTS = 9;
     private static final int CLIENTS = 4;

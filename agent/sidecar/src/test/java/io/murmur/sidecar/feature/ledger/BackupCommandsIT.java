@@ -76,6 +76,7 @@ class BackupCommandsIT {
     }
 
     @Test
+    @Tag("slow")
     void recoverReportsPossibleLossAndSkipsAShardOnlyIfAllowed() throws Exception {
         String file = folder.resolve("recovered").toString();
         String from = "--from=" + folder.resolve("old/ada");

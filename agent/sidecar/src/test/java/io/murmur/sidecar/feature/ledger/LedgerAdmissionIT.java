@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A running ledger switches to passports, and then shuts out a revoked agent. */
 @Timeout(240)
+@Tag("slow")
 class LedgerAdmissionIT {
     private static final List<String> NAMES = List.of("ada", "ben", "cleo");
 

@@ -32,6 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 /** Three agents found a ledger by gossip, and the test uses it through the command line. */
 @Timeout(180)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow")
 class LedgerSwarmIT extends InBothTopologies {
     private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
     private static final List<String> NAMES = List.of("ada", "ben", "cleo");

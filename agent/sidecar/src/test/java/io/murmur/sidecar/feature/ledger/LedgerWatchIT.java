@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,6 +69,7 @@ class LedgerWatchIT {
     }
 
     @Test
+    @Tag("slow")
     void aWatchEndsWithItsCursorWhenTheQuorumIsLost(@TempDir Path folder) throws Exception {
         try (LocalLedger swarm = new LocalLedger(folder, "ada", "ben")) {
             Requests api = Requests.to(swarm.start("ada", Map.of("ledger.deadline", "5s")));
@@ -102,6 +104,7 @@ class LedgerWatchIT {
     }
 
     @Test
+    @Tag("slow")
     void theCommandReconnectsAfterSilenceAndEndsIfThatFails() throws Exception {
         try (ServerSocket frozen = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             CompletableFuture<CommandResult> command = CompletableFuture.supplyAsync(

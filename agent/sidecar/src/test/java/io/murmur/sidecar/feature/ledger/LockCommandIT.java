@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -65,6 +66,7 @@ class LockCommandIT {
     }
 
     @Test
+    @Tag("slow")
     void theNextCommandWaitsForAHolderThatIsRevokedOrFrozenOrHasLostItsAgent() throws Exception {
         LockHandover frozen = new LockHandover(own, "frozen");
         LockHandover revoked = new LockHandover(own, "revoked");
@@ -97,6 +99,7 @@ class LockCommandIT {
     }
 
     @Test
+    @Tag("slow")
     void signalsAndInputReachTheCommandWhichMayStopSlowly() throws Exception {
         Process lock = launch(locked("signals", """
                 for name in HUP INT QUIT USR1 USR2 ALRM WINCH; do trap "echo $name" $name; done

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,6 +93,7 @@ class LockWatchIT {
     }
 
     @Test
+    @Tag("slow")
     void aWatchOutlastsTheLeaderAndEndsWithTheQuorum(@TempDir Path folder) throws Exception {
         List<String> names = new ArrayList<>(List.of("ada", "ben", "cy"));
         try (LocalLedger swarm = new LocalLedger(folder, "ada", "ben", "cy")) {

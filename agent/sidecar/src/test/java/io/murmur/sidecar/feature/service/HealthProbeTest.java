@@ -13,6 +13,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +72,7 @@ class HealthProbeTest {
     }
 
     @Test
+    @Tag("slow")
     void aCheckLeavesNoProcessBehind() throws Exception {
         Path pids = folder.resolve("pids");
         String background = "command: [/bin/sh, -c, '(sleep 300 & echo $! >>" + pids + ")";

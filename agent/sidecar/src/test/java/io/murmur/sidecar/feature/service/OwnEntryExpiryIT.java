@@ -14,11 +14,13 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** In a flat swarm, an agent's own entries are removed once it is gone. */
 @Timeout(90)
+@Tag("slow")
 class OwnEntryExpiryIT {
     private final TestSwarm swarm = new TestSwarm();
 

@@ -21,12 +21,14 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Where an agent's tags and services are stored, and what a restart does to them. */
 @Timeout(90)
+@Tag("slow")
 class OwnFactsIT {
     private static final String FLAT = "{swarm: {topology: flat}}";
 

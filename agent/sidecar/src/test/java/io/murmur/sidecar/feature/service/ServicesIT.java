@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -91,6 +92,7 @@ class ServicesIT extends InBothTopologies {
     }
 
     @Test
+    @Tag("slow")
     void omitsDeregisteredServicesAndThoseOfDeadAgents() throws Exception {
         Requests ada = join("", "");
         Requests ben = join("", "");
@@ -156,6 +158,7 @@ class ServicesIT extends InBothTopologies {
     }
 
     @Test
+    @Tag("slow")
     void aRegistrationSurvivesARestart(@TempDir Path directory) throws Exception {
         Config config = swarm.config("store: {dataDir: '%s'}".formatted(directory));
         Sidecar first = swarm.start(config);
@@ -171,6 +174,7 @@ class ServicesIT extends InBothTopologies {
     }
 
     @Test
+    @Tag("slow")
     void aTtlExpiresWhileTheAgentIsDown(@TempDir Path directory) throws Exception {
         Config config = swarm.config(
                 "store: {dataDir: '%s'}".formatted(directory),

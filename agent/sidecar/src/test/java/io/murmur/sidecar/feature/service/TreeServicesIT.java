@@ -33,6 +33,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -199,6 +200,7 @@ class TreeServicesIT {
 
     @Test
     @Order(6)
+    @Tag("slow")
     void aWatchSeesAnInstanceComeAndGoWithItsGroupWhileTargetsOutlastThePartialAnswer() throws Exception {
         List<Sidecar> doomed = Collections.min(otherGroups(), Comparator.comparingInt(List::size));
         assertEquals(AGENTS, targets("service=web"));
@@ -233,6 +235,7 @@ class TreeServicesIT {
 
     @Test
     @Order(7)
+    @Tag("slow")
     void anAgentThatIsCutOffServesWhatItHasAndDeniesNothing() throws Exception {
         int known = find("web").instances().size();
         int others = otherGroups().stream().mapToInt(List::size).sum();

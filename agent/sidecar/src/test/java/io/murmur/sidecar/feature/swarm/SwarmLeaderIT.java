@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -122,6 +123,7 @@ class SwarmLeaderIT {
     }
 
     @Test
+    @Tag("slow")
     void aLostGroupIsATroubleAndRunsHandlersUntilAnyAgentForgetsIt(@TempDir Path folder) throws Exception {
         Path log = folder.resolve("handlers");
         String run = "[sh, -c, 'echo $MURMUR_ON $MURMUR_GROUP $MURMUR_OUTCOME >> " + log + "']";
@@ -156,6 +158,7 @@ class SwarmLeaderIT {
     }
 
     @Test
+    @Tag("slow")
     void anAgentWhoseGroupHasNoQuorumHasATroubleAndNamesNoLeader() throws Exception {
         List<Sidecar> agents = List.copyOf(swarm.startTree(3, "{}"));
         Sidecar last = agents.getLast();

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -179,6 +180,7 @@ class TreeIT {
     }
 
     @Test
+    @Tag("slow")
     void aWatchReportsThatAnIsolatedLeaderStopsActing() throws Exception {
         start("hierarchical", 3);
         for (Sidecar sidecar : swarm.agents()) {

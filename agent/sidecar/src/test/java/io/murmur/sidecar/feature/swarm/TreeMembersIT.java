@@ -51,6 +51,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -213,6 +214,7 @@ class TreeMembersIT {
 
     @Test
     @Order(1)
+    @Tag("slow")
     void aClientThatPollsReusesOneGather() throws Exception {
         Eventually.until(
                 () -> present(members(asker(), "?where=role=web").coverage()).ageMillis() > 2_500);
@@ -339,6 +341,7 @@ class TreeMembersIT {
 
     @Test
     @Order(3)
+    @Tag("slow")
     void aKilledGroupMakesEveryAnswerPartial() throws Exception {
         List<Sidecar> killed = SWARM.groups().stream()
                 .filter(group -> !group.contains(asker()))
@@ -371,6 +374,7 @@ class TreeMembersIT {
 
     @Test
     @Order(4)
+    @Tag("slow")
     void anAgentThatIsThrottledOrCutOffListsItsGroup() throws Exception {
         List<Sidecar> own = SWARM.groups().getFirst();
         SWARM.kill(SWARM.agents().stream().filter(agent -> !own.contains(agent)).toList());

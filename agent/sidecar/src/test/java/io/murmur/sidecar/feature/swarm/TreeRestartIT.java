@@ -6,11 +6,13 @@ import io.murmur.sidecar.testing.TestSwarm;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
+@Tag("slow")
 class TreeRestartIT {
     @Test
     void theGroupsFindEachOtherAfterAllAgentsRestartWithoutSeeds(@TempDir Path folder) {

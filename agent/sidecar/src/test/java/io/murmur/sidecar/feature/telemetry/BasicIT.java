@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The basic metric set has every series that the alerts and the overview dashboard query. */
+@Tag("slow")
 class BasicIT {
     private static final String OVERVIEW = "Murmur / Overview";
     /** Label names, which would otherwise be mistaken for metric names. */

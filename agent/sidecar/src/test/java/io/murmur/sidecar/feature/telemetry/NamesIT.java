@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A metric has the same name whether Prometheus scrapes the agent or the Collector. */
+@Tag("slow")
 class NamesIT {
     /** The metric sets of the first and second agent. */
     private static final List<MetricSet> SETS = List.of(MetricSet.BASIC, MetricSet.ALL);

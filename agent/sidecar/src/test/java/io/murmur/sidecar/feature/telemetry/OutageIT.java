@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests agents against a real Collector that starts late, restarts or runs out of memory, and the losses they report
  * afterwards.
  */
+@Tag("slow")
 class OutageIT {
     private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
     private static final String TRACEPARENT = "00-" + TRACE + "-00f067aa0ba902b7-01";

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the log, health and metrics of an agent process whose OTLP receiver fails and recovers. */
+@Tag("slow")
 class ReceiverIT {
     private static final Duration SOON = Duration.ofSeconds(2);
 

@@ -39,6 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Bounds the number of time series that an agent exports. */
+@Tag("slow")
 class SeriesIT {
     private static final int SERIES_MAX = 600;
     /** The limit for the default metric set. */

@@ -11,12 +11,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A receiver that is down, slow or rejecting costs agents only the signals that overflow a queue, and those are
  * counted.
  */
+@Tag("slow")
 class StallIT {
     /** Produces more spans than the SDK's queue and one in-flight batch can hold. */
     private static final int WRITES = 4_000;

@@ -12,10 +12,12 @@ import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real Prometheus discovers all scrape targets of a swarm through one agent. */
+@Tag("slow")
 class TargetsIT {
     @TempDir
     private Path directory = Path.of("");

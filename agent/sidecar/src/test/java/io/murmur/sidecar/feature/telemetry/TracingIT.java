@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class TracingIT {
     }
 
     @Test
+    @Tag("slow")
     void anUnsampledTraceIsNotFollowed() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 ObservedSwarm swarm = new ObservedSwarm()) {
@@ -76,6 +78,7 @@ class TracingIT {
     }
 
     @Test
+    @Tag("slow")
     void anOpenWatchExportsItsSpanAndARepeatedTraceparentIsIgnored() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 ObservedSwarm swarm = new ObservedSwarm()) {
@@ -103,6 +106,7 @@ class TracingIT {
     }
 
     @Test
+    @Tag("slow")
     void prometheusSeesExemplarsThatLeadToTheTrace() throws Exception {
         int port = Ports.free(1).getFirst();
         try (OtlpReceiver receiver = new OtlpReceiver();
@@ -140,6 +144,7 @@ class TracingIT {
     }
 
     @Test
+    @Tag("slow")
     void theApiTheJvmAndTheSdkAreMeasuredToo() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 ObservedSwarm swarm = new ObservedSwarm()) {
@@ -160,6 +165,7 @@ class TracingIT {
     }
 
     @Test
+    @Tag("slow")
     void aDeclarativeConfigurationFileSetsTheExporters(@TempDir Path directory) throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 ObservedSwarm swarm = new ObservedSwarm()) {

@@ -11,11 +11,13 @@ import java.net.URI;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests that an agent in a real tree exports the series that the tree's alerts query. */
 @Timeout(120)
+@Tag("slow")
 class TreeSignalsIT {
     private static final String LOST = "murmur_hierarchy_lost_groups{";
 

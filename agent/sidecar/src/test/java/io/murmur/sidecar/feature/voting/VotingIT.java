@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +62,7 @@ class VotingIT {
     }
 
     @Test
+    @Tag("slow")
     void aLostQuorumIsATroubleUntilTheVotersAreBack() throws Exception {
         try (VotingSwarm swarm = new VotingSwarm(folder, 4)) {
             swarm.found(4);
@@ -140,6 +142,7 @@ class VotingIT {
     }
 
     @Test
+    @Tag("slow")
     void nothingIsLostWhenAllAgentsCrash() throws Exception {
         try (VotingSwarm swarm = new VotingSwarm(folder, VOTERS)) {
             swarm.found(VOTERS);

@@ -20,6 +20,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +57,7 @@ class BackgroundTasksIT {
     }
 
     @Test
+    @Tag("slow")
     void comesToRestAndSavesAgainAfterAChange() throws InterruptedException, StoreException {
         AtomicReference<@Nullable SavedState> saved = new AtomicReference<>();
         try (NodeSwarm party = new NodeSwarm(Sockets.AUTO);

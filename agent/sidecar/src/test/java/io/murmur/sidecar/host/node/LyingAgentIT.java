@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** One of ten real agents lies. The others lose no member, entry or group, and name it. */
 @Timeout(240)
+@Tag("slow")
 class LyingAgentIT {
     private static final int AGENTS = 10;
     private static final long ROUND_NANOS = 100_000_000L;

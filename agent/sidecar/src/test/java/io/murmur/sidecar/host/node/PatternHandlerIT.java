@@ -17,12 +17,14 @@ import io.murmur.sidecar.testing.InBothTopologies;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A pattern triggers its handler. The agent is real; the entries of thirty others are synthetic. */
 @Timeout(60)
+@Tag("slow")
 class PatternHandlerIT extends InBothTopologies {
     @Test
     void theHandlerReceivesThePatternAndItsSubject(@TempDir Path folder) throws Exception {

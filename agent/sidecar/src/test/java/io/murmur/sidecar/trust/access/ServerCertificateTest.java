@@ -17,6 +17,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +68,7 @@ class ServerCertificateTest {
     }
 
     @Test
+    @Tag("slow")
     void reportsACertificateThatExpiresSoon() throws Exception {
         ServerCertificate certificate = read(SelfSignedCertificate.of(directory, "long", "EC", "-1d", 90));
         certificate.poll();
@@ -103,6 +105,7 @@ class ServerCertificateTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RSA", "EC"})
+    @Tag("slow")
     void readsAPkcs1OrSec1KeyFromTheCertificateFile(String algorithm) throws Exception {
         SelfSignedCertificate files = SelfSignedCertificate.of(directory, "one", algorithm, "-1d", 90);
         PemFiles.Pair pair = PemFiles.pair(files.certificate(), files.key());

@@ -24,6 +24,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -79,6 +80,7 @@ class CertificatePageTest {
     }
 
     @Test
+    @Tag("slow")
     void changingAnyByteOfTheExampleInvalidatesIt() {
         byte[] record = IndependentVerifier.unwrap(example, "CERTIFICATE");
         byte[] authority = IndependentVerifier.unwrap(example, "AUTHORITY PUBLIC KEY");

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,7 @@ class PairKeysIT {
     }
 
     @Test
+    @Tag("slow")
     void aSwarmSwitchesAndRollsBackOneAgentAtATimeWithoutAFalseDeath(@TempDir Path folder) {
         List<Integer> ports = Ports.free(3);
         List<Member> deaths = new CopyOnWriteArrayList<>();

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /** However a swarm is divided into groups, merging their encoded answers gives the answer of one flat swarm. */
@@ -103,6 +104,7 @@ class MergeProperties {
     }
 
     @Property
+    @Tag("slow")
     void choosesTheSameAgents(
             @ForAll long seed, @ForAll @IntRange(min = 1, max = 12) int count, @ForAll boolean apart) {
         Population all = population(seed);
@@ -111,6 +113,7 @@ class MergeProperties {
     }
 
     @Property(seed = "1")
+    @Tag("slow")
     void choosesTheSameByReportedNumbers(
             @ForAll long seed, @ForAll @IntRange(min = 1, max = 12) int count, @ForAll boolean apart) {
         Population all = population(seed);
@@ -131,6 +134,7 @@ class MergeProperties {
     }
 
     @Property
+    @Tag("slow")
     void trimmedPagesHaveNoGap(
             @ForAll long seed,
             @ForAll @IntRange(min = 1, max = 40) int limit,
