@@ -90,9 +90,7 @@ def export(commit: str) -> Iterator[Path]:
 
 
 def of_checkout() -> Build:
-    changed = last_change(
-        "murmur", "*pom.xml", "*/src/main/*", "agent/distribution/assemble", "agent/distribution/rehearse"
-    )
+    changed = last_change("*pom.xml", "*/src/main/*", "agent/distribution/assemble", "agent/distribution/rehearse")
     is_current = any(archive.stat().st_mtime > changed for archive in archives(ROOT))
     return of_directory("checkout", installation_in(ROOT) if is_current else assemble("this checkout", ROOT))
 

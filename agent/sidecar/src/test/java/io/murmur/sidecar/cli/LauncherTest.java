@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.manual.Page;
 import io.murmur.sidecar.Main;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,23 +16,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The launcher script, run against a fake JDK. */
+/** The launchers of a checkout and of an installation, run against a fake JDK. */
 class LauncherTest {
+    private static final Path SHARED = Path.of("agent/distribution/src/main/launcher");
+
     private static final String JAVA = """
             #!/bin/sh
-            echo "$@" "charmap=$(locale charmap 2>&1)" "saved=${MURMUR_CALLER_LC_ALL-nothing}"
+            for word; do
+                case $word in @*) grep -v '^#' "${word#@}" ;; *) echo "$word" ;; esac
+            done
+            echo "charmap=$(locale charmap 2>&1)" "saved=${MURMUR_CALLER_LC_ALL-nothing}"
             """;
 
     private static Set<String> commands() {
         return new TreeSet<>(Murmur.withAllCommands().getSubcommands().keySet());
-    }
-
-    private static String launcher() throws IOException {
-        return Files.readString(Path.of("../../murmur"));
     }
 
     @Test
@@ -43,26 +45,47 @@ class LauncherTest {
     }
 
     @Test
-    void listsExactlyTheProgramsCommands() throws IOException {
-        String launcher = launcher();
-        Set<String> listed = launcher.substring(launcher.indexOf("\ncommands=\""), launcher.indexOf("\nusage() {"))
-                .lines()
-                .filter(line -> line.startsWith("  "))
-                .map(line -> line.substring(2, line.indexOf(' ', 2)))
-                .collect(Collectors.toCollection(TreeSet::new));
+    void theHelpNamesEveryCommandOnOneScreen(@TempDir Path root) throws Exception {
+        String help = output(root, "murmur", "--help", Map.of());
 
-        Set<String> expected = commands();
-        expected.add("sim");
-        assertEquals(expected, listed);
+        assertTrue(List.of(help.split("\\s+")).containsAll(commands()), help);
+        assertTrue(help.lines().count() <= 24 && help.lines().allMatch(line -> line.length() <= 80), help);
     }
 
     @Test
     void startsNoJvmForAnUnknownCommand(@TempDir Path root) throws Exception {
-        for (String unknown : List.of("nonsense", "mem", "run", "'*'", "'put '", "Voting")) {
-            List<String> printed = launched(root, unknown + " 2>&1; echo status=$?", Map.of());
+        for (String unknown : List.of("nonsense", "run", "'*'", "'put get'", "Voting")) {
+            String printed = output(root, "murmur", unknown + " 2>&1; echo status=$?", Map.of());
 
-            assertTrue(String.join(" ", printed).contains("murmur: there is no command"), unknown);
-            assertEquals("status=1", printed.getLast(), unknown);
+            assertTrue(printed.matches("murmur: there is no command .*\nstatus=1\n"), printed);
+        }
+    }
+
+    @Test
+    void suggestsASimilarCommand(@TempDir Path root) throws Exception {
+        Map<String, String> meant = Map.of("locks", "lock", "mem", "members", "gte", "get", "Agent", "agent");
+        for (Map.Entry<String, String> typo : meant.entrySet()) {
+            assertEquals(
+                    "murmur: there is no command '%s'; did you mean '%s'?\n".formatted(typo.getKey(), typo.getValue()),
+                    output(root, "murmur", typo.getKey() + " 2>&1", Map.of()));
+        }
+        assertFalse(output(root, "murmur", "nonsense 2>&1", Map.of()).contains("did you mean"));
+    }
+
+    @Test
+    void theImageGetsTheOptionsOfAnInstallation(@TempDir Path root) throws Exception {
+        for (String command : List.of("agent", "with-ledger agent", "health")) {
+            List<String> installed = output(root, "bin/murmur", command, Map.of())
+                    .lines()
+                    .filter(word -> word.startsWith("-") && !word.matches("-Xmx.*|-Xlog:all.*"))
+                    .toList();
+            List<String> image = output(root, "bin/murmur", "words " + command, Map.of())
+                    .lines()
+                    .filter(word -> word.startsWith("-"))
+                    .toList();
+
+            assertTrue(installed.contains("-XX:-AOTStubCaching"), command);
+            assertEquals(installed, image);
         }
     }
 
@@ -72,14 +95,12 @@ class LauncherTest {
         files.put("proc/meminfo", "MemTotal:       67108864 kB\nMemFree:        1024 kB\n");
         files.put("proc/self/cgroup", groups);
         for (Map.Entry<String, String> file : files.entrySet()) {
-            Path path = system.resolve(file.getKey());
-            Files.createDirectories(path.getParent());
-            Files.writeString(path, file.getValue());
+            write(system.resolve(file.getKey()), file.getValue());
         }
-        String launcher = launcher();
-        String functions =
-                launcher.substring(launcher.indexOf("\nlimit() {"), launcher.indexOf("\n# The heap of an agent"));
-        Process shell = new ProcessBuilder("sh", "-euc", "system=" + system + functions + "\nmemory").start();
+        String script = "launcher=$0; . \"$0/launch.sh\"; system=$1; memory";
+        Process shell = new ProcessBuilder(
+                        "sh", "-euc", script, Page.root().resolve(SHARED).toString(), system.toString())
+                .start();
         return new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
     }
 
@@ -111,31 +132,49 @@ class LauncherTest {
                         Map.of("sys/fs/cgroup/memory/memory.limit_in_bytes", "9223372036854771712\n")));
     }
 
-    /** Runs the launcher and returns its output as words. The fake JVM prints its arguments and locale. */
-    private static List<String> launched(Path root, String command, Map<String, String> environment) throws Exception {
-        Path launcher = root.resolve("murmur");
-        if (!Files.exists(launcher)) {
-            Files.writeString(root.resolve("pom.xml"), "  <version>1</version>\n");
-            Files.writeString(launcher, launcher().replace("\nsystem=\n", "\nsystem='" + root + "'\n"));
-            for (String jar : List.of("agent/sidecar/target/murmur-sidecar-1.jar", "sim/target/murmur-sim-1.jar")) {
-                Files.createDirectories(root.resolve(jar).getParent());
-                Files.writeString(root.resolve(jar), "");
-            }
-            Files.createDirectories(root.resolve("jdk/bin"));
-            Files.writeString(root.resolve("jdk/release"), "JAVA_VERSION=\"99\"\n");
-            for (String program : List.of("java", "javac")) {
-                Path file = Files.writeString(root.resolve("jdk/bin").resolve(program), JAVA);
-                assertTrue(file.toFile().setExecutable(true));
+    /** Makes a directory both a built checkout and an installation. Its JVM prints its arguments and locale. */
+    private static void layOut(Path root) throws IOException {
+        Files.writeString(root.resolve("pom.xml"), "  <version>1</version>\n");
+        Files.copy(Page.root().resolve("murmur"), root.resolve("murmur"));
+        try (Stream<Path> files = Files.walk(Page.root().resolve(SHARED))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                String text = Files.readString(file).replace("\nsystem=\n", "\nsystem='" + root + "'\n");
+                write(root.resolve(Page.root().relativize(file)), text);
             }
         }
-        ProcessBuilder shell = new ProcessBuilder("sh", "-c", "sh \"$0\" " + command, launcher.toString());
+        write(root.resolve("bin/murmur"), Files.readString(root.resolve(SHARED).resolve("murmur")));
+        Files.createSymbolicLink(Files.createDirectory(root.resolve("lib")).resolve("launcher"), root.resolve(SHARED));
+        write(root.resolve("agent/sidecar/target/murmur-sidecar-1.jar"), "");
+        write(root.resolve("sim/target/murmur-sim-1.jar"), "");
+        write(root.resolve("runtime/release"), "JAVA_VERSION=\"99\"\n");
+        for (String program : List.of("runtime/bin/java", "runtime/bin/javac")) {
+            assertTrue(write(root.resolve(program), JAVA).toFile().setExecutable(true));
+        }
+    }
+
+    private static Path write(Path file, String text) throws IOException {
+        Files.createDirectories(file.getParent());
+        return Files.writeString(file, text);
+    }
+
+    /** Runs the checkout's launcher and returns its output as words. */
+    private static List<String> launched(Path root, String command, Map<String, String> environment) throws Exception {
+        return List.of(output(root, "murmur", command, environment).split("\\s+"));
+    }
+
+    private static String output(Path root, String launcher, String command, Map<String, String> environment)
+            throws Exception {
+        if (!Files.exists(root.resolve(launcher))) {
+            layOut(root);
+        }
+        ProcessBuilder shell = new ProcessBuilder(
+                "sh", "-c", "sh \"$0\" " + command, root.resolve(launcher).toString());
         shell.redirectError(ProcessBuilder.Redirect.DISCARD);
         shell.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "MURMUR_JAVA_OPTS"));
         shell.environment().keySet().removeIf(name -> name.matches("LANG|LC_.*"));
-        shell.environment().put("JAVA_HOME", root.resolve("jdk").toString());
+        shell.environment().put("JAVA_HOME", root.resolve("runtime").toString());
         shell.environment().putAll(environment);
-        String given = new String(shell.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return List.of(given.split("\\s+"));
+        return new String(shell.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
     @Test
@@ -166,9 +205,8 @@ class LauncherTest {
     @Test
     void listsTheDevelopersCommandsOnlyInACheckout(@TempDir Path root) throws Exception {
         assertTrue(launched(root, "--help", Map.of()).contains("schema"));
-        Files.move(root.resolve("jdk"), root.resolve("runtime"));
-        List<String> installed = launched(root, "--help", Map.of());
-        assertTrue(installed.contains("members") && !installed.contains("schema"), installed.toString());
+        String installed = output(root, "bin/murmur", "--help", Map.of());
+        assertTrue(installed.contains("members") && !installed.contains("schema"), installed);
     }
 
     @Test
