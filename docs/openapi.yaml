@@ -7500,7 +7500,7 @@ components:
       properties:
         kind:
           type: string
-          description: "`old_release` for release 0.2 or older, or `flat` while the swarm becomes a tree"
+          description: '`flat` while the swarm becomes a tree'
         witness:
           type: string
           description: the id of an agent that is in contact with one

@@ -589,7 +589,6 @@ attributes:
     brief: Why an agent is a legacy agent.
     type:
       members:
-        - {id: old_release, value: old_release, brief: It runs release 0.1 or 0.2., stability: development}
         - {id: flat, value: flat, brief: "It is still flat, in a swarm that is becoming a tree.", stability: development}
   - key: murmur.legacy.state
     stability: development

@@ -1126,8 +1126,6 @@ public final class MurmurAttributes {
 
     /** Why an agent is a legacy agent. */
     public enum LegacyKind {
-        /** It runs release 0.1 or 0.2. */
-        OLD_RELEASE("old_release"),
         /** It is still flat, in a swarm that is becoming a tree. */
         FLAT("flat");
 
@@ -1893,7 +1891,7 @@ public final class MurmurAttributes {
         static final Attribute LEDGER_CAUSE = new Attribute(MurmurAttributes.LEDGER_CAUSE, List.of("not_founded", "other_ledger", "no_leader", "degraded", "storage", "nearly_full"), Stability.DEVELOPMENT);
         static final Attribute LEDGER_INDEX = new Attribute(MurmurAttributes.LEDGER_INDEX, List.of(), Stability.DEVELOPMENT);
         static final Attribute LEDGER_SHARD = new Attribute(MurmurAttributes.LEDGER_SHARD, List.of(), Stability.DEVELOPMENT);
-        static final Attribute LEGACY_KIND = new Attribute(MurmurAttributes.LEGACY_KIND, List.of("old_release", "flat"), Stability.DEVELOPMENT);
+        static final Attribute LEGACY_KIND = new Attribute(MurmurAttributes.LEGACY_KIND, List.of("flat"), Stability.DEVELOPMENT);
         static final Attribute LEGACY_STATE = new Attribute(MurmurAttributes.LEGACY_STATE, List.of("present", "gone"), Stability.DEVELOPMENT);
         static final Attribute LOCK_OPERATION = new Attribute(MurmurAttributes.LOCK_OPERATION, List.of("acquire", "release"), Stability.DEVELOPMENT);
         static final Attribute LOCK_OUTCOME = new Attribute(MurmurAttributes.LOCK_OUTCOME, List.of("acquired", "held", "released", "not_held", "failed"), Stability.DEVELOPMENT);

@@ -52,7 +52,7 @@ final class SwarmChange {
             case IndexEvent.Answered e -> ((long) e.service().hashCode() << 8) + 37;
             case IndexEvent.Expired e -> ((long) e.service().hashCode() << 8) + 38;
             case IndexEvent.Refused e -> e.subscriber() + 39;
-            case FlatAgentsEvent _ -> 40;
+            case FlatAgentsEvent e -> (e.present() ? 1L << 8 : 0) + 40;
             case FactEvent.Dropped _ -> 41;
             case FactEvent.Rewritten _ -> 42;
             case OwnersGone e -> e.id() + 43;
