@@ -177,7 +177,6 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         return view;
     }
 
-    /** Returns the published questions and results. Thread-safe. */
     /** A call into the kernel. */
     interface Command<T> {
         T on(Agent agent, long nowNanos);
