@@ -1,0 +1,57 @@
+# Runs stages of .ci/run for the other workflows.
+name: run
+on:
+  workflow_call:
+    inputs:
+      stages:
+        description: The arguments of .ci/run. Without any, it runs all stages but the campaigns.
+        type: string
+        default: ""
+      keep-release:
+        description: Whether to keep target/release as the artifact "release".
+        type: boolean
+        default: false
+permissions:
+  contents: read
+jobs:
+  run:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    # The stages install Debian's packages as root, and make namespaces and mounts.
+    container:
+      image: buildpack-deps:bookworm
+      options: --privileged --init
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # earlier releases are built from the history
+          persist-credentials: false
+      - run: |
+          git config --system --add safe.directory "$GITHUB_WORKSPACE"
+          apt-get update
+          apt-get install -y --no-install-recommends maven python3-pip python3-venv
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - uses: actions/setup-go@v6
+        with:
+          go-version: stable
+          cache: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: echo "$STAGES" | xargs .ci/run
+        env:
+          STAGES: ${{ inputs.stages }}
+      - if: inputs.keep-release
+        uses: actions/upload-artifact@v6
+        with:
+          name: release
+          path: target/release
+          if-no-files-found: error
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: reports of ${{ inputs.stages || 'all stages' }}
+          path: "**/target/*-reports"
