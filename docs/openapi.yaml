@@ -293,10 +293,11 @@ paths:
         - name: lifetime
           in: query
           required: false
-          description: "With `owner`, the entry exists only while the agent that wrote it is a live member."
+          description: An `ephemeral` entry exists only while the agent that wrote it is a live member. `owner` is a synonym.
           schema:
             type: string
             enum:
+              - ephemeral
               - owner
               - unlimited
             default: unlimited
@@ -6178,7 +6179,6 @@ components:
       type: object
       required:
         - text
-        - until
       properties:
         text:
           type: string
@@ -6190,7 +6190,7 @@ components:
           description: "2 to 15 choices; absent for `accept`, `reject` and `abstain`"
         until:
           type: string
-          description: "the deadline for answers: a duration such as `10m`, or an instant such as `2027-01-31T12:00:00Z`. It is capped at 366 days"
+          description: "the deadline for answers: a duration such as `10m`, or an instant such as `2027-01-31T12:00:00Z`. It is capped at 366 days; absent for `10m`"
     Attestation:
       description: A published attestation.
       type: object
@@ -6767,7 +6767,7 @@ components:
           description: "the expiry time, in milliseconds since the Unix epoch; absent if it has no TTL"
         lifetime:
           type: string
-          description: '`owner` if it expires when its writer dies or leaves; absent otherwise'
+          description: "`owner` if it is ephemeral, and so expires when its writer dies or leaves; absent otherwise"
     Epoch:
       description: A voter set.
       type: object
@@ -6822,6 +6822,9 @@ components:
         agent:
           type: string
           description: the name of its agent; empty if no agent is known to have the shard
+        agentName:
+          type: string
+          description: the same as `agent`; older releases omit it
         confirmed:
           type: boolean
           description: whether its files are free of the values that were deleted or overwritten before the request
@@ -7184,6 +7187,9 @@ components:
         agent:
           type: string
           description: its agent's id
+        agentId:
+          type: string
+          description: the same as `agent`; older releases omit it
         agentName:
           type: string
           description: its agent's name
@@ -7399,6 +7405,9 @@ components:
           type: integer
           format: int64
           description: increases with every write of the key; 0 if the key is missing
+        versionText:
+          type: string
+          description: "the version as a string, like that of an entry; older releases omit it"
         value:
           type: string
           description: "the value as text; absent if it is not UTF-8, or was not read"
@@ -7507,6 +7516,9 @@ components:
         agent:
           type: string
           description: the id of that one; absent unless this agent is the witness
+        agentId:
+          type: string
+          description: the same as `agent`; older releases omit it
     Lock:
       description: "A lock, semaphore or leader key."
       type: object
@@ -8022,6 +8034,12 @@ components:
         id:
           type: string
           description: the agent's id
+        agentId:
+          type: string
+          description: the same as `id`; older releases omit it
+        agentName:
+          type: string
+          description: the same as `agent`; older releases omit it
         answer:
           type: string
           description: the response as text; absent if it is not UTF-8
@@ -8078,6 +8096,9 @@ components:
           type: integer
           format: int64
           description: the version of every restored key; later versions and fencing tokens are higher
+        versionText:
+          type: string
+          description: "the version as a string, like that of an entry; older releases omit it"
     RestoreRequest:
       description: Describes the backup to restore.
       type: object
@@ -8115,6 +8136,9 @@ components:
         agent:
           type: string
           description: the id of the agent whose passport is revoked
+        agentId:
+          type: string
+          description: the same as `agent`; older releases omit it
         untilMillis:
           type: integer
           format: int64
@@ -8719,6 +8743,15 @@ components:
         identity:
           type: string
           description: "identifies the agent as the writer of an owned key: 32 hexadecimal digits, starting with its id; older releases omit it"
+        release:
+          type: string
+          description: the same as `version`; older releases omit it
+        agentId:
+          type: string
+          description: the same as `agent`; older releases omit it
+        agentName:
+          type: string
+          description: the same as `name`; older releases omit it
     Voter:
       description: One voter.
       type: object
@@ -8872,7 +8905,7 @@ components:
           description: "the time to live of the entry, such as `30s`"
         lifetime:
           type: string
-          description: '`owner` if the entry expires when its writer dies or leaves'
+          description: '`ephemeral` or its synonym `owner` if the entry expires when its writer dies or leaves'
         ifMatch:
           type: string
           description: the version that the entry must currently have

@@ -94,8 +94,13 @@ public final class SwarmEntries {
     }
 
     /** Returns a view whose writes exist only while the agent that wrote them is a live member. */
-    public SwarmEntries endingWithAgent() {
+    public SwarmEntries ephemeral() {
         return with(new Lifetime(lifetime.ttl(), true));
+    }
+
+    /** A synonym of {@link #ephemeral}. */
+    public SwarmEntries endingWithAgent() {
+        return ephemeral();
     }
 
     private SwarmEntries with(Lifetime next) {

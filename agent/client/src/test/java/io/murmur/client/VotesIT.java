@@ -65,7 +65,7 @@ class VotesIT {
         try (ConnectionRelay relay = swarm.relay(0)) {
             relay.loseNextResponse();
             assertThrows(
-                    OutcomeUnknownException.class, () -> relay.client().votes().propose(text, HOUR));
+                    OutcomeUnknownException.class, () -> relay.client().votes().propose(text));
             List<Question> asked = votes.list().stream()
                     .filter(question -> question.text().equals(text))
                     .toList();

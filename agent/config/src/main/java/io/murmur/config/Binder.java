@@ -3,6 +3,7 @@ package io.murmur.config;
 import static io.murmur.config.text.YamlReader.childPath;
 
 import io.murmur.config.text.ClosestWord;
+import io.murmur.config.text.ConfigException;
 import io.murmur.config.text.ConfigProblem;
 import io.murmur.config.text.Yaml;
 import io.murmur.config.text.Yaml.Field;
@@ -38,12 +39,17 @@ final class Binder {
         this.overrides = overrides;
     }
 
-    List<ConfigProblem> problems() {
-        return problems;
+    /** Binds a whole document, or throws all its problems. */
+    <R extends Record> R read(R defaults, Yaml document) throws ConfigException {
+        R bound = bind(defaults, document, "");
+        if (!problems.isEmpty()) {
+            throw new ConfigException(problems);
+        }
+        return bound;
     }
 
     /** Returns the defaults, overridden by the document's values and then by the overrides. */
-    <R extends Record> R bind(R defaults, Yaml document, String path) {
+    private <R extends Record> R bind(R defaults, Yaml document, String path) {
         if (!(document instanceof Mapping mapping)) {
             return reject(defaults, document.at(), path, "expected keys and values");
         }

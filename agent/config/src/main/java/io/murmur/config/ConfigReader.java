@@ -106,12 +106,7 @@ public final class ConfigReader {
     }
 
     private Config bind(Yaml document) throws ConfigException {
-        Binder binder = new Binder(this::findOverride);
-        Config config = binder.bind(defaults, document, "");
-        if (!binder.problems().isEmpty()) {
-            throw new ConfigException(binder.problems());
-        }
-        return config;
+        return new Binder(this::findOverride).read(defaults, document);
     }
 
     /** Returns a setting's variable, such as {@code MURMUR_GOSSIP_NEWS_INTERVAL} for {@code gossip.newsInterval}. */

@@ -1,10 +1,15 @@
 package io.murmur.config;
 
+import io.murmur.config.text.ConfigException;
+import io.murmur.config.text.ControlCharacters;
+import io.murmur.config.text.Yaml;
+import io.murmur.config.text.YamlReader;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Renders the bundled {@code murmur.yaml}, including its comments, with some values replaced. */
 public final class ConfigTemplate {
@@ -13,19 +18,48 @@ public final class ConfigTemplate {
 
     private ConfigTemplate() {}
 
-    /** Returns the file with the given values, which are keyed by setting path. Lists are comma-separated. */
-    public static String with(Map<String, String> values) {
+    /**
+     * Returns the file with the settings of a valid document, overridden by {@code values}. Those are keyed by setting
+     * path, and their lists are comma-separated.
+     */
+    public static String with(String document, Map<String, String> values) throws ConfigException {
+        Yaml given = new YamlReader("").read(document);
         StringBuilder text = new StringBuilder();
         String section = "";
         for (String line : ConfigReader.template().lines().toList()) {
             Matcher header = SECTION.matcher(line);
             Matcher setting = SETTING.matcher(line);
             section = header.matches() ? header.group(1) : section;
-            String value = setting.matches() ? values.get(section + "." + setting.group(1)) : null;
-            text.append(value == null ? line : "  " + setting.group(1) + ": " + yaml(value, setting.group(2)))
+            String value = null;
+            if (setting.matches()) {
+                String option = values.get(section + "." + setting.group(1));
+                Yaml written = child(child(given, section), setting.group(1));
+                value = option != null ? yaml(option, setting.group(2)) : written != null ? yaml(written) : null;
+            }
+            text.append(value == null ? line : "  " + setting.group(1) + ": " + value)
                     .append('\n');
         }
         return text.toString();
+    }
+
+    private static @Nullable Yaml child(@Nullable Yaml parent, String key) {
+        Yaml.Field field =
+                parent instanceof Yaml.Mapping mapping ? mapping.fields().get(key) : null;
+        return field == null || field.value() instanceof Yaml.Null ? null : field.value();
+    }
+
+    private static String yaml(Yaml node) {
+        return switch (node) {
+            case Yaml.Null _ -> "null";
+            case Yaml.Scalar scalar -> quoted(scalar.text());
+            case Yaml.Sequence list ->
+                list.items().stream().map(ConfigTemplate::yaml).collect(Collectors.joining(", ", "[", "]"));
+            case Yaml.Mapping mapping ->
+                mapping.fields().entrySet().stream()
+                        .map(field -> quoted(field.getKey()) + ": "
+                                + yaml(field.getValue().value()))
+                        .collect(Collectors.joining(", ", "{", "}"));
+        };
     }
 
     private static String yaml(String value, String original) {
@@ -39,6 +73,8 @@ public final class ConfigTemplate {
 
     /** Quotes a value so that YAML reads it verbatim. */
     private static String quoted(String value) {
-        return "'" + value.replace("'", "''") + "'";
+        return ControlCharacters.escape(value).equals(value)
+                ? "'" + value.replace("'", "''") + "'"
+                : '"' + ControlCharacters.escape(value.replace("\\", "\\\\").replace("\"", "\\\"")) + '"';
     }
 }

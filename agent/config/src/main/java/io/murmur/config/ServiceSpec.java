@@ -1,6 +1,7 @@
 package io.murmur.config;
 
 import io.murmur.config.text.ConfigException;
+import io.murmur.config.text.LookalikeSpaces;
 import io.murmur.config.text.YamlReader;
 import java.util.regex.Pattern;
 
@@ -42,10 +43,11 @@ public record ServiceSpec(String name, String id, String address, int port, Tags
      * @throws ConfigException with all problems found
      */
     public static ServiceSpec read(String name, String text) throws ConfigException {
-        Binder binder = new Binder();
-        ServiceSpec parsed = binder.bind(NONE, new YamlReader("the body").readJson(text), "");
-        if (!binder.problems().isEmpty()) {
-            throw new ConfigException(binder.problems());
+        ServiceSpec parsed;
+        try {
+            parsed = new Binder().read(NONE, new YamlReader("the body").readJson(text));
+        } catch (ConfigException e) {
+            throw new ConfigException(LookalikeSpaces.explain("the body", text, e.problems()));
         }
         Check.that(
                 parsed.name.isEmpty() || parsed.name.equals(name),

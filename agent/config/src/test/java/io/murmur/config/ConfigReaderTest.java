@@ -270,12 +270,25 @@ class ConfigReaderTest {
     @Test
     void valuesSubstitutedIntoTheTemplateAreReadBack() throws ConfigException {
         String text = ConfigTemplate.with(
+                "agent: {name: overridden}",
                 Map.of("agent.name", "it's", "agent.join", "a:1,b:2", "swarm.topology", "hierarchical"));
         Config config = read(text);
         assertEquals("it's", config.agent().name());
         assertEquals(2, config.agent().join().size());
         assertTrue(config.hierarchical());
-        assertEquals(ConfigReader.template(), ConfigTemplate.with(Map.of()));
+        assertEquals(ConfigReader.template(), ConfigTemplate.with("", Map.of()));
+    }
+
+    @Test
+    void theTemplateKeepsEverySettingOfADocument() throws ConfigException {
+        String document = """
+                agent: {name: ada, zone: , tags: {role: 1.10}, join: [a:1]}
+                events:
+                  handlers:
+                    - {on: event, name: deploy, run: [sh, -c, "echo 'a' \\"b\\" \\\\\\n\\ttrue"]}
+                """;
+        assertEquals(read(document), read(ConfigTemplate.with(document, Map.of())));
+        assertEquals(Config.DEFAULT, read(ConfigTemplate.with(ConfigReader.template(), Map.of())));
     }
 
     @Test

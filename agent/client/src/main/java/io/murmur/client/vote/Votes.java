@@ -19,6 +19,11 @@ public final class Votes {
         this.agent = agent;
     }
 
+    /** Asks the voters a question that stays open for ten minutes. */
+    public Question propose(String text, String... choices) {
+        return propose(text, Duration.ofMinutes(10), choices);
+    }
+
     /**
      * Asks the voters a question. After an {@link io.murmur.client.OutcomeUnknownException}, {@link #list} shows whether
      * it was asked.

@@ -35,6 +35,11 @@ public final class LookalikeSpaces {
             if (found.lookingAt()) {
                 String character = ControlCharacters.name(found.group(1).charAt(0));
                 Mark at = new Mark(file, i + 1, found.end());
+                if (lines.get(i).substring(0, found.start(1)).stripTrailing().endsWith(":")) {
+                    // It has joined a key to its value, so the other problems of its line only mislead.
+                    explained.removeIf(problem ->
+                            problem.at().file().equals(file) && problem.at().line() == at.line());
+                }
                 explained.addFirst(new ConfigProblem(
                         at, "", character + " is not a space in YAML: replace it with an ordinary space"));
                 break;

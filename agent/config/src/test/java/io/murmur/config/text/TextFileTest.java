@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
+import io.murmur.config.ServiceSpec;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -49,10 +50,15 @@ class TextFileTest {
 
     @Test
     void aNoBreakSpaceIsNamedWhereItBreaksTheFile() throws Exception {
-        for (String text : List.of("swarm:\n  id:\u00A0shop\n", "agent:\n  name:\u00A0ada\n  zone: eu\n")) {
+        for (String text : List.of("swarm:\n  id:\u00A0shop\n", "\nagent:\u00A0\n")) {
             String message = error(file(text, StandardCharsets.UTF_8));
-            assertTrue(message.matches("(?s)[^\n]*murmur.yaml:2:\\d+: U\\+00A0 NO-BREAK SPACE .*"), message);
+            assertTrue(message.matches("[^\n]*murmur.yaml:2:\\d+: U\\+00A0 NO-BREAK SPACE [^\n]*"), message);
         }
+        assertTrue(error(file("agent:\n  name:\u00A0ada\n  zone: eu\n", StandardCharsets.UTF_8))
+                .contains(":2:8: U+00A0"));
+        ConfigException body =
+                assertThrows(ConfigException.class, () -> ServiceSpec.read("web", "{\"port\":\u00A080}"));
+        assertTrue(String.valueOf(body.getMessage()).contains("U+00A0"), body.getMessage());
         Path within = file("agent:\n  name: Main\u00A0Office\n", StandardCharsets.UTF_8);
         assertEquals(
                 "Main\u00A0Office", ConfigReader.read(within, Map.of()).agent().name());

@@ -5,12 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each command against one agent. The tests share the agent, so each uses its own keys and service names. */
 @Timeout(60)
@@ -120,6 +127,41 @@ class MurmurIT {
         String current = version(ok("put", "rewritten", "second"));
         run("delete", "rewritten", "--if-match", stale).expectError(1);
         ok("delete", "rewritten", "--if-match", current);
+    }
+
+    @Test
+    void ifVersionIsASynonymOfIfMatch() {
+        String first = version(ok("put", "synonym", "first"));
+        String second = version(ok("put", "synonym", "second", "--if-version", first));
+        run("delete", "synonym", "--if-version", first).expectError(1);
+        ok("delete", "synonym", "--if-version", second);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "delete none, 1",
+        "delete --prefix=none, 0",
+        "set remove none x, 1",
+        "map remove none x, 1",
+        "aggregate delete none, 1",
+        "service deregister none, 1"
+    })
+    void ifMissingChoosesTheExitCodeOfADeletionThatFindsNothing(String command, int byDefault) {
+        run(command.split(" ", -1)).expect(byDefault);
+        run((command + " --if-missing=ok").split(" ", -1)).expect(0);
+        run((command + " --if-missing=fail").split(" ", -1)).expect(1);
+    }
+
+    @Test
+    void ifMissingHidesNoOtherFailure() {
+        ok("put", "kept", "x");
+        run("delete", "kept", "--if-match=1.0", "--if-missing=ok").expectError(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--ephemeral", "--with-owner"})
+    void bothNamesMakeAnEntryEphemeral(String option) {
+        assertContains("\"lifetime\":\"owner\"", ok("put", "bound", "x", option, "--json"));
     }
 
     @Test
@@ -300,6 +342,19 @@ class MurmurIT {
         assertContains(
                 "newsInterval: 5ms", CommandRun.of("agent", "--print-config").expect(0));
         assertContains("is valid", CommandRun.of("agent", "--check-config").expect(0));
+    }
+
+    @Test
+    void agentPrintsTheSettingsOfAValidFile(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("murmur.yaml"), "agent: {name: ada, zone: eu}");
+        String printed = CommandRun.of("agent", "--print-config", "--config=" + file, "--zone=us")
+                .expect(0);
+        assertContains("name: 'ada'", printed);
+        assertContains("zone: 'us'", printed);
+        Files.writeString(file, "agent: {nmae: ada}");
+        assertContains(
+                "nmae",
+                CommandRun.of("agent", "--print-config", "--config=" + file).expectError(2));
     }
 
     @Test

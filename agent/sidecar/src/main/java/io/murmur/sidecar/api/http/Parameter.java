@@ -51,8 +51,8 @@ public record Parameter(
             null);
     public static final Parameter LIFETIME = query(
             "lifetime",
-            "With `owner`, the entry exists only while the agent that wrote it is a live member.",
-            new Choice("owner", "unlimited"),
+            "An `ephemeral` entry exists only while the agent that wrote it is a live member. `owner` is a synonym.",
+            new Choice("ephemeral", "owner", "unlimited"),
             "unlimited");
     public static final Parameter COPIES = query(
             "copies",

@@ -5,6 +5,7 @@ import io.murmur.config.ConfigReader;
 import io.murmur.config.ConfigTemplate;
 import io.murmur.config.Setting;
 import io.murmur.config.text.ConfigException;
+import io.murmur.config.text.TextFile;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.LedgerJar;
 import io.murmur.sidecar.host.store.DiskStore;
@@ -72,7 +73,8 @@ public final class AgentCommand implements Callable<Integer> {
 
     @Option(
             names = "--print-config",
-            description = "Print a configuration file that documents every setting, and exit.")
+            description =
+                    "Print a configuration file that documents every setting, with the values of --config and the other options, and exit.")
     private boolean print;
 
     @Option(names = "--check-config", description = "Validate the configuration, and exit.")
@@ -136,7 +138,7 @@ public final class AgentCommand implements Callable<Integer> {
         CommandLine line = spec.commandLine();
         Map<String, Setting> options = options();
         if (print) {
-            line.getOut().print(ConfigTemplate.with(overrides(options)));
+            line.getOut().print(template(options));
             line.getOut().flush();
             return 0;
         }
@@ -200,14 +202,22 @@ public final class AgentCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns the overrides for {@code --print-config}, so that the printed file is equivalent to these options. */
-    private Map<String, String> overrides(Map<String, Setting> options) throws IOException {
+    /** Returns a documented file that is equivalent to the given file and options. */
+    private String template(Map<String, Setting> options) throws IOException {
         Map<String, String> values = new LinkedHashMap<>();
         options.forEach((path, setting) -> values.put(path, setting.text()));
         if (devKey) {
             values.put("security.keyFile", Keys.devKeyFile().toString());
         }
-        return values;
+        try {
+            String document = file == null ? "" : TextFile.read(file);
+            if (file != null) { // the template has no place for a misspelt setting
+                var _ = ConfigReader.read(file.toString(), document, options, System.getenv());
+            }
+            return ConfigTemplate.with(document, values);
+        } catch (ConfigException e) {
+            throw invalid(e);
+        }
     }
 
     /** Merges the configuration file, if any, with the environment and the options. Loads the ledger if it is set. */

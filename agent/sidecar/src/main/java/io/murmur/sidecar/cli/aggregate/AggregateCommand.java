@@ -5,6 +5,7 @@ import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.EventStream;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.GatherOptions;
+import io.murmur.sidecar.cli.base.MissingOption;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.feature.aggregate.AggregateDocuments.AggregateDefinitionDocument;
 import io.murmur.sidecar.feature.aggregate.AggregateDocuments.AggregateDocument;
@@ -100,13 +101,17 @@ public final class AggregateCommand extends ApiCommand {
         @Parameters(paramLabel = "NAME", description = NAME)
         private String name = "";
 
+        @Mixin
+        private MissingOption missing = new MissingOption();
+
         @Override
         public Integer call() {
-            show(
-                    client().delete(path(name), Map.of()),
-                    AggregateDefinitionDocument.class,
-                    (deleted, out) -> out.println("deleted " + deleted.name()));
-            return 0;
+            return missing.run(
+                    this,
+                    () -> show(
+                            client().delete(path(name), Map.of()),
+                            AggregateDefinitionDocument.class,
+                            (deleted, out) -> out.println("deleted " + deleted.name())));
         }
     }
 

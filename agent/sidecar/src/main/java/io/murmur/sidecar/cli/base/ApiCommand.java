@@ -111,6 +111,13 @@ public abstract class ApiCommand implements Callable<Integer> {
         }
     }
 
+    /** Says on standard error how to continue a list. {@code next} is null after its last page. */
+    public void warnIfMore(@Nullable String next) {
+        if (next != null && !json) {
+            warn("there are more; continue with --after " + next);
+        }
+    }
+
     /** Prints a remark on standard error, so that standard output holds only the result. */
     public void warn(String remark) {
         spec.commandLine().getErr().println("murmur: " + remark);

@@ -4,12 +4,14 @@ import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.MissingOption;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokenDocument;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokensDocument;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -77,17 +79,21 @@ public final class InviteCommand extends ApiCommand {
         @Parameters(paramLabel = "ID", description = "The token's id, as `murmur invite list` shows it.")
         private String id = "";
 
+        @Mixin
+        private MissingOption missing = new MissingOption();
+
         @Override
         public Integer call() {
             // A token given by mistake must not reach the agent's audit log as part of the path.
             if (!id.matches("\\p{XDigit}{16}")) {
                 throw new Failure(Failure.MISUSE, "ID must be 16 hexadecimal digits; see `murmur invite list`");
             }
-            show(
-                    client().delete(PATH + "/" + id, Map.of()),
-                    JoinTokenDocument.class,
-                    (deleted, out) -> out.println("join token " + deleted.id() + " is deleted"));
-            return 0;
+            return missing.run(
+                    this,
+                    () -> show(
+                            client().delete(PATH + "/" + id, Map.of()),
+                            JoinTokenDocument.class,
+                            (deleted, out) -> out.println("join token " + deleted.id() + " is deleted")));
         }
     }
 }

@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 /** The mutually exclusive preconditions of a write. */
 final class ConditionOptions {
     @Option(
-            names = "--if-match",
+            names = {"--if-match", "--if-version"},
             paramLabel = "VERSION",
             description = "Write only if this agent's copy of the entry has this version.")
     private @Nullable String version;

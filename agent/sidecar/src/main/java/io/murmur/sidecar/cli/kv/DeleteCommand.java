@@ -4,6 +4,7 @@ import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.MissingOption;
 import io.murmur.sidecar.feature.kv.BatchDocuments.DeletedDocument;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
 import java.util.List;
@@ -39,26 +40,25 @@ public final class DeleteCommand extends ApiCommand {
     private CopiesOptions copies = new CopiesOptions();
 
     @Option(
-            names = "--if-match",
+            names = {"--if-match", "--if-version"},
             paramLabel = "VERSION",
             description = "Delete only if this agent's copy of the entry has this version.")
     private @Nullable String version;
+
+    @Mixin
+    private MissingOption missing = new MissingOption();
 
     @Override
     public Integer call() {
         if ((key == null) == prefixes.isEmpty()) {
             throw new Failure(Failure.MISUSE, "delete needs either a KEY or --prefix");
         }
-        if (key == null) {
-            deleteAll();
-        } else {
-            delete(key);
-        }
-        return 0;
+        String name = key;
+        return name == null ? missing.exitCode(deleteAll() > 0) : missing.run(this, () -> delete(name));
     }
 
     /** Repeats the request until no key is left, because each request deletes a limited number. */
-    private void deleteAll() {
+    private int deleteAll() {
         if (version != null || !copies.parameter().isEmpty()) {
             throw new Failure(Failure.MISUSE, "--prefix cannot be used with --if-match or --copies");
         }
@@ -72,6 +72,7 @@ public final class DeleteCommand extends ApiCommand {
         }
         DeletedDocument all = new DeletedDocument(deleted, false);
         out().println(json() ? Json.text(all) : deleted + (deleted == 1 ? " key deleted" : " keys deleted"));
+        return deleted;
     }
 
     private void delete(String name) {

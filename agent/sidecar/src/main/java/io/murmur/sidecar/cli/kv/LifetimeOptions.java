@@ -12,11 +12,13 @@ final class LifetimeOptions {
             description = "Expire the entry after this time, such as 30s, 10m or 1d.")
     private @Nullable String ttl;
 
-    @Option(names = "--with-owner", description = "Keep the entry only while the writing agent is a live member.")
-    private boolean withOwner;
+    @Option(
+            names = {"--ephemeral", "--with-owner"},
+            description = "Keep the entry only while the writing agent is a live member.")
+    private boolean ephemeral;
 
     /** Returns the query parameters, each with a leading ampersand. */
     String parameter() {
-        return (ttl == null ? "" : "&ttl=" + Client.escaped(ttl)) + (withOwner ? "&lifetime=owner" : "");
+        return (ttl == null ? "" : "&ttl=" + Client.escaped(ttl)) + (ephemeral ? "&lifetime=owner" : "");
     }
 }

@@ -6,6 +6,8 @@ import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
+import io.murmur.sidecar.cli.base.MissingOption;
+import io.murmur.sidecar.cli.base.Paging;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerKeyDocument;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerKeysDocument;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.StepDocument;
@@ -17,10 +19,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The subcommands of {@code murmur ledger} that read and write keys. */
 final class KeyCommands {
@@ -45,21 +46,27 @@ final class KeyCommands {
         private @Nullable String file;
 
         @Option(
-                names = "--if-version",
+                names = {"--if-match", "--if-version"},
                 paramLabel = "N",
                 description = "Only if the key has this version; 0 if it must be missing.")
         private @Nullable Long version;
+
+        @Option(names = "--if-absent", description = "Only if the key is missing.")
+        private boolean absent;
 
         @Override
         public Integer call() {
             if ((value == null) == (file == null)) {
                 throw new Failure(Failure.MISUSE, "put needs either a VALUE or --file");
             }
+            if (absent && version != null) {
+                throw new Failure(Failure.MISUSE, "--if-absent cannot be used with --if-match");
+            }
             byte[] bytes = value == null
                     ? new InputFile(String.valueOf(file)).bytes()
                     : value.getBytes(StandardCharsets.UTF_8);
             show(
-                    client().put(path(key), bytes, expecting(version)),
+                    client().put(path(key), bytes, absent ? expecting(0L) : expecting(version)),
                     LedgerKeyDocument.class,
                     KeyCommands::printWritten);
             return 0;
@@ -115,16 +122,22 @@ final class KeyCommands {
         @Parameters(paramLabel = "KEY")
         private String key = "";
 
-        @Option(names = "--if-version", paramLabel = "N", description = "Only if the key has this version.")
+        @Option(
+                names = {"--if-match", "--if-version"},
+                paramLabel = "N",
+                description = "Only if the key has this version.")
         private @Nullable Long version;
+
+        @Mixin
+        private MissingOption missing = new MissingOption();
 
         @Override
         public Integer call() {
-            show(
+            LedgerKeyDocument deleted = show(
                     client().delete(path(key), expecting(version)),
                     LedgerKeyDocument.class,
                     (was, out) -> out.println(key + (was.version() == 0 ? " was missing" : " deleted")));
-            return 0;
+            return missing.exitCode(deleted.version() != 0);
         }
     }
 
@@ -151,13 +164,19 @@ final class KeyCommands {
         @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys with this prefix.")
         private String prefix = "";
 
-        @Spec
-        private CommandSpec spec = CommandSpec.create();
+        @Mixin
+        private Paging paging = new Paging();
 
         private @Nullable String snapshot = "new";
 
         @Override
         public Integer call() {
+            if (paging.isSet()) {
+                String response = client().get("/v1/ledger?prefix=" + Client.escaped(prefix) + paging.parameters());
+                warnIfMore(show(response, LedgerKeysDocument.class, ListKeys::print)
+                        .next());
+                return 0;
+            }
             String first = client().get(pagePath(""));
             if (Json.read(first, LedgerKeysDocument.class).next() == null) {
                 show(first, LedgerKeysDocument.class, ListKeys::print);
@@ -177,9 +196,7 @@ final class KeyCommands {
                 try {
                     return client().get(pagePath(after) + "&snapshot=" + snapshot);
                 } catch (Failure e) {
-                    spec.commandLine()
-                            .getErr()
-                            .println("murmur: the pages are not from one snapshot: " + e.getMessage());
+                    warn("the pages are not from one snapshot: " + e.getMessage());
                 }
             }
             return client().get(pagePath(after));

@@ -6,6 +6,7 @@ import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.EventStream;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.Paging;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.feature.ledger.LockDocuments.LockDocument;
 import io.murmur.sidecar.feature.ledger.LockDocuments.LocksDocument;
@@ -14,6 +15,7 @@ import io.murmur.sidecar.feature.watch.WatchDocuments.ResetDocument;
 import java.io.IOException;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(name = "locks", description = "List the held locks, or watch their holders.")
@@ -29,21 +31,32 @@ final class LocksCommand extends ApiCommand {
     @Option(names = "--count", paramLabel = "N", description = "With --watch, exit after N lines.")
     private long count = Long.MAX_VALUE;
 
+    @Mixin
+    private Paging paging = new Paging();
+
     @Override
     public Integer call() throws IOException {
         String selection = "prefix=" + Client.escaped(prefix);
+        if (watch && paging.isSet()) {
+            throw new Failure(Failure.MISUSE, "--watch cannot be used with --limit or --after");
+        }
         if (watch) {
             return watch(this, selection, count);
         }
         Table table = new Table("LOCK", "SESSION", "AGENT", "TOKEN", "VALUE");
-        for (String after = ""; after != null; ) {
-            String page = client().get("/v1/locks?limit=1000&" + selection + "&after=" + Client.escaped(after));
-            after = show(page, LocksDocument.class, (locks, _) -> locks.locks().forEach(lock -> addRows(table, lock)))
+        String next = "";
+        do {
+            String page = paging.isSet() ? paging.parameters() : "&limit=1000&after=" + Client.escaped(next);
+            next = show(
+                            client().get("/v1/locks?" + selection + page),
+                            LocksDocument.class,
+                            (locks, _) -> locks.locks().forEach(lock -> addRows(table, lock)))
                     .next();
-        }
+        } while (next != null && !paging.isSet());
         if (!json()) {
             table.print(out());
         }
+        warnIfMore(next);
         return 0;
     }
 

@@ -5,6 +5,7 @@ import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
+import io.murmur.sidecar.cli.base.MissingOption;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.cli.kv.CopiesOptions;
 import io.murmur.sidecar.feature.merging.MergingDocuments.ConcurrentValueDocument;
@@ -148,13 +149,17 @@ public final class MapCommand extends ValueCommand {
         @Mixin
         private CopiesOptions copies = new CopiesOptions();
 
+        @Mixin
+        private MissingOption missing = new MissingOption();
+
         @Override
         public Integer call() {
-            show(
-                    client().delete(fieldPath(path(), field) + copies.parameter(), Map.of()),
-                    FieldChangeDocument.class,
-                    (_, out) -> out.println(field + " removed from " + name));
-            return 0;
+            return missing.run(
+                    this,
+                    () -> show(
+                            client().delete(fieldPath(path(), field) + copies.parameter(), Map.of()),
+                            FieldChangeDocument.class,
+                            (_, out) -> out.println(field + " removed from " + name)));
         }
     }
 
@@ -172,7 +177,7 @@ public final class MapCommand extends ValueCommand {
             Json.read(response, MapDocument.class).fields().forEach(field -> check(proofs, name, field));
             MapDocument map = show(response, MapDocument.class, MapCommand::print);
             proofs.report(this);
-            PageOptions.warnIfMore(this, map.next());
+            warnIfMore(map.next());
             return 0;
         }
     }

@@ -3,7 +3,6 @@ package io.murmur.sidecar.cli.merging;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.feature.merging.MergingDocuments.ValueNamesDocument;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of a command that lists one page. */
@@ -28,13 +27,7 @@ public final class PageOptions {
                 command.client().get(path + query()),
                 ValueNamesDocument.class,
                 (names, out) -> names.names().forEach(out::println));
-        warnIfMore(command, page.next());
+        command.warnIfMore(page.next());
         return 0;
-    }
-
-    static void warnIfMore(ApiCommand command, @Nullable String next) {
-        if (next != null && !command.json()) {
-            command.warn("there are more; continue with --after " + next);
-        }
     }
 }

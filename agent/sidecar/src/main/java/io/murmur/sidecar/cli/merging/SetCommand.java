@@ -3,6 +3,7 @@ package io.murmur.sidecar.cli.merging;
 import io.murmur.crdt.part.ValueKind;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.MissingOption;
 import io.murmur.sidecar.cli.kv.CopiesOptions;
 import io.murmur.sidecar.feature.merging.MergingDocuments.ElementChangeDocument;
 import io.murmur.sidecar.feature.merging.MergingDocuments.ElementDocument;
@@ -72,13 +73,17 @@ public final class SetCommand extends ValueCommand {
         @Mixin
         private CopiesOptions copies = new CopiesOptions();
 
+        @Mixin
+        private MissingOption missing = new MissingOption();
+
         @Override
         public Integer call() {
-            show(
-                    client().delete(elementPath(path(), element) + copies.parameter(), Map.of()),
-                    ElementChangeDocument.class,
-                    (_, out) -> out.println(element + " removed from " + name));
-            return 0;
+            return missing.run(
+                    this,
+                    () -> show(
+                            client().delete(elementPath(path(), element) + copies.parameter(), Map.of()),
+                            ElementChangeDocument.class,
+                            (_, out) -> out.println(element + " removed from " + name)));
         }
     }
 
@@ -117,7 +122,7 @@ public final class SetCommand extends ValueCommand {
             set.elements().forEach(element -> check(proofs, name, element));
             show(response, SetDocument.class, (_, out) -> set.elements().forEach(each -> out.println(each.element())));
             proofs.report(this);
-            PageOptions.warnIfMore(this, set.next());
+            warnIfMore(set.next());
             return 0;
         }
     }

@@ -9,6 +9,8 @@ import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.EventStream;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.GatherOptions;
+import io.murmur.sidecar.cli.base.MissingOption;
+import io.murmur.sidecar.cli.base.Paging;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.cli.base.TagText;
 import io.murmur.sidecar.feature.service.ServiceDocuments.CheckDocument;
@@ -98,23 +100,6 @@ public final class ServiceCommand extends ApiCommand {
 
         String path(String suffix) {
             return "/v1/services/" + Client.escaped(name) + suffix + (id == null ? "" : "?id=" + Client.escaped(id));
-        }
-    }
-
-    /** The options that request one page of a listing. */
-    static final class PageOptions {
-        @Option(
-                names = "--limit",
-                paramLabel = "N",
-                description = "List one page of at most N, up to 1000, in a fixed order.")
-        private @Nullable Integer limit;
-
-        @Option(names = "--after", paramLabel = "CURSOR", description = "List the page that follows this cursor.")
-        private @Nullable String after;
-
-        /** Returns the query parameters, each with a leading ampersand. */
-        String parameters() {
-            return (limit == null ? "" : "&limit=" + limit) + (after == null ? "" : "&after=" + Client.escaped(after));
         }
     }
 
@@ -231,10 +216,12 @@ public final class ServiceCommand extends ApiCommand {
         @Mixin
         private InstanceOptions service = new InstanceOptions();
 
+        @Mixin
+        private MissingOption missing = new MissingOption();
+
         @Override
         public Integer call() {
-            client().delete(service.path(""), Map.of());
-            return 0;
+            return missing.run(this, () -> client().delete(service.path(""), Map.of()));
         }
     }
 
@@ -258,7 +245,7 @@ public final class ServiceCommand extends ApiCommand {
         private GatherOptions gather = new GatherOptions();
 
         @Mixin
-        private PageOptions page = new PageOptions();
+        private Paging page = new Paging();
 
         @Override
         public Integer call() {
@@ -280,7 +267,7 @@ public final class ServiceCommand extends ApiCommand {
         private GatherOptions gather = new GatherOptions();
 
         @Mixin
-        private PageOptions page = new PageOptions();
+        private Paging page = new Paging();
 
         @Override
         public Integer call() {

@@ -24,10 +24,9 @@ public final class ProposeCommand extends ApiCommand {
     @Option(
             names = "--until",
             paramLabel = "TIME",
-            required = true,
             description =
-                    "The deadline for answers, such as 10m or 2027-01-31T12:00:00Z." + " It is capped at 366 days.")
-    private String until = "";
+                    "The deadline for answers: a duration or an instant such as 2027-01-31T12:00:00Z, capped at 366 days (default: ${DEFAULT-VALUE}).")
+    private String until = AskDocument.DEFAULT_UNTIL;
 
     @Option(
             names = "--census",

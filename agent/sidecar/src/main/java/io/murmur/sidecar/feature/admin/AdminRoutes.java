@@ -69,7 +69,10 @@ public record AdminRoutes(Node node, Operations operations, String version, Feat
                         self.name(),
                         Addresses.text(self.address()),
                         self.incarnation(),
-                        node.writer().hex()));
+                        node.writer().hex(),
+                        version,
+                        Encodings.hex(self.id()),
+                        self.name()));
     }
 
     private List<Route> reloadAndKeyRoutes() {

@@ -64,6 +64,9 @@ public final class HealthDocuments {
      * @param incarnation increases when the agent restarts or refutes a suspicion
      * @param identity identifies the agent as the writer of an owned key: 32 hexadecimal digits, starting with its id;
      *     older releases omit it
+     * @param release the same as {@code version}; older releases omit it
+     * @param agentId the same as {@code agent}; older releases omit it
+     * @param agentName the same as {@code name}; older releases omit it
      */
     public record VersionDocument(
             String version,
@@ -71,5 +74,8 @@ public final class HealthDocuments {
             String name,
             String address,
             long incarnation,
-            @Nullable String identity) {}
+            @Nullable String identity,
+            @Nullable String release,
+            @Nullable String agentId,
+            @Nullable String agentName) {}
 }

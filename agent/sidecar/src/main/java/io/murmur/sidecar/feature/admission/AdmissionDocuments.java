@@ -1,6 +1,7 @@
 package io.murmur.sidecar.feature.admission;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The JSON documents about passports and their revocation. */
 public final class AdmissionDocuments {
@@ -21,10 +22,11 @@ public final class AdmissionDocuments {
      * A published revocation.
      *
      * @param agent the id of the agent whose passport is revoked
+     * @param agentId the same as {@code agent}; older releases omit it
      * @param untilMillis until when agents retain it, in milliseconds since the Unix epoch
      * @param renewed whether the agent has a later passport, which is still valid
      */
-    public record RevocationDocument(String agent, long untilMillis, boolean renewed) {}
+    public record RevocationDocument(String agent, @Nullable String agentId, long untilMillis, boolean renewed) {}
 
     /**
      * The revocations that an agent has received.

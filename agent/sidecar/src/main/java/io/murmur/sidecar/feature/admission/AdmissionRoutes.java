@@ -135,7 +135,7 @@ public record AdmissionRoutes(
         long id = revocation.id(hasher);
         Passport published = Passport.read(value(Passports.key(revocation.agent(), hasher)));
         boolean renewed = admission.hasPassport(id) || (published != null && !revocation.covers(published, hasher));
-        return new RevocationDocument(Encodings.hex(id), revocation.untilMillis(), renewed);
+        return new RevocationDocument(Encodings.hex(id), Encodings.hex(id), revocation.untilMillis(), renewed);
     }
 
     private Bytes value(byte[] key) {

@@ -110,6 +110,8 @@ public final class EventDocuments {
      *
      * @param agent the agent's name; absent if its group did not respond to the request for names
      * @param id the agent's id
+     * @param agentId the same as {@code id}; older releases omit it
+     * @param agentName the same as {@code agent}; older releases omit it
      * @param answer the response as text; absent if it is not UTF-8
      * @param answerBase64 the response in Base64; present only if it is not UTF-8
      * @param afterMillis how long the response took
@@ -117,6 +119,8 @@ public final class EventDocuments {
     public record ReplyDocument(
             @Nullable String agent,
             String id,
+            @Nullable String agentId,
+            @Nullable String agentName,
             @Nullable String answer,
             @Nullable String answerBase64,
             long afterMillis) {

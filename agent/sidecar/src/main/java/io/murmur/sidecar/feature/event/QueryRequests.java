@@ -185,9 +185,13 @@ final class QueryRequests {
     private static ReplyDocument reply(MemberResponse answer, @Nullable Member member) {
         byte[] bytes = answer.text().toArray();
         String text = Encodings.utf8OrNull(bytes);
+        String name = member == null ? null : member.name();
+        String id = Encodings.hex(answer.from());
         return new ReplyDocument(
-                member == null ? null : member.name(),
-                Encodings.hex(answer.from()),
+                name,
+                id,
+                id,
+                name,
                 text,
                 text == null ? Encodings.base64(bytes) : null,
                 answer.afterNanos() / 1_000_000);

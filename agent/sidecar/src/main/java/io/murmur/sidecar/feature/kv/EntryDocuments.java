@@ -41,7 +41,7 @@ public final class EntryDocuments {
      * @param name the name part of a key with writers, as text; absent if it is not UTF-8
      * @param nameBase64 the name part of a key with writers, in Base64; present only if it is not UTF-8
      * @param endsMillis the expiry time, in milliseconds since the Unix epoch; absent if it has no TTL
-     * @param lifetime {@code owner} if it expires when its writer dies or leaves; absent otherwise
+     * @param lifetime {@code owner} if it is ephemeral, and so expires when its writer dies or leaves; absent otherwise
      */
     public record EntryDocument(
             @Nullable String key,

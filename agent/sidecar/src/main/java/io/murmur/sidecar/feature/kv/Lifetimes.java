@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses the expiry settings of a write. */
 final class Lifetimes {
-    private static final String OWNER = "owner";
-
     private Lifetimes() {}
 
     static Lifetime of(ApiRequest request) throws ApiException {
@@ -22,11 +20,11 @@ final class Lifetimes {
      * Validates and combines the settings.
      *
      * @param ttl the time to live; null for none
-     * @param lifetime {@code owner} if the entry expires when its writer dies or leaves
+     * @param lifetime {@code ephemeral} or {@code owner} if the entry expires when its writer dies or leaves
      */
     static Lifetime of(@Nullable String ttl, String lifetime, Scope scope) throws ApiException {
-        Lifetime parsed =
-                new Lifetime(ttl == null ? 0 : Parameter.TTL.parseDuration(ttl).toMillis(), lifetime.equals(OWNER));
+        Lifetime parsed = new Lifetime(
+                ttl == null ? 0 : Parameter.TTL.parseDuration(ttl).toMillis(), !lifetime.equals("unlimited"));
         if (parsed.expires() && scope == Scope.AGENT) {
             throw new ApiException(Problem.badRequest("keys of scope agent cannot expire"));
         }

@@ -32,7 +32,10 @@ record BackupRequests(LedgerCalls calls, ApiRequest request) {
                         admin.restore().begin(body.counter(), body.margin(), body.shardBytes(), body.replace()))
                 .orElseThrow(() -> new ApiException(Problem.of(
                         ProblemKind.IN_USE, "it has keys, sessions or an unfinished restore; nothing was changed")));
-        return ApiResponse.json(200, new RestoreDocument(HexFormat.of().toHexDigits(started.id()), started.version()));
+        return ApiResponse.json(
+                200,
+                new RestoreDocument(
+                        HexFormat.of().toHexDigits(started.id()), started.version(), Long.toString(started.version())));
     }
 
     private RestoreRequestDocument restoreRequest() throws ApiException {
@@ -70,6 +73,7 @@ record BackupRequests(LedgerCalls calls, ApiRequest request) {
         List<ErasedReplicaDocument> replicas = calls.administer(admin -> admin.erase(wait)).stream()
                 .map(outcome -> new ErasedReplicaDocument(
                         outcome.shard(),
+                        outcome.agent(),
                         outcome.agent(),
                         outcome.obstacle().isEmpty(),
                         outcome.obstacle().isEmpty() ? null : outcome.obstacle()))

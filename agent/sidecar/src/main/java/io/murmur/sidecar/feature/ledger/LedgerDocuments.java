@@ -23,12 +23,14 @@ public final class LedgerDocuments {
      *
      * @param key the key
      * @param version increases with every write of the key; 0 if the key is missing
+     * @param versionText the version as a string, like that of an entry; older releases omit it
      * @param value the value as text; absent if it is not UTF-8, or was not read
      * @param valueBase64 the value in Base64; present only if it is not UTF-8
      */
     public record LedgerKeyDocument(
             String key,
             long version,
+            @Nullable String versionText,
             @Nullable String value,
             @Nullable String valueBase64) {
         static LedgerKeyDocument of(LedgerValue found) {
@@ -38,11 +40,15 @@ public final class LedgerDocuments {
             byte[] bytes = found.value().toArray();
             String text = Encodings.utf8OrNull(bytes);
             return new LedgerKeyDocument(
-                    found.key(), found.version(), text, text == null ? Encodings.base64(bytes) : null);
+                    found.key(),
+                    found.version(),
+                    Long.toString(found.version()),
+                    text,
+                    text == null ? Encodings.base64(bytes) : null);
         }
 
         static LedgerKeyDocument bare(LedgerValue found) {
-            return new LedgerKeyDocument(found.key(), found.version(), null, null);
+            return new LedgerKeyDocument(found.key(), found.version(), Long.toString(found.version()), null, null);
         }
 
         /** Returns the value from whichever field contains it. */

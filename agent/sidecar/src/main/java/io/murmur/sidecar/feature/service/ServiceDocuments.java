@@ -63,6 +63,7 @@ public final class ServiceDocuments {
      * @param healthy whether its last check passed
      * @param reason why it is unhealthy; absent if it is healthy
      * @param agent its agent's id
+     * @param agentId the same as {@code agent}; older releases omit it
      * @param agentName its agent's name
      * @param zone its agent's zone; empty if that has none
      * @param check its health check; absent if it has none
@@ -75,6 +76,7 @@ public final class ServiceDocuments {
             boolean healthy,
             @Nullable String reason,
             String agent,
+            @Nullable String agentId,
             String agentName,
             String zone,
             @Nullable String check,
@@ -86,6 +88,7 @@ public final class ServiceDocuments {
                     instance.spec().port(),
                     instance.healthy(),
                     instance.healthy() ? null : instance.health().reason(),
+                    Encodings.hex(instance.owner()),
                     Encodings.hex(instance.owner()),
                     instance.agent(),
                     instance.zone().label(),

@@ -137,12 +137,16 @@ public final class MemberDocuments {
      * @param kind {@code flat} while the swarm becomes a tree
      * @param witness the id of an agent that is in contact with one
      * @param agent the id of that one; absent unless this agent is the witness
+     * @param agentId the same as {@code agent}; older releases omit it
      */
     public record LegacyDocument(
-            String kind, String witness, @Nullable String agent) {
+            String kind,
+            String witness,
+            @Nullable String agent,
+            @Nullable String agentId) {
         static LegacyDocument of(FlatEvidence evidence) {
-            return new LegacyDocument(
-                    "flat", hex(evidence.witness()), evidence.agent() == 0 ? null : hex(evidence.agent()));
+            String agent = evidence.agent() == 0 ? null : hex(evidence.agent());
+            return new LegacyDocument("flat", hex(evidence.witness()), agent, agent);
         }
     }
 }

@@ -15,9 +15,14 @@ public final class DecisionDocuments {
      * @param text the human-readable question
      * @param choices 2 to 15 choices; absent for {@code accept}, {@code reject} and {@code abstain}
      * @param until the deadline for answers: a duration such as {@code 10m}, or an instant such as
-     *     {@code 2027-01-31T12:00:00Z}. It is capped at 366 days
+     *     {@code 2027-01-31T12:00:00Z}. It is capped at 366 days; absent for {@code 10m}
      */
-    public record AskDocument(String text, @Nullable List<String> choices, String until) {}
+    public record AskDocument(
+            String text,
+            @Nullable List<String> choices,
+            @Nullable String until) {
+        public static final String DEFAULT_UNTIL = "10m";
+    }
 
     /**
      * An answer to a question.

@@ -24,7 +24,8 @@ public final class QuestionBodies {
         AskDocument asked = read(body, AskDocument.class);
         List<String> choices = asked.choices() == null ? Question.YES_OR_NO : asked.choices();
         validate(asked.text(), choices);
-        return new Question(asked.text(), choices, endMillis(asked.until(), nowMillis));
+        String until = asked.until() == null ? AskDocument.DEFAULT_UNTIL : asked.until();
+        return new Question(asked.text(), choices, endMillis(until, nowMillis));
     }
 
     /** Returns the number of the choice in an {@link AnswerDocument}. */
@@ -101,13 +102,13 @@ public final class QuestionBodies {
             throw new ApiException(Problem.badRequest(String.valueOf(e.getMessage())));
         }
         throw new ApiException(Problem.badRequest("the body must be a JSON document with "
-                + (type == AskDocument.class ? "text and until, and may have choices" : "a choice")));
+                + (type == AskDocument.class ? "text, and may have choices and until" : "a choice")));
     }
 
     @SuppressWarnings("ConstantValue") // The JSON reader leaves missing fields null.
     private static boolean isComplete(@Nullable Object document) {
         return switch (document) {
-            case AskDocument ask -> ask.text() != null && ask.until() != null;
+            case AskDocument ask -> ask.text() != null;
             case AnswerDocument answer -> answer.choice() != null;
             case null, default -> false;
         };

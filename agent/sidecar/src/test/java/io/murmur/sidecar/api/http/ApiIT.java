@@ -308,6 +308,9 @@ class ApiIT extends InBothTopologies {
         assertEquals(200, api.get("/v1/health/live").statusCode());
         assertEquals(200, api.get("/v1/health/ready").statusCode());
         assertNotEquals(-1, api.get("/v1/version").body().indexOf("\"version\":\"test\""));
+        assertTrue(api.get("/v1/version")
+                .body()
+                .matches(".*\"release\":\"test\",\"agentId\":\"\\w{16}\",\"agentName\":\"it\".*"));
         api.put("/v1/entries/alone", "x");
         assertTrue(api.get("/v1/convergence/alone").body().contains("share"));
     }

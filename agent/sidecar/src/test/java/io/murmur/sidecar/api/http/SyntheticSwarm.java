@@ -144,7 +144,7 @@ final class SyntheticSwarm implements AutoCloseable {
     }
 
     private VersionDocument version() {
-        return new VersionDocument("test", Encodings.hex(self()), "agent-0", "127.0.0.1:1", 0, null);
+        return new VersionDocument("test", Encodings.hex(self()), "agent-0", "127.0.0.1:1", 0, null, null, null, null);
     }
 
     private synchronized MembersDocument members() {

@@ -85,6 +85,12 @@ class LifetimeIT extends InBothTopologies {
     }
 
     @Test
+    void ephemeralIsASynonymOfOwner() throws IOException, InterruptedException {
+        String written = api.put("/v1/entries/bound?lifetime=ephemeral", "v").body();
+        assertEquals("owner", Json.read(written, EntryDocument.class).lifetime());
+    }
+
+    @Test
     void rejectsInvalidLifetimes() throws IOException, InterruptedException {
         assertProblem(400, api.put("/v1/entries/k?ttl=soon", "v"));
         assertProblem(400, api.put("/v1/entries/k?ttl=10ms", "v"));

@@ -148,7 +148,9 @@ public class LedgerApiIT {
         api.delete("/v1/ledger/w/1");
         try (Events events = api.events("/v1/ledger-watch?prefix=w/", page.cursor())) {
             assertEquals("ready", events.next().name());
-            assertEquals("{\"key\":\"w/1\",\"version\":0}", events.next().data());
+            assertEquals(
+                    "{\"key\":\"w/1\",\"version\":0,\"versionText\":\"0\"}",
+                    events.next().data());
             api.put("/v1/ledger/w/3", "three");
             assertTrue(events.next().data().contains("three"));
         }
@@ -259,5 +261,34 @@ public class LedgerApiIT {
         assertProblem(400, putIf("If-Match", "7"));
         assertProblem(400, api.put("/v1/locks/l", ""));
         assertProblem(400, post("/v1/sessions?ttl=1ms", ""));
+    }
+
+    @Test
+    void theLedgerTakesTheOptionsOfEntries() {
+        String put = swarm.at("ada", "ledger put same/a 1 --if-absent --json").assertSuccess();
+        LedgerKeyDocument written = Json.read(put, LedgerKeyDocument.class);
+        assertEquals(Long.toString(written.version()), written.versionText());
+        assertEquals(1, swarm.at("ada", "ledger put same/a 2 --if-absent").code());
+        assertEquals(
+                2,
+                swarm.at("ada", "ledger put same/a 2 --if-absent --if-match=1").code());
+        swarm.at("ada", "ledger put same/a 2 --if-match=" + written.version()).assertSuccess();
+        assertEquals(
+                1,
+                swarm.at("ada", "ledger delete same/a --if-match=" + written.version())
+                        .code());
+
+        swarm.at("ada", "ledger put same/b 3").assertSuccess();
+        String first =
+                swarm.at("ada", "ledger list --prefix=same/ --limit=1 --json").assertSuccess();
+        String next = Json.read(first, LedgerKeysDocument.class).next();
+        assertEquals(
+                "same/b = 3",
+                swarm.at("ada", "ledger list --prefix=same/ --after=" + next).assertSuccess());
+
+        swarm.at("ada", "ledger delete same/b --if-missing=fail").assertSuccess();
+        swarm.at("ada", "ledger delete same/b").assertSuccess();
+        assertEquals(
+                1, swarm.at("ada", "ledger delete same/b --if-missing=fail").code());
     }
 }

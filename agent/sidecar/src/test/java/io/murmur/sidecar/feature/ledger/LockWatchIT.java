@@ -75,6 +75,9 @@ class LockWatchIT {
                             .skip(1)
                             .map(line -> line.substring(0, line.indexOf(' ')))
                             .toList());
+            String page = swarm.at("ada", "ledger locks --limit=1 --after=other --json")
+                    .assertSuccess();
+            assertEquals("task/0000", Json.read(page, LocksDocument.class).next());
             assertTrue(swarm.at("ada", "ledger locks --watch --count=1")
                     .assertSuccess()
                     .startsWith("other is held at ada (token "));

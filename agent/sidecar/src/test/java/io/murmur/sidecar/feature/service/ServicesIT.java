@@ -79,6 +79,7 @@ class ServicesIT extends InBothTopologies {
             int port = web.getLocalPort();
             String body = "{\"port\":%d,\"check\":{\"tcp\":\"127.0.0.1:%d\",\"every\":\"1s\"}}".formatted(port, port);
             InstanceDocument registered = register(ada, "web", body);
+            assertEquals(registered.agent(), registered.agentId());
             assertTrue(registered.healthy(), registered.toString());
             List<InstanceDocument> found = await(ben, "web/watch", some -> !some.isEmpty());
             assertEquals(List.of(registered), found);

@@ -295,6 +295,10 @@ class TreeMembersIT {
         assertEquals(DATABASES.size(), query.asked());
         assertEquals(
                 DATABASES, query.answers().stream().map(ReplyDocument::agent).collect(Collectors.toSet()));
+        for (ReplyDocument reply : query.answers()) {
+            assertEquals(reply.id(), reply.agentId());
+            assertEquals(reply.agent(), reply.agentName());
+        }
         assertEquals(0, query("?where=role=none&within=1m").asked());
         String all =
                 CommandRun.at(asker(), "query", "version", "--within", "1m").expect(0);

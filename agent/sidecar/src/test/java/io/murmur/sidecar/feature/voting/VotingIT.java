@@ -231,6 +231,7 @@ class VotingIT {
             assertRejected(swarm, 0, "Invalid request", "propose", "anything", "--until=yesterday");
             assertRejected(swarm, 0, "Invalid request", "propose", "anything", "--choice=one", "--until=1m");
             assertRejected(swarm, 0, "Invalid request: text", "propose", "caf\uFFFD", "--until=1m");
+            assertEquals(2, swarm.post(0, "/v1/questions", "{\"text\": \"no deadline\"}") / 100);
             String id = swarm.ask(3, "roll out v2");
             assertRejected(swarm, 3, "The agent is not a voter", "vote", id, "accept");
             assertRejected(swarm, 0, "Invalid request: the choices are: accept, reject", "vote", id, "maybe");

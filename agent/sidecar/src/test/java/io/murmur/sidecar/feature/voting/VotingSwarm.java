@@ -118,7 +118,7 @@ public final class VotingSwarm implements AutoCloseable {
 
     /** Proposes a question at an agent, and waits until all have it. */
     String ask(int agent, String text) throws InterruptedException {
-        String id = succeedAt(agent, "propose", text, "--until=10m");
+        String id = succeedAt(agent, "propose", text);
         await(() -> running()
                 .allMatch(each -> each.voting().board().view().open().stream()
                         .anyMatch(poll -> poll.asked().id().hex().equals(id))));
