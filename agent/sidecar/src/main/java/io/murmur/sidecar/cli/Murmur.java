@@ -76,7 +76,7 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** The root command. To add a command, list it in {@link #COMMANDS} and in the launcher's usage text. */
+/** The root command. To add a command, list it in {@link #COMMANDS}. */
 @Command(
         name = "murmur",
         description = {

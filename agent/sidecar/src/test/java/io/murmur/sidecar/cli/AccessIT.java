@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -143,6 +144,7 @@ class AccessIT {
     }
 
     @Test
+    @Tag("slow")
     void commandsTrustTheConfiguredCa() throws Exception {
         SelfSignedCertificate own = SelfSignedCertificate.of(directory, "own", "EC", "-1d", 90);
         SelfSignedCertificate other = SelfSignedCertificate.of(directory, "other", "EC", "-1d", 90);

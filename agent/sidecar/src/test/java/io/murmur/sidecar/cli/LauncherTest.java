@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ class LauncherTest {
     }
 
     @Test
+    @Tag("slow")
     void startsEveryCommand(@TempDir Path root) throws Exception {
         for (String command : commands()) {
             assertTrue(launched(root, command, Map.of()).contains(Main.class.getName()), command);

@@ -23,12 +23,14 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With an authority and proven senders, only an agent with a permit changes the swarm's keys. */
 @Timeout(120)
+@Tag("slow")
 class KeyPermitIT {
     @TempDir
     private Path folder = Path.of("");

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +52,7 @@ class OneAgentIT {
     }
 
     @Test
+    @Tag("slow")
     void aRefusalChangesNothing() {
         Sidecar agent = start();
         run(agent, "aggregate define model --with text");

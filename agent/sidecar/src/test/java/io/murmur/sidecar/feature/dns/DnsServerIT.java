@@ -32,6 +32,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -219,6 +220,7 @@ class DnsServerIT {
     }
 
     @Test
+    @Tag("slow")
     void appliesBackpressureToAClientThatDoesNotRead() throws Exception {
         int questions = 20_000;
         byte[] question = question("many.service.murmur", A);

@@ -16,7 +16,8 @@ class FullIT {
     @Test
     void aFullAgentRejectsWritesReportsItAndKeepsServing() throws Exception {
         try (TestSwarm swarm = new TestSwarm()) {
-            Requests api = Requests.to(swarm.start("{agent: {leave: 10ms}, limits: {state: 40KiB, contents: 100KiB}}"));
+            Requests api = Requests.to(swarm.start(
+                    "{agent: {leave: 10ms}, security: {seals: single}, limits: {state: 40KiB, contents: 100KiB}}"));
             String value = "x".repeat(10_000);
             for (int i = 0; i < 4; i++) {
                 assertEquals(200, api.put("/v1/entries/" + i, value).statusCode());

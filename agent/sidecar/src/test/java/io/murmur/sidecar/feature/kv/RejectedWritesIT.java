@@ -73,7 +73,7 @@ class RejectedWritesIT {
 
     @Test
     void atTheByteLimitAnAgentAcceptsANewKeyOnceSpaceIsFreed() throws Exception {
-        Requests api = start("limits: {state: 600B}");
+        Requests api = start("limits: {state: 600B}\nsecurity: {seals: single}");
         assertWritten(api.put("/v1/entries/one", "x".repeat(300)));
         assertFull(api, "/v1/entries/two", 300);
         assertWritten(api.put("/v1/entries/one", "x"));

@@ -18,9 +18,14 @@ public final class Lines extends Handler implements AutoCloseable {
     private final List<String> seen = new CopyOnWriteArrayList<>();
 
     public Lines(Class<?> subject) {
-        logger = Logger.getLogger(subject.getName());
+        logger = loggerOf(subject);
         before = logger.getLevel();
         logger.addHandler(this);
+    }
+
+    /** Returns a class's logger by its released name, which omits the layer. */
+    public static Logger loggerOf(Class<?> subject) {
+        return Logger.getLogger(subject.getName().replaceFirst("sidecar\\.(os|trust|host|api|feature)\\.", "sidecar."));
     }
 
     /** Captures all levels. */

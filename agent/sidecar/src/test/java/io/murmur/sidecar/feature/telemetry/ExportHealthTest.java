@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.telemetry;
 
+import static io.murmur.sidecar.feature.log.Lines.loggerOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.sidecar.os.health.Trouble;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Tests what an operator sees when the OTLP receiver fails and recovers. */
 class ExportHealthTest {
     private static final String URL = "http://127.0.0.1:4318";
-    private static final Logger LOG = Logger.getLogger(Troubles.class.getName());
+    private static final Logger LOG = loggerOf(Troubles.class);
 
     private final Troubles troubles = new Troubles();
     private final Lines lines = new Lines();

@@ -183,7 +183,7 @@ class NodeIT {
             for (int i = 0; i < 200; i++) {
                 byte[] noise = new byte[1 + random.nextInt(1_400)];
                 random.nextBytes(noise);
-                noise[0] = (byte) (i % 2);
+                noise[0] = (byte) (i % 3);
                 send(outsider, node, noise, noise.length);
             }
             byte[] sealed = new byte[2_000];
@@ -216,7 +216,7 @@ class NodeIT {
         random.nextBytes(plaintext);
         plaintext[Envelope.STAMP_BYTES] = 1;
         return new Envelope(keyring, new Envelope.Settings(1_200, 1), new SecureRandom(), () -> 0)
-                .seal(1 + random.nextInt(2), plaintext, Envelope.STAMP_BYTES, length, into);
+                .seal(2, plaintext, Envelope.STAMP_BYTES, length, into);
     }
 
     private static void send(DatagramSocket from, Node to, byte[] bytes, int length) throws IOException {

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.os.health;
 
+import static io.murmur.sidecar.feature.log.Lines.loggerOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -35,7 +36,7 @@ final class TroublesTest {
     @Test
     void aTroubleIsLoggedOnceHoweverOftenItIsReported() {
         Lines lines = new Lines();
-        Logger log = Logger.getLogger(Troubles.class.getName());
+        Logger log = loggerOf(Troubles.class);
         log.addHandler(lines);
         try {
             Stream.of("full", "full", "still full").forEach(reason -> troubles.raise(Trouble.STORE, reason));

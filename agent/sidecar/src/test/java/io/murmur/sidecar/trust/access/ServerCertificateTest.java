@@ -39,6 +39,7 @@ class ServerCertificateTest {
     }
 
     @Test
+    @Tag("slow")
     void usesARenewedCertificateOnceBothFilesAreReplaced() throws Exception {
         SelfSignedCertificate first = SelfSignedCertificate.of(directory, "first", "EC", "-1d", 90);
         SelfSignedCertificate second = SelfSignedCertificate.of(directory, "second", "RSA", "-1d", 200);
