@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Roster {
     private static final int BLOCK_MAX = 256;
-    private static final int IDS_PER_LINE = 8;
     private static final long[][] NO_IDS = {};
     private static final Roster EMPTY = new Roster(new Member[0][], NO_IDS, Totals.NONE);
 
