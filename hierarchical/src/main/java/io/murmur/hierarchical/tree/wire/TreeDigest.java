@@ -32,7 +32,7 @@ public final class TreeDigest {
         }
     }
 
-    /** Returns the digest in a message of the family {@link Family#LEGACY}, or {@link #NONE}. */
+    /** Returns the digest in a message of the family {@link Family#HELLO}, or {@link #NONE}. */
     public static int read(DatagramReader datagram, int index) {
         int at = datagram.bodyOffset(index);
         boolean present = datagram.bodyLength(index) >= BYTES && (datagram.bytes()[at + 1] & FLAG) != 0;

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON documents of members. */
@@ -102,6 +101,7 @@ public final class MemberDocuments {
             List<LegacyDocument> waitsFor,
             CoverageDocument coverage) {
         static SwarmDocument of(MembersDocument dead, View view) {
+            FlatEvidence flat = view.flatAgents();
             TreeView tree = view.tree();
             return new SwarmDocument(
                     dead.total(),
@@ -110,7 +110,7 @@ public final class MemberDocuments {
                     tree == null
                             ? List.of()
                             : tree.lost().stream().map(LostDocument::of).toList(),
-                    Stream.ofNullable(view.flatAgents()).map(LegacyDocument::of).toList(),
+                    flat == null ? List.of() : List.of(LegacyDocument.of(flat)),
                     Objects.requireNonNull(dead.coverage()));
         }
     }

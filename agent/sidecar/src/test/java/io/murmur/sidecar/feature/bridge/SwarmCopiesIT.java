@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -101,8 +100,8 @@ class SwarmCopiesIT {
     private void assertGoneWithinSeconds() {
         long start = System.nanoTime();
         Eventually.until(() -> {
-            if (Stream.ofNullable(reader.node().view().flatAgents())
-                    .allMatch(seen -> System.currentTimeMillis() - seen.seenMillis() > 2_000)) {
+            var seen = reader.node().view().flatAgents();
+            if (seen == null || System.currentTimeMillis() - seen.seenMillis() > 2_000) {
                 witness();
             }
             return !isFound();
