@@ -75,10 +75,11 @@
     <lint.phase>none</lint.phase>
 
     <!-- What a test JVM gets: two cores and 24 GB are assumed, shared with other work. -->
-    <test.forks>1</test.forks>
+    <test.forks>2</test.forks>
+    <test.unit-forks>1</test.unit-forks>
     <test.heap>3g</test.heap>
     <!-- The JVM's compiler shares the cores with the tests, so it takes small pieces. -->
-    <test.compiler>-XX:InlineSmallCode=500 -XX:FreqInlineSize=100 -XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0</test.compiler>
+    <test.compiler>-XX:+UseParallelGC -XX:InlineSmallCode=500 -XX:FreqInlineSize=100 -XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0</test.compiler>
     <test.groups/>
     <test.groups.excluded>campaign,slow</test.groups.excluded>
     <test.tries>1000</test.tries>
@@ -583,6 +584,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
+            <forkCount>${test.unit-forks}</forkCount>
             <includes>
               <include>**/*Test.java</include>
               <include>**/*Properties.java</include>
@@ -810,6 +812,7 @@
         <test.groups>campaign</test.groups>
         <test.groups.excluded/>
         <test.heap>12g</test.heap>
+        <test.forks>1</test.forks>
       </properties>
     </profile>
 

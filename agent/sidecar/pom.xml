@@ -19,6 +19,7 @@
     <measure>update 10</measure>
     <!-- Tests of real agents mostly wait. -->
     <test.forks>3</test.forks>
+    <test.unit-forks>2</test.unit-forks>
     <!-- They run much code a few times, so the JVM's second compiler would only take the cores from them. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
   </properties>

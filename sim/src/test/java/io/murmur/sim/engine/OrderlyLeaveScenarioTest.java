@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Agents that leave in order stop promptly, and leave no group on record as lost. */
+@Tag("slow")
 class OrderlyLeaveScenarioTest {
     private static final int AGENTS = 20;
     /** The leave limit. A few agents reach it here, because every datagram takes a whole round. */

@@ -8,6 +8,7 @@ import io.murmur.sim.network.ZoneRange;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,6 +19,7 @@ class RecoveryScenarioTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void theTreeIsHealthySoonAfterATrouble(TreeTrouble trouble) {
         for (long seed = 1; seed <= 2; seed++) {
             try (SmallTree tree = SmallTree.grown(seed, 48, 0, 24, seed == 2, EventSink.none())) {

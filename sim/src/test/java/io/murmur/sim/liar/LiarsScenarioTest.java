@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -164,6 +165,7 @@ class LiarsScenarioTest {
     }
 
     @Test
+    @Tag("slow")
     void liarsActAlikeOnAnyNumberOfThreads() throws IOException {
         Scenario scenario = scenario(TREE + "roundsMax: 8\nfaults: [{kind: lie, to: 6, count: 2, behaviour: all}]");
         Result one = Simulation.run(scenario, new Options(1, 1, 0), Progress.NONE);

@@ -30,6 +30,7 @@ class HeavyChurnScenarioTest {
 
     @ParameterizedTest
     @ValueSource(longs = {7101, 1, 2})
+    @Tag("slow")
     void aTenthIsReplacedEveryThreeSeconds(long seed) {
         assertHolds(seed, """
                 agents: 40

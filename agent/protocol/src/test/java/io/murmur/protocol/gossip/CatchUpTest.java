@@ -18,6 +18,7 @@ import io.murmur.protocol.testing.Seals;
 import io.murmur.protocol.testing.Swarm;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +61,7 @@ class CatchUpTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 20})
+    @Tag("slow")
     void mostEntriesAreSentOnce(int holders) {
         swarm.network().latency(MILLI, MILLI);
         assertCatchesUp(join(holders, Version.NEVER), 2 * SECOND);
@@ -74,6 +76,7 @@ class CatchUpTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {0.02, 0.3})
+    @Tag("slow")
     void repairsFindWhatWasLost(double loss) {
         swarm.network().loss(loss);
         assertCatchesUp(join(3, Version.NEVER), 20 * SECOND);

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,6 +78,7 @@ class FalseWatermarkTest {
 
     @ParameterizedTest
     @CsvSource({"1, 2, 40", "2, 3, 40", "4, 9, 40", "12, 33, 40", "4, 9, 2000"})
+    @Tag("slow")
     void agentsFollowMoreThanAThirdAndResurrectNothing(int ahead, int all, int entries) {
         State current = old(entries / 2).collect(WATERMARK);
         Swarm swarm = swarm(ahead, current, all, old(entries));

@@ -8,10 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.testing.Swarm;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Many entries that do not fit in a datagram spread in seconds, with traffic in proportion to their size. */
+@Tag("slow")
 class LargeBurstTest {
     private static final int TRAFFIC_FACTOR_MAX = 3;
 

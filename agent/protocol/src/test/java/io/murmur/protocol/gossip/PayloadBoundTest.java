@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -96,6 +97,7 @@ class PayloadBoundTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 5, 20})
+    @Tag("slow")
     void disjointStatesConvergeWithinThePayloadBudget(int payloadsMax) {
         Bytes content = Bytes.of(new byte[20_000]);
         for (long seed = 1; seed <= SEEDS; seed++) {

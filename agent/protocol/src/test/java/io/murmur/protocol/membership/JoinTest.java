@@ -18,6 +18,7 @@ import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Message;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +40,7 @@ class JoinTest {
 
     @ParameterizedTest
     @CsvSource({"2, 300", "10, 300", "100, 750"})
+    @Tag("slow")
     void agentsThatStartAtOnceAllKnowEachOtherSoon(int size, long millisMax) {
         for (long seed = 0; seed < 5; seed++) {
             Swarm swarm = new Swarm(Settings.lan(), seed);

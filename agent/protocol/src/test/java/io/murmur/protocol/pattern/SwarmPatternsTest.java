@@ -96,6 +96,7 @@ class SwarmPatternsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 10, 1_000})
+    @Tag("slow")
     void raisesNoFalseAlarmAmongFewAgents(int values) {
         staysCalm(values, 3);
     }

@@ -33,6 +33,7 @@ class HostileDatagramTest {
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     @Example
+    @Tag("slow")
     void readsOrRejectsAMillionMutatedDatagrams() {
         Mutations mutations = new Mutations(SEED, corpus());
         assertTimeoutPreemptively(Duration.ofMinutes(2), () -> readAll(mutations, COUNT));

@@ -15,9 +15,11 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class UnusedFeaturesIT {
     private static final Pattern LEDGER_CLASS = Pattern.compile(
             "^(io\\.murmur\\.(ledger|sidecar\\.feature\\.ledger\\.Ledger(Host|Members|Gossip|Roots)|telemetry\\.(\\w+\\.)?Ledger)|org\\.apache\\.ratis|org\\.slf4j)");

@@ -120,6 +120,7 @@ class OneAgentIT {
     }
 
     @Test
+    @Tag("slow")
     void aRestartKeepsTheDefinitionAndEndsTheValue() {
         Sidecar first = start();
         run(first, "aggregate define disk");

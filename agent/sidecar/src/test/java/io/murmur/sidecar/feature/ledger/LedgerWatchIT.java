@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Watches that receive no changes, because there are none or because their agent is partitioned. */
 @Timeout(120)
+@Tag("slow")
 class LedgerWatchIT {
     private static final String WATCH = "/v1/ledger-watch?prefix=quiet";
 

@@ -143,6 +143,7 @@ class LockCommandIT {
     }
 
     @Test
+    @Tag("slow")
     void theCommandDiesWithAKilledHolder() throws Exception {
         Process lock = launch(murmur(
                 "lock",
@@ -169,6 +170,7 @@ class LockCommandIT {
 
     @Test
     @EnabledOnOs(OS.LINUX) // The options of script(1) differ on other systems.
+    @Tag("slow")
     void theCommandReadsTheTerminalAndCanBeSuspended() throws Exception {
         String command = murmur(
                         "lock",

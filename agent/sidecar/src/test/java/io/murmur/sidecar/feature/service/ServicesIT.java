@@ -112,6 +112,7 @@ class ServicesIT extends InBothTopologies {
     }
 
     @Test
+    @Tag("slow")
     void ordersByDistanceAndFiltersByTags() throws Exception {
         Requests ada = join("eu/1a", "role: db");
         Requests ben = join("us/1a", "role: worker");
@@ -190,6 +191,7 @@ class ServicesIT extends InBothTopologies {
 
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "needs a second loopback address")
+    @Tag("slow")
     void aDefaultAddressFollowsTheAgentAndAnExplicitOneStays(@TempDir Path directory) throws Exception {
         String store = "store: {dataDir: '%s'}".formatted(directory);
         Sidecar first = swarm.start(store);

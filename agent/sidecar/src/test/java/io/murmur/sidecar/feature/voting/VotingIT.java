@@ -123,6 +123,7 @@ class VotingIT {
 
     /** Each block shuffles its proposers, and two of seven are dead, so a dead one soon comes first. */
     @Test
+    @Tag("slow")
     void votersDecideAlthoughTheProposerIsDead() throws Exception {
         try (VotingSwarm swarm = new VotingSwarm(folder, VOTERS)) {
             swarm.found(VOTERS);
