@@ -92,7 +92,6 @@ class VotingIT {
     void anOverdueResultIsATroubleUntilABlockArrives() throws Exception {
         try (VotingSwarm swarm = new VotingSwarm(folder, 4)) {
             swarm.found(4);
-            Node node = swarm.node(0);
             String id = swarm.ask(0, "roll out v2");
             Troubles troubles = new Troubles();
             QuorumTrouble quorum = new QuorumTrouble(troubles);
