@@ -11,8 +11,8 @@ Usage: murmur <command> [options]
   members     List the members of the swarm
   put         Write an entry
   get         Print an entry's value
-  watch       Print changes as they reach this agent
-  service     Register
+  watch       Print changes as they reach this agent, until interrupted
+  service     Register, find and watch services
   lock        Run a command while holding a ledger lock
   health      Show this agent's health
 

@@ -50,7 +50,8 @@ class LauncherPageTest {
                 .getCommandSpec()
                 .usageMessage()
                 .description()[0];
-        return description.split("[^\\w' -]", 2)[0]; // its first clause, which has nothing that a shell expands
+        String sentence = description.split("[^\\w' ,-]", 2)[0]; // has nothing that a shell expands
+        return row(name, sentence).length() <= WIDTH ? sentence : sentence.split(",", 2)[0];
     }
 
     private String others() {
