@@ -78,8 +78,10 @@
     <test.forks>2</test.forks>
     <test.unit-forks>1</test.unit-forks>
     <test.heap>3g</test.heap>
-    <!-- The JVM's compiler shares the cores with the tests, so it takes small pieces. -->
-    <test.compiler>-XX:+UseParallelGC -XX:InlineSmallCode=500 -XX:FreqInlineSize=100 -XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0</test.compiler>
+    <!-- Most tests run much code a few times, so the JVM's second compiler would only take the cores from them. -->
+    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <!-- For simulations, which do need it. It takes small pieces. -->
+    <test.compiler.full>-XX:+UseParallelGC -XX:InlineSmallCode=500 -XX:FreqInlineSize=100 -XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0</test.compiler.full>
     <test.groups/>
     <test.groups.excluded>campaign,slow</test.groups.excluded>
     <test.tries>1000</test.tries>
@@ -812,6 +814,7 @@
         <test.groups>campaign</test.groups>
         <test.groups.excluded/>
         <test.heap>12g</test.heap>
+        <test.compiler/>
         <test.forks>1</test.forks>
       </properties>
     </profile>

@@ -15,6 +15,10 @@
   <name>Murmur :: hierarchical</name>
   <description>Kernel 2: groups, elections, the tree, and queries along it.</description>
 
+  <properties>
+    <test.compiler>${test.compiler.full}</test.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.murmur</groupId>

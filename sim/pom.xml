@@ -15,6 +15,10 @@
   <name>Murmur :: sim</name>
   <description>The simulator: runs up to a million agents on a virtual network, with faults, checks and reports.</description>
 
+  <properties>
+    <test.compiler>${test.compiler.full}</test.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.murmur</groupId>

@@ -15,6 +15,10 @@
   <name>Murmur :: protocol</name>
   <description>The gossip kernel: state, Merkle trie, wire format, gossip and membership.</description>
 
+  <properties>
+    <test.compiler>${test.compiler.full}</test.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.bouncycastle</groupId>

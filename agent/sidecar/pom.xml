@@ -20,8 +20,6 @@
     <!-- Tests of real agents mostly wait. -->
     <test.forks>3</test.forks>
     <test.unit-forks>2</test.unit-forks>
-    <!-- They run much code a few times, so the JVM's second compiler would only take the cores from them. -->
-    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
   </properties>
 
   <dependencies>
@@ -242,7 +240,6 @@
       <id>campaign</id>
       <properties>
         <test.forks>1</test.forks>
-        <test.compiler/>
       </properties>
     </profile>
     <!-- Native code for signatures, where there is some. Agents run without it, too. -->

@@ -15,6 +15,10 @@
   <name>Murmur :: voting</name>
   <description>Byzantine fault-tolerant voting, and the census.</description>
 
+  <properties>
+    <test.compiler>${test.compiler.full}</test.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.murmur</groupId>

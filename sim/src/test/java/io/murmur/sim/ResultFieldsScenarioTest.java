@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -103,6 +104,7 @@ class ResultFieldsScenarioTest {
     }
 
     @Test
+    @Tag("slow")
     void aResultRecordsItsInputs() throws IOException {
         String text = "agents: 30\nnetwork: {loss: 0.02}\nworkload: {valueBytes: 7}\n";
         String file = Files.writeString(directory.resolve("mine.yaml"), text).toString();

@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -21,6 +22,7 @@ class WatchIT {
     private static final int CHANGES = 1_000;
 
     @Test
+    @Tag("slow")
     void aWatchDeliversEachChangeOnceAcrossReconnects() throws Exception {
         try (LocalSwarm swarm = LocalSwarm.flat(1);
                 ConnectionRelay relay = new ConnectionRelay(swarm.port(0));

@@ -10,10 +10,12 @@ import io.murmur.sim.run.Simulation;
 import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.scenario.ScenarioReader;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Small versions of the scenarios that only {@link DefencesCampaignTest} runs at their full size. */
+@Tag("slow")
 class DefencesScenarioTest {
     @ParameterizedTest
     @CsvSource({

@@ -35,6 +35,7 @@ class SearchTest {
 
     /** Each file names the guarantee that the search once found violated. */
     @Test
+    @Tag("slow")
     void noSavedFailureRecurs() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("src/test/resources/found"))) {
             assertAll(files.sorted()

@@ -68,6 +68,7 @@ class LedgerMembersIT {
     }
 
     @Test
+    @Tag("slow")
     void aDeadMemberIsReplacedAndItsSessionsLastUntilTheyExpire(@TempDir Path folder) throws IOException {
         // The snapshot must also arrive in a directory that is named by a relative path and a link.
         Path link = Files.createSymbolicLink(folder.resolve("link"), Files.createDirectory(folder.resolve("disk")));

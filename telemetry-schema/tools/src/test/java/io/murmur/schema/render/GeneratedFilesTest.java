@@ -20,6 +20,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The checked-in files that are generated from the registry. */
@@ -159,6 +160,7 @@ class GeneratedFilesTest {
     }
 
     @Test
+    @Tag("slow")
     void prometheusAcceptsTheRulesAndTheirTestsPass() throws Exception {
         Program promtool = Program.onThePath("promtool");
 

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -39,6 +40,7 @@ class CommandRunTest {
     }
 
     @Test
+    @Tag("slow")
     void aTimeoutKillsBackgroundProcessesToo() throws Exception {
         CommandRun.Result result = run("2s", "sh", "-c", "(sleep 300 & echo $!); sleep 300");
         assertTrue(result.timedOut());

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The list of locks, and the stream of their holders. */
 @Timeout(180)
+@Tag("slow")
 class LockWatchIT {
     private static final Duration HOUR = Duration.ofHours(1);
 

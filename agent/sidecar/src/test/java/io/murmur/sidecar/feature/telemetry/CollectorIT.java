@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how the shipped Collector configuration transforms an agent's signals. */
+@Tag("slow")
 class CollectorIT {
     private static final String RESOURCE = """
             "resource": {"attributes": [
