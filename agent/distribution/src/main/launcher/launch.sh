@@ -17,7 +17,7 @@ die() {
 
 # Exits unless $1 is a command. This runs on every start, so it uses no other process for one that is.
 require_command() {
-    for name in $commands --version; do
+    for name in $commands --version -V; do
         [ "$name" != "$1" ] || return 0
     done
     similar=$(typed=$1 awk -v commands="$commands" -f "$launcher/similar.awk" 2>/dev/null || true)

@@ -169,8 +169,10 @@ class LauncherTest {
         if (!Files.exists(root.resolve(launcher))) {
             layOut(root);
         }
-        ProcessBuilder shell = new ProcessBuilder(
-                "sh", "-c", "sh \"$0\" " + command, root.resolve(launcher).toString());
+        ProcessBuilder shell =
+                new ProcessBuilder("sh", "-c", "sh \"$0\" " + command, root.getFileName() + "/" + launcher);
+        shell.directory(root.resolve("..").toFile());
+        shell.environment().put("CDPATH", "."); // makes cd print a relative directory
         shell.redirectError(ProcessBuilder.Redirect.DISCARD);
         shell.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "MURMUR_JAVA_OPTS"));
         shell.environment().keySet().removeIf(name -> name.matches("LANG|LC_.*"));

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.base;
 
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -28,6 +29,21 @@ public final class MissingOption {
             command.warn(String.valueOf(e.getMessage()));
         }
         return 0;
+    }
+
+    /** Runs a deletion with a condition, which a missing key fails unless the user accepts that it is missing. */
+    public int runIfPresent(ApiCommand command, Runnable read, IntSupplier deletion) {
+        try {
+            return deletion.getAsInt();
+        } catch (Failure e) {
+            if (outcome != Outcome.OK) {
+                throw e;
+            }
+            return run(command, () -> {
+                read.run();
+                throw e;
+            });
+        }
     }
 
     /** Returns the exit code of a deletion that the agent accepts even if it finds nothing. */

@@ -133,6 +133,10 @@ final class KeyCommands {
 
         @Override
         public Integer call() {
+            return missing.runIfPresent(this, () -> client().get(path(key)), this::delete);
+        }
+
+        private int delete() {
             LedgerKeyDocument deleted = show(
                     client().delete(path(key), expecting(version)),
                     LedgerKeyDocument.class,

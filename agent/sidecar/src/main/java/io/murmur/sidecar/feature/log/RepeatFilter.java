@@ -53,9 +53,10 @@ final class RepeatFilter {
 
         /** Returns the last suppressed line, with the number suppressed. */
         LogRecord summary() {
-            String count = suppressed == 1 ? "1 more line" : suppressed + " more lines";
-            LogRecord summary =
-                    new LogRecord(last.getLevel(), TEXT.formatMessage(last) + " (" + count + " like this in a minute)");
+            // the count comes first, or a reader would take the line for news
+            LogRecord summary = new LogRecord(
+                    last.getLevel(),
+                    "suppressed " + suppressed + " in the last minute, such as: " + TEXT.formatMessage(last));
             summary.setLoggerName(last.getLoggerName());
             return summary;
         }

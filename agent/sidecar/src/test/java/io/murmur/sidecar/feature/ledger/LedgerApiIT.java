@@ -288,6 +288,11 @@ public class LedgerApiIT {
 
         swarm.at("ada", "ledger delete same/b --if-missing=fail").assertSuccess();
         swarm.at("ada", "ledger delete same/b").assertSuccess();
+        swarm.at("ada", "ledger delete same/b --if-match=5 --if-missing=ok").assertSuccess();
+        assertEquals(
+                1,
+                swarm.at("ada", "ledger delete same/a --if-match=999 --if-missing=ok")
+                        .code());
         assertEquals(
                 1, swarm.at("ada", "ledger delete same/b --if-missing=fail").code());
     }

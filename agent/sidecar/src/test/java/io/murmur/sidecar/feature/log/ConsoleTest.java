@@ -71,7 +71,7 @@ class ConsoleTest {
             now += RepeatFilter.WINDOW_NANOS;
             console.printSummaries();
             assertEquals(2, printed().size(), out.toString());
-            assertTrue(printed().getLast().endsWith("the disk is full (299 more lines like this in a minute)"));
+            assertTrue(printed().getLast().endsWith("suppressed 299 in the last minute, such as: the disk is full"));
             console.publish(line(Level.SEVERE, "the disk is full"));
             assertEquals(3, printed().size(), out.toString());
         }
@@ -86,7 +86,8 @@ class ConsoleTest {
             console.publish(line(Level.INFO, "something else"));
         }
         assertEquals(RepeatFilter.DISTINCT_MAX + 2, printed().size(), out.toString());
-        assertTrue(printed().getLast().endsWith("agent999 does not answer (990 more lines like this in a minute)"));
+        assertTrue(
+                printed().getLast().endsWith("suppressed 990 in the last minute, such as: agent999 does not answer"));
     }
 
     @Test
@@ -97,7 +98,7 @@ class ConsoleTest {
                 console.publish(line(Level.INFO, "kind " + i));
             }
             long summaries = printed().stream()
-                    .filter(line -> line.contains("1 more line like"))
+                    .filter(line -> line.contains("suppressed 1 in"))
                     .count();
             assertTrue(summaries >= 2 * RepeatFilter.KINDS_MAX - 1, summaries + " windows closed early");
         }
