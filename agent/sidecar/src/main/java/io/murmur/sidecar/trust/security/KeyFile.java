@@ -53,8 +53,8 @@ public record KeyFile(Path path) {
         Path temporary =
                 Files.createTempFile(file.getParent(), file.getFileName().toString(), ".new", ownerOnly(file));
         try {
-            copyPermissions(file, temporary);
             save(temporary, text);
+            copyPermissions(file, temporary); // afterwards, because they may forbid writing
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(temporary);
