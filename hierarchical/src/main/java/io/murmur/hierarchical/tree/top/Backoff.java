@@ -1,6 +1,6 @@
 package io.murmur.hierarchical.tree.top;
 
-/** Paces a message that is due in every report interval. Agents of release 0.2 never respond, and get few. */
+/** Paces a message that is due in every report interval. A peer that never responds gets few. */
 final class Backoff {
     private static final int PROMPT_ATTEMPTS = 4;
     private static final int LATER_EVERY = 30;

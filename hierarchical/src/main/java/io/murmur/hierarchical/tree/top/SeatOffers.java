@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * Fills the {@link TieBreakers} of one unit that this agent leads. Only an agent that keeps accepting the offer becomes a
- * voter, because a dead one, or one of release 0.2, would raise the quorum without ever being part of it.
+ * voter, because a dead one would raise the quorum without ever being part of it.
  */
 final class SeatOffers {
     private final AgentContext local;
