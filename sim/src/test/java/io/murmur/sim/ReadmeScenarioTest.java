@@ -9,10 +9,12 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The simulations in the README run as written. */
+@Tag("slow")
 class ReadmeScenarioTest {
     private static final String COMMAND = "    ./murmur sim ";
 

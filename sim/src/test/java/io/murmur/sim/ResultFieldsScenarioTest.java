@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The manual documents exactly the fields that a result has. */
+@Tag("slow")
 class ResultFieldsScenarioTest {
     /** Objects whose contents are documented elsewhere or supplied by the user. */
     private static final Set<String> OPAQUE = Set.of(

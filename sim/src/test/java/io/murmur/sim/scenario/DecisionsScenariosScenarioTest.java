@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each question gets exactly one result among whole agents under operational faults. */
+@Tag("slow")
 class DecisionsScenariosScenarioTest {
     private static final int CAMPAIGN_RUNS = Integer.getInteger("decisions.runs", 10_000);
 

@@ -43,6 +43,7 @@ class FirstStepsIT {
 
     @Test
     @Timeout(600)
+    @Tag("slow")
     void readme() throws Exception {
         Map<String, String> printed = follow("README.md");
         assertContains("Done", printed.get("./murmur demo"));

@@ -32,6 +32,7 @@ class SwitchIT {
     }
 
     @Test
+    @Tag("slow")
     void bothSidesStayOneSwarm(@TempDir Path folder) throws Exception {
         try (MixedAgents agents = new MixedAgents(folder)) {
             startFlat(agents);

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@code murmur schema live-check} as a separate process, fed by {@code emit} or by an in-process SDK. */
+@Tag("slow")
 class LiveCheckIT {
     private static final Pattern READY = Pattern.compile(
             "listening on 127\\.0\\.0\\.1: OTLP over gRPC at (\\d+), over HTTP at (\\d+), admin at (\\d+)");

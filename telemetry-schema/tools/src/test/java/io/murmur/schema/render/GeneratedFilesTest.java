@@ -62,22 +62,20 @@ class GeneratedFilesTest {
 
     @Test
     void areUpToDate() throws IOException {
+        List<Rendered> documents = documents();
         List<String> outdated = new ArrayList<>();
-        for (Rendered document : documents()) {
+        for (Rendered document : documents) {
             if (!document.isCurrent(ROOT)) {
                 outdated.add(document.name());
             }
         }
         assertEquals(List.of(), outdated, "out of date: run `murmur schema docs`");
-    }
-
-    @Test
-    void noObsoleteDashboardIsCheckedIn() throws IOException {
-        long generated = documents().stream()
-                .filter(document -> document.name().endsWith(".json"))
-                .count();
-
-        assertEquals(generated, dashboards().size());
+        assertEquals(
+                documents.stream()
+                        .filter(document -> document.name().endsWith(".json"))
+                        .count(),
+                dashboards().size(),
+                "an obsolete dashboard is checked in");
     }
 
     @Test
