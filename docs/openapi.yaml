@@ -6314,6 +6314,9 @@ components:
         ended:
           type: boolean
           description: '`true` if the key expired rather than being deleted; absent otherwise'
+        traceparent:
+          type: string
+          description: the W3C trace context of the span that delivered it; absent if it is not traced
     Changes:
       description: "A batch of changes, applied atomically."
       type: object
@@ -6882,6 +6885,9 @@ components:
           type: integer
           format: int64
           description: how long it took to reach this agent
+        traceparent:
+          type: string
+          description: the W3C trace context of the span that delivered it; absent if it is not traced
     Evidence:
       description: The proof that a voter signed conflicting messages.
       type: object
@@ -7156,6 +7162,9 @@ components:
           type: integer
           format: int64
           description: for how long this agent accepts the response
+        traceparent:
+          type: string
+          description: the W3C trace context of the span that delivered it; absent if it is not traced
     Instance:
       description: One instance of a service.
       type: object

@@ -116,6 +116,14 @@ attributes:
     stability: development
     brief: The number of responses to a query.
     examples: [12]
+  - key: murmur.stream.kind
+    stability: development
+    brief: The stream in which the agent delivered something to an application.
+    type:
+      members:
+        - {id: watch, value: watch, brief: A watch of entries., stability: development}
+        - {id: event, value: event, brief: A watch of events., stability: development}
+        - {id: query, value: query, brief: A subscription to queries., stability: development}
   - key: murmur.query.responder
     stability: development
     brief: What produced the response to a query.
@@ -195,6 +203,11 @@ attributes:
         - {id: malformed, value: malformed, brief: It cannot be decoded or breaks a rule., stability: development}
         - {id: signature, value: signature, brief: A signature is invalid., stability: development}
         - {id: limit, value: limit, brief: Too many censuses are open or too many ballots are waiting., stability: development}
+  - key: murmur.dns.name
+    type: string
+    stability: development
+    brief: The name in a DNS query.
+    examples: ["web.service.murmur."]
   - key: murmur.dns.outcome
     stability: development
     brief: The outcome of a DNS query.

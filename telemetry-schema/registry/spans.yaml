@@ -367,6 +367,29 @@ spans:
       - ref: error.type
         requirement_level:
           conditionally_required: If the run failed or was dropped.
+  - type: murmur.deliver.producer
+    kind: producer
+    stability: development
+    requirement_level: recommended
+    brief: "The time from an entry's arrival until it is passed to one stream; a child of the span in which the agent wrote or received it."
+    name: {note: "deliver {murmur.stream.kind}"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.stream.kind
+        requirement_level: required
+  - type: murmur.dns.server
+    kind: server
+    stability: development
+    requirement_level: recommended
+    brief: A DNS query. DNS carries no trace context, so it starts a trace.
+    name: {note: "dns"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.dns.outcome
+        requirement_level: required
+      - ref: murmur.dns.name
+        requirement_level:
+          conditionally_required: If the name is in the agent's domain.
   - type: murmur.query.client
     kind: client
     stability: development

@@ -122,6 +122,9 @@ public final class MurmurAttributes {
     /** The number of groups and units that are lost or did not respond. */
     public static final AttributeKey<Long> COVERAGE_MISSING_GROUPS = AttributeKey.longKey("murmur.coverage.missing_groups");
 
+    /** The name in a DNS query. */
+    public static final AttributeKey<String> DNS_NAME = AttributeKey.stringKey("murmur.dns.name");
+
     /** The outcome of a DNS query. */
     public static final AttributeKey<String> DNS_OUTCOME = AttributeKey.stringKey("murmur.dns.outcome");
 
@@ -301,6 +304,9 @@ public final class MurmurAttributes {
 
     /** The number of tombstones removed in one collection. */
     public static final AttributeKey<Long> STATE_TOMBSTONE_COUNT = AttributeKey.longKey("murmur.state.tombstone.count");
+
+    /** The stream in which the agent delivered something to an application. */
+    public static final AttributeKey<String> STREAM_KIND = AttributeKey.stringKey("murmur.stream.kind");
 
     /** What happened to a subscription to a service. */
     public static final AttributeKey<String> SUBSCRIPTION_CHANGE = AttributeKey.stringKey("murmur.subscription.change");
@@ -1541,6 +1547,27 @@ public final class MurmurAttributes {
         }
     }
 
+    /** The stream in which the agent delivered something to an application. */
+    public enum StreamKind {
+        /** A watch of entries. */
+        WATCH("watch"),
+        /** A watch of events. */
+        EVENT("event"),
+        /** A subscription to queries. */
+        QUERY("query");
+
+        private final String value;
+
+        StreamKind(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
     /** What happened to a subscription to a service. */
     public enum SubscriptionChange {
         /** It received another answer. */
@@ -1861,6 +1888,7 @@ public final class MurmurAttributes {
         static final Attribute COVERAGE_GROUPS = new Attribute(MurmurAttributes.COVERAGE_GROUPS, List.of(), Stability.DEVELOPMENT);
         static final Attribute COVERAGE_MISSING_AGENTS = new Attribute(MurmurAttributes.COVERAGE_MISSING_AGENTS, List.of(), Stability.DEVELOPMENT);
         static final Attribute COVERAGE_MISSING_GROUPS = new Attribute(MurmurAttributes.COVERAGE_MISSING_GROUPS, List.of(), Stability.DEVELOPMENT);
+        static final Attribute DNS_NAME = new Attribute(MurmurAttributes.DNS_NAME, List.of(), Stability.DEVELOPMENT);
         static final Attribute DNS_OUTCOME = new Attribute(MurmurAttributes.DNS_OUTCOME, List.of("found", "empty", "refused"), Stability.DEVELOPMENT);
         static final Attribute ELECTION_STEP = new Attribute(MurmurAttributes.ELECTION_STEP, List.of("asked", "stood", "won", "lease_began", "stepped_down", "handed_over", "followed", "voted", "configured", "removed"), Stability.DEVELOPMENT);
         static final Attribute ELECTION_TERM = new Attribute(MurmurAttributes.ELECTION_TERM, List.of(), Stability.DEVELOPMENT);
@@ -1921,6 +1949,7 @@ public final class MurmurAttributes {
         static final Attribute SERVICE_LABEL = new Attribute(MurmurAttributes.SERVICE_LABEL, List.of(), Stability.DEVELOPMENT);
         static final Attribute STATE_MERGE_OUTCOME = new Attribute(MurmurAttributes.STATE_MERGE_OUTCOME, List.of("applied", "duplicate", "stale", "behind_watermark", "ahead_of_time", "forged", "too_large", "full", "out_of_scope"), Stability.DEVELOPMENT);
         static final Attribute STATE_TOMBSTONE_COUNT = new Attribute(MurmurAttributes.STATE_TOMBSTONE_COUNT, List.of(), Stability.DEVELOPMENT);
+        static final Attribute STREAM_KIND = new Attribute(MurmurAttributes.STREAM_KIND, List.of("watch", "event", "query"), Stability.DEVELOPMENT);
         static final Attribute SUBSCRIPTION_CHANGE = new Attribute(MurmurAttributes.SUBSCRIPTION_CHANGE, List.of("updated", "expired", "evicted", "refused"), Stability.DEVELOPMENT);
         static final Attribute SWARM_GENERATION = new Attribute(MurmurAttributes.SWARM_GENERATION, List.of(), Stability.DEVELOPMENT);
         static final Attribute SWARM_NAME = new Attribute(MurmurAttributes.SWARM_NAME, List.of(), Stability.DEVELOPMENT);

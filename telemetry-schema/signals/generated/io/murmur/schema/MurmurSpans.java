@@ -67,6 +67,26 @@ public final class MurmurSpans {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.QUESTION_ID, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.QUESTION_OUTCOME, Requirement.REQUIRED)));
 
+    /** The time from an entry's arrival until it is passed to one stream; a child of the span in which the agent wrote or received it. */
+    public static final Signal.Span DELIVER_PRODUCER = new Signal.Span(
+            "murmur.deliver.producer",
+            SpanKind.PRODUCER,
+            "deliver {murmur.stream.kind}",
+            "The time from an entry's arrival until it is passed to one stream; a child of the span in which the agent wrote or received it.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.STREAM_KIND, Requirement.REQUIRED)));
+
+    /** A DNS query. DNS carries no trace context, so it starts a trace. */
+    public static final Signal.Span DNS_SERVER = new Signal.Span(
+            "murmur.dns.server",
+            SpanKind.SERVER,
+            "dns",
+            "A DNS query. DNS carries no trace context, so it starts a trace.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.DNS_NAME, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.DNS_OUTCOME, Requirement.REQUIRED)));
+
     /** An election that the agent won, from the start of its candidacy. */
     public static final Signal.Span ELECTION_INTERNAL = new Signal.Span(
             "murmur.election.internal",
@@ -284,6 +304,8 @@ public final class MurmurSpans {
             COUNT_CLIENT,
             CREATE_PRODUCER,
             DECISION_INTERNAL,
+            DELIVER_PRODUCER,
+            DNS_SERVER,
             ELECTION_INTERNAL,
             EXCHANGE_CLIENT,
             EXCHANGE_SERVER,
@@ -352,6 +374,20 @@ public final class MurmurSpans {
                 .setSpanKind(SpanKind.INTERNAL)
                 .setAttribute(MurmurAttributes.QUESTION_ID, questionId)
                 .setAttribute(MurmurAttributes.QUESTION_OUTCOME, questionOutcome.value());
+    }
+
+    /** The time from an entry's arrival until it is passed to one stream; a child of the span in which the agent wrote or received it. Not yet started, so that a parent, links, a time and further attributes can be set. */
+    public static SpanBuilder deliverProducer(Tracer tracer, MurmurAttributes.StreamKind streamKind) {
+        return tracer.spanBuilder("deliver " + streamKind.value())
+                .setSpanKind(SpanKind.PRODUCER)
+                .setAttribute(MurmurAttributes.STREAM_KIND, streamKind.value());
+    }
+
+    /** A DNS query. DNS carries no trace context, so it starts a trace. Not yet started, so that a parent, links, a time and further attributes can be set. */
+    public static SpanBuilder dnsServer(Tracer tracer, MurmurAttributes.DnsOutcome dnsOutcome) {
+        return tracer.spanBuilder("dns")
+                .setSpanKind(SpanKind.SERVER)
+                .setAttribute(MurmurAttributes.DNS_OUTCOME, dnsOutcome.value());
     }
 
     /** An election that the agent won, from the start of its candidacy. Not yet started, so that a parent, links, a time and further attributes can be set. */

@@ -6,6 +6,7 @@ import io.murmur.schema.MurmurAttributes.AggregateOperation;
 import io.murmur.schema.MurmurAttributes.CensusOutcome;
 import io.murmur.schema.MurmurAttributes.CensusRejection;
 import io.murmur.schema.MurmurAttributes.CheckKind;
+import io.murmur.schema.MurmurAttributes.DnsOutcome;
 import io.murmur.schema.MurmurAttributes.HandlerOutcome;
 import io.murmur.schema.MurmurAttributes.HandlerTrigger;
 import io.murmur.schema.MurmurAttributes.KeyringStep;
@@ -16,9 +17,11 @@ import io.murmur.schema.MurmurAttributes.MergingOutcome;
 import io.murmur.schema.MurmurAttributes.QueryOutcome;
 import io.murmur.schema.MurmurAttributes.QueryResponder;
 import io.murmur.schema.MurmurAttributes.ServiceHealth;
+import io.murmur.schema.MurmurAttributes.StreamKind;
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.schema.MurmurSpans;
 import io.murmur.telemetry.metric.MetricSet;
+import io.murmur.telemetry.trace.DerivedIds;
 import io.murmur.telemetry.trace.EntrySpans;
 import io.murmur.telemetry.trace.SpanPolicy;
 import io.murmur.telemetry.vocabulary.Instrumentation;
@@ -35,6 +38,7 @@ import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
+import io.opentelemetry.context.Scope;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -71,6 +75,15 @@ public final class FeatureRecorder implements FeatureSignals {
 
     /** The span of the causing entry: invalid if it has none, and null if no entry is the cause. */
     private final @Nullable SpanContext cause;
+
+    /** The ids of the next span: null unless a sampled operation has begun. */
+    private final @Nullable SpanContext begun;
+
+    /** When the causing entry arrived, or the operation began. */
+    private final long sinceNanos;
+
+    /** Shared by all entries without a span, and by all operations that are not sampled. */
+    private final FeatureRecorder untraced;
 
     private record Instruments(
             DoubleHistogram checks,
@@ -114,20 +127,77 @@ public final class FeatureRecorder implements FeatureSignals {
         tracer = Instrumentation.tracer(openTelemetry);
         entries = telemetry.entrySpans();
         cause = null;
+        begun = null;
+        sinceNanos = 0;
         this.policy = policy;
+        untraced = new FeatureRecorder(this, SpanContext.getInvalid(), null);
     }
 
-    private FeatureRecorder(FeatureRecorder base, SpanContext cause) {
+    private FeatureRecorder(FeatureRecorder base, @Nullable SpanContext cause, @Nullable SpanContext begun) {
         instruments = base.instruments;
         tracer = base.tracer;
         entries = base.entries;
         policy = base.policy;
         this.cause = cause;
+        this.begun = begun;
+        sinceNanos = System.nanoTime();
+        untraced = cause == null || cause.isValid() ? base.untraced : this;
     }
 
     @Override
     public FeatureSignals causedBy(Entry entry) {
-        return new FeatureRecorder(this, entries.find(entry));
+        SpanContext span = entries.find(entry);
+        return span.isValid() ? new FeatureRecorder(this, span, null) : untraced;
+    }
+
+    @Override
+    public FeatureSignals begin() {
+        if (cause != null) {
+            return cause.isValid() ? new FeatureRecorder(this, cause, DerivedIds.child(cause)) : untraced;
+        }
+        long trace = ThreadLocalRandom.current().nextLong();
+        return policy.samples(trace) ? new FeatureRecorder(this, null, DerivedIds.root(trace)) : untraced;
+    }
+
+    @Override
+    public @Nullable String traceparent() {
+        return begun == null ? null : traceparent(begun);
+    }
+
+    private static String traceparent(SpanContext span) {
+        return "00-" + span.getTraceId() + "-" + span.getSpanId() + "-"
+                + span.getTraceFlags().asHex();
+    }
+
+    @Override
+    public <T> T within(Supplier<T> work) {
+        if (begun == null) {
+            return work.get();
+        }
+        try (Scope _ = Context.root().with(Span.wrap(begun)).makeCurrent()) {
+            return work.get();
+        }
+    }
+
+    @Override
+    public @Nullable String delivered(StreamKind stream) {
+        if (cause == null || !cause.isValid()) {
+            return null;
+        }
+        long nanos = System.nanoTime() - sinceNanos;
+        Context span = trace(ofCause(), () -> MurmurSpans.deliverProducer(tracer, stream), "", nanos);
+        return traceparent(Span.fromContext(span).getSpanContext());
+    }
+
+    @Override
+    public void resolved(DnsOutcome outcome, @Nullable String name) {
+        if (begun != null) {
+            SpanBuilder span = MurmurSpans.dnsServer(tracer, outcome);
+            if (name != null) {
+                span.setAttribute(MurmurAttributes.DNS_NAME, name);
+            }
+            var _ = trace(ofCause(), () -> span, "", System.nanoTime() - sinceNanos);
+        }
     }
 
     @Override
@@ -227,7 +297,7 @@ public final class FeatureRecorder implements FeatureSignals {
     /** Returns the parent under the causing entry or, without one, a new trace. Null if it is not sampled. */
     private @Nullable Context ofCause() {
         if (cause == null) {
-            return policy.samples(ThreadLocalRandom.current().nextLong()) ? Context.root() : null;
+            return begun != null || policy.samples(ThreadLocalRandom.current().nextLong()) ? Context.root() : null;
         }
         return cause.isValid() ? Context.root().with(Span.wrap(cause)) : null;
     }
@@ -238,15 +308,13 @@ public final class FeatureRecorder implements FeatureSignals {
     }
 
     /** Records a span that ends now, unless {@code parent} is null. Returns the context for an exemplar. */
-    private static Context trace(@Nullable Context parent, Supplier<SpanBuilder> builder, String error, long nanos) {
+    private Context trace(@Nullable Context parent, Supplier<SpanBuilder> builder, String error, long nanos) {
         if (parent == null) {
             return Context.root();
         }
         Instant now = Instant.now();
-        Span span = builder.get()
-                .setParent(parent)
-                .setStartTimestamp(now.minusNanos(nanos))
-                .startSpan();
+        SpanBuilder ready = builder.get().setParent(parent).setStartTimestamp(now.minusNanos(nanos));
+        Span span = begun == null ? ready.startSpan() : DerivedIds.start(ready, begun);
         if (!error.isEmpty()) {
             span.setAttribute(MurmurAttributes.ERROR_TYPE, error).setStatus(StatusCode.ERROR);
         }

@@ -5,6 +5,7 @@ import io.murmur.schema.MurmurAttributes.AggregateOperation;
 import io.murmur.schema.MurmurAttributes.CensusOutcome;
 import io.murmur.schema.MurmurAttributes.CensusRejection;
 import io.murmur.schema.MurmurAttributes.CheckKind;
+import io.murmur.schema.MurmurAttributes.DnsOutcome;
 import io.murmur.schema.MurmurAttributes.HandlerOutcome;
 import io.murmur.schema.MurmurAttributes.HandlerTrigger;
 import io.murmur.schema.MurmurAttributes.KeyringStep;
@@ -14,6 +15,9 @@ import io.murmur.schema.MurmurAttributes.MergingKind;
 import io.murmur.schema.MurmurAttributes.MergingOutcome;
 import io.murmur.schema.MurmurAttributes.QueryOutcome;
 import io.murmur.schema.MurmurAttributes.QueryResponder;
+import io.murmur.schema.MurmurAttributes.StreamKind;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records the operations that a host runs outside the kernel. Call a method when its operation has just ended, with its
@@ -30,6 +34,36 @@ public interface FeatureSignals {
     default FeatureSignals causedBy(Entry entry) {
         return this;
     }
+
+    /**
+     * Returns signals for one operation that has yet to start, and that other work refers to. The ids of its span are
+     * fixed now, and the span is recorded by the next call.
+     */
+    default FeatureSignals begin() {
+        return this;
+    }
+
+    /** Returns the W3C {@code traceparent} of the operation that has begun, or null if it is not traced. */
+    default @Nullable String traceparent() {
+        return null;
+    }
+
+    /** Runs a part of the operation that has begun. Commands to the agent join its trace. */
+    default <T> T within(Supplier<T> work) {
+        return work.get();
+    }
+
+    /** Records that the causing entry is passed to a stream. Returns that span's {@code traceparent}, or null. */
+    default @Nullable String delivered(StreamKind stream) {
+        return null;
+    }
+
+    /**
+     * Records the response to a DNS query that has begun.
+     *
+     * @param name null if the query is not for this agent's domain
+     */
+    default void resolved(DnsOutcome outcome, @Nullable String name) {}
 
     /** Records a service's health check. */
     default void checked(CheckKind kind, String service, String error, long nanos) {}

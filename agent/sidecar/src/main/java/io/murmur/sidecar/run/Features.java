@@ -151,6 +151,7 @@ final class Features {
             @Nullable AgentTelemetry telemetry)
             throws UnknownHostException, InterruptedException {
         FeatureSignals signals = telemetry == null ? FeatureSignals.NONE : telemetry.features();
+        feed.trace(signals);
         Voting voting = new Voting(node, decisions);
         Entries entries = new Entries(node);
         RequestKeys keys = new RequestKeys(node);
@@ -165,7 +166,7 @@ final class Features {
         registrations.tick(); // at once, because other agents still hold the health from before a restart
         Services services = add(new Services(node, catalogue));
         TagMatcher tags = new TagMatcher(services);
-        DnsServer dns = node.config().dns().bind().isEmpty() ? null : add(new DnsServer(node, services));
+        DnsServer dns = node.config().dns().bind().isEmpty() ? null : add(new DnsServer(node, services, signals));
         add(new EntryRoutes(node, entries, keys));
         add(collection);
         Watches watches = add(new Watches(node, feed, keys));

@@ -1,8 +1,14 @@
 package io.murmur.telemetry.trace;
 
+import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.SpanBuilder;
+import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanId;
+import io.opentelemetry.api.trace.TraceFlags;
 import io.opentelemetry.api.trace.TraceId;
+import io.opentelemetry.api.trace.TraceState;
 import io.opentelemetry.sdk.trace.IdGenerator;
+import java.util.HexFormat;
 
 /**
  * Gives a span the ids derived from its {@link Operation}. The caller sets them on the same thread just before it
@@ -22,6 +28,39 @@ public final class DerivedIds implements IdGenerator {
         Pending pending = PENDING.get();
         pending.traceLow = traceLow;
         pending.span = span;
+    }
+
+    /** Returns ids for a child span that is recorded later. */
+    public static SpanContext child(SpanContext parent) {
+        return SpanContext.create(
+                parent.getTraceId(),
+                IdGenerator.random().generateSpanId(),
+                parent.getTraceFlags(),
+                parent.getTraceState());
+    }
+
+    /** Returns the ids of the first span in the trace whose id has this lower half. */
+    public static SpanContext root(long traceLow) {
+        return SpanContext.create(
+                TraceId.fromLongs(Operation.traceHigh(traceLow), traceLow),
+                SpanId.fromLong(Operation.root(traceLow)),
+                TraceFlags.getSampled(),
+                TraceState.getDefault());
+    }
+
+    /** Starts a span with ids from {@link #child} or {@link #root}. */
+    public static Span start(SpanBuilder span, SpanContext ids) {
+        return start(span, TraceAdmission.traceLow(ids), HexFormat.fromHexDigitsToLong(ids.getSpanId()));
+    }
+
+    /** Starts a span with an id. The trace id is used only if the span has no parent. */
+    static Span start(SpanBuilder span, long traceLow, long id) {
+        next(traceLow, id);
+        try {
+            return span.startSpan();
+        } finally {
+            clear();
+        }
     }
 
     /** The SDK calls this first, and asks for a trace id only if the span has no parent. */

@@ -8,6 +8,7 @@ import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.feature.service.Services;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.os.transport.EventLoops;
+import io.murmur.telemetry.FeatureSignals;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -50,7 +51,8 @@ public final class DnsServer implements Feature {
      *
      * @throws IllegalArgumentException if the address is in use or is not a loopback address
      */
-    public DnsServer(Node node, Services services) throws UnknownHostException, InterruptedException {
+    public DnsServer(Node node, Services services, FeatureSignals signals)
+            throws UnknownHostException, InterruptedException {
         Config config = node.config();
         InetSocketAddress address = HostPort.parse(config.dns().bind()).resolve();
         if (!address.getAddress().isLoopbackAddress()) {
@@ -58,7 +60,8 @@ public final class DnsServer implements Feature {
         }
         responder = new Responder(
                 new SwarmZone(node, services, address.getAddress()),
-                config.dns().ttlSeconds());
+                config.dns().ttlSeconds(),
+                signals);
         loop = EventLoops.of(config.transport().sockets(), 1, "murmur-dns");
         Sockets sockets = config.transport().sockets();
         datagrams = bound(SharedPort.bind(

@@ -3,6 +3,7 @@ package io.murmur.sidecar.feature.dns;
 import io.murmur.schema.MurmurAttributes.DnsOutcome;
 import io.murmur.sidecar.feature.dns.DnsRequest.Edns;
 import io.murmur.sidecar.feature.dns.DnsRequest.Question;
+import io.murmur.telemetry.FeatureSignals;
 import io.murmur.telemetry.metric.OutcomeCounts;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -44,13 +45,15 @@ final class Responder {
 
     private final SwarmZone names;
     private final int ttlSeconds;
+    private final FeatureSignals signals;
     private final OutcomeCounts<DnsOutcome> answers = new OutcomeCounts<>(DnsOutcome.class);
     /** The number of queries that wait for other agents. */
     private int waiting;
 
-    Responder(SwarmZone names, int ttlSeconds) {
+    Responder(SwarmZone names, int ttlSeconds, FeatureSignals signals) {
         this.names = names;
         this.ttlSeconds = ttlSeconds;
+        this.signals = signals;
     }
 
     /**
@@ -65,10 +68,11 @@ final class Responder {
         if (request == null) {
             return false;
         }
-        DnsReply reply = reply(request);
+        FeatureSignals traced = signals.begin();
+        DnsReply reply = traced.within(() -> reply(request));
         CompletableFuture<?> pending = reply.pending();
         if (pending == null || waiting >= WAITING_MAX) {
-            ByteBuf response = encode(message, request, reply, bytesMax, context.alloc());
+            ByteBuf response = encode(message, request, record(request, reply, traced), bytesMax, context.alloc());
             var _ = context.write(envelope.apply(response), context.voidPromise());
             return true;
         }
@@ -76,7 +80,8 @@ final class Responder {
         ByteBuf query = Unpooled.wrappedBuffer(ByteBufUtil.getBytes(message));
         Runnable resume = () -> {
             waiting--;
-            ByteBuf response = encode(query, request, reply(request), bytesMax, context.alloc());
+            ByteBuf response =
+                    encode(query, request, record(request, reply(request), traced), bytesMax, context.alloc());
             var _ = context.writeAndFlush(envelope.apply(response), context.voidPromise());
         };
         var _ = pending.copy()
@@ -85,10 +90,17 @@ final class Responder {
         return true;
     }
 
+    private DnsReply record(DnsRequest request, DnsReply reply, FeatureSignals traced) {
+        DnsOutcome known = reply.answers().isEmpty() ? DnsOutcome.EMPTY : DnsOutcome.FOUND;
+        DnsOutcome outcome = reply.isAuthoritative() ? known : DnsOutcome.REFUSED;
+        Question question = reply.isAuthoritative() ? request.question() : null;
+        answers.add(outcome);
+        traced.resolved(outcome, question == null ? null : question.name());
+        return reply;
+    }
+
     private ByteBuf encode(
             ByteBuf message, DnsRequest request, DnsReply reply, int bytesMax, ByteBufAllocator buffers) {
-        DnsOutcome known = reply.answers().isEmpty() ? DnsOutcome.EMPTY : DnsOutcome.FOUND;
-        answers.add(reply.isAuthoritative() ? known : DnsOutcome.REFUSED);
         ByteBuf out = buffers.ioBuffer(PLAIN_BYTES_MAX).writeZero(DnsRequest.HEADER_BYTES);
         Question question = request.question();
         if (question != null) {

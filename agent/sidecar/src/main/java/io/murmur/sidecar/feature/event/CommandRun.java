@@ -7,7 +7,9 @@ import io.murmur.sidecar.os.process.PosixSignal;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Runs a handler's command. No shell is involved, so event data cannot inject commands. */
 final class CommandRun {
@@ -28,9 +30,15 @@ final class CommandRun {
      * Runs a command and waits for it to exit. Throws if it cannot be started. On timeout, kills its whole process
      * group. A command that exits in time may leave processes behind, such as a service that it restarted.
      */
-    static Result of(HandlerSpec handler, Occurrence occurrence) throws IOException, InterruptedException {
+    static Result of(HandlerSpec handler, Occurrence occurrence, @Nullable String traceparent)
+            throws IOException, InterruptedException {
         Map<String, String> environment = ChildProcess.environment();
         occurrence.exportTo(environment);
+        // the agent's own are those of whatever started it
+        environment.keySet().removeAll(List.of("TRACEPARENT", "TRACESTATE", "BAGGAGE"));
+        if (traceparent != null) {
+            environment.put("TRACEPARENT", traceparent);
+        }
         ChildProcess process = ChildProcess.start(handler.run(), environment, ChildProcess.Streams.PIPE);
         CapturedOutput output = CapturedOutput.of(process.output());
         CapturedOutput errors = CapturedOutput.of(process.errors());

@@ -23,6 +23,7 @@ public final class EventDocuments {
      * @param version unique among the owner's events
      * @param sentMillis when it was sent, in milliseconds since the Unix epoch
      * @param delayMillis how long it took to reach this agent
+     * @param traceparent the W3C trace context of the span that delivered it; absent if it is not traced
      */
     public record EventDocument(
             String name,
@@ -32,9 +33,10 @@ public final class EventDocuments {
             String owner,
             String version,
             long sentMillis,
-            long delayMillis) {
+            long delayMillis,
+            @Nullable String traceparent) {
         /** Describes an event and the entry that carried it. */
-        public static EventDocument of(SwarmEvent event, Entry entry, long delayNanos) {
+        public static EventDocument of(SwarmEvent event, Entry entry, long delayNanos, @Nullable String traceparent) {
             byte[] payload = event.payload().toArray();
             String text = Encodings.utf8OrNull(payload);
             String zone = event.audience().zone().label();
@@ -46,7 +48,8 @@ public final class EventDocuments {
                     Encodings.hex(entry.owner()),
                     Version.text(entry.version()),
                     Version.millis(entry.version()),
-                    delayNanos / 1_000_000);
+                    delayNanos / 1_000_000,
+                    traceparent);
         }
 
         /** Returns the payload in human-readable form. */
@@ -64,6 +67,7 @@ public final class EventDocuments {
      * @param payloadBase64 the payload in Base64; present only if it is not UTF-8
      * @param owner the id of the agent that asked
      * @param timeoutMillis for how long this agent accepts the response
+     * @param traceparent the W3C trace context of the span that delivered it; absent if it is not traced
      */
     public record IncomingQueryDocument(
             String id,
@@ -71,8 +75,10 @@ public final class EventDocuments {
             @Nullable String payload,
             @Nullable String payloadBase64,
             String owner,
-            long timeoutMillis) {
-        static IncomingQueryDocument of(String id, SwarmEvent query, long owner, long timeoutMillis) {
+            long timeoutMillis,
+            @Nullable String traceparent) {
+        static IncomingQueryDocument of(
+                String id, SwarmEvent query, long owner, long timeoutMillis, @Nullable String traceparent) {
             byte[] payload = query.payload().toArray();
             String text = Encodings.utf8OrNull(payload);
             return new IncomingQueryDocument(
@@ -81,7 +87,8 @@ public final class EventDocuments {
                     text,
                     text == null ? Encodings.base64(payload) : null,
                     Encodings.hex(owner),
-                    timeoutMillis);
+                    timeoutMillis,
+                    traceparent);
         }
     }
 

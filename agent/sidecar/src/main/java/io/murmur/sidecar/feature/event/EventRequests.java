@@ -49,7 +49,7 @@ final class EventRequests {
     ApiResponse send(ApiRequest request) throws ApiException {
         SwarmEvent event = event(request, TagRoutes.audience(request), null);
         Entry sent = send(event, request.creation());
-        return ApiResponse.json(200, EventDocument.of(event, sent, 0)).wrote(sent);
+        return ApiResponse.json(200, EventDocument.of(event, sent, 0, null)).wrote(sent);
     }
 
     /** Publishes a query, and returns its entry. */

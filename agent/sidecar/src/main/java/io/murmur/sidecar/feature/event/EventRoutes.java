@@ -9,6 +9,7 @@ import static io.murmur.sidecar.api.http.ProblemKind.WATCHERS;
 import io.murmur.protocol.event.EventInbox;
 import io.murmur.protocol.event.SwarmEvent;
 import io.murmur.protocol.state.Entry;
+import io.murmur.schema.MurmurAttributes.StreamKind;
 import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
@@ -87,6 +88,7 @@ public record EventRoutes(EventRequests events, QueryRequests queries, EventInbo
         SwarmEvent event = entry == null || change.expired() ? null : inbox.read(entry);
         return entry == null || event == null || event.query() != null || (name != null && !name.equals(event.name()))
                 ? null
-                : EventDocument.of(event, entry, change.delayNanos());
+                : EventDocument.of(
+                        event, entry, change.delayNanos(), change.signals().delivered(StreamKind.EVENT));
     }
 }

@@ -30,10 +30,11 @@ final class HandlerRuns {
      * @param consequence follows the cause of a failure in the log
      */
     CommandRun.@Nullable Result run(
-            HandlerSpec handler, Occurrence occurrence, FeatureSignals signals, int codeMax, String consequence) {
+            HandlerSpec handler, Occurrence occurrence, FeatureSignals cause, int codeMax, String consequence) {
+        FeatureSignals signals = cause.begin();
         long startNanos = System.nanoTime();
         try {
-            CommandRun.Result result = CommandRun.of(handler, occurrence);
+            CommandRun.Result result = CommandRun.of(handler, occurrence, signals.traceparent());
             if (!result.timedOut() && result.code() <= codeMax) {
                 record(handler, signals, new HandlerRun(HandlerOutcome.SUCCEEDED, result.code(), ""), startNanos);
                 LOG.log(Level.DEBUG, "{0} exited with {1}{2}", title(handler), result.code(), outputSuffix(result));

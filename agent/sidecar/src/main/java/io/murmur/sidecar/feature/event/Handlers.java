@@ -244,7 +244,8 @@ public final class Handlers implements Observer, AutoCloseable {
             caused.responded(responder, System.nanoTime() - startNanos);
         };
         long timeoutMillis = Math.min(inquiry.timeoutMillis(), expiryMillis - running.wallMillis(running.nowNanos()));
-        if (programs.dispatch(event, author, timeoutMillis, text -> respond.accept(QueryResponder.PROGRAM, text))) {
+        if (programs.dispatch(
+                event, author, timeoutMillis, caused, text -> respond.accept(QueryResponder.PROGRAM, text))) {
             return;
         }
         if (configured().stream().anyMatch(query::matches)) {

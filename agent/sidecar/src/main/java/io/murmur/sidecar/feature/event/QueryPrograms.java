@@ -1,11 +1,13 @@
 package io.murmur.sidecar.feature.event;
 
 import io.murmur.protocol.event.SwarmEvent;
+import io.murmur.schema.MurmurAttributes.StreamKind;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.feature.event.EventDocuments.IncomingQueryDocument;
+import io.murmur.telemetry.FeatureSignals;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -50,13 +52,15 @@ public final class QueryPrograms {
     }
 
     /** Passes a query to the next of its programs, in round-robin order. Returns whether one took it. */
-    synchronized boolean dispatch(SwarmEvent query, long owner, long timeoutMillis, Consumer<byte[]> responder) {
+    synchronized boolean dispatch(
+            SwarmEvent query, long owner, long timeoutMillis, FeatureSignals signals, Consumer<byte[]> responder) {
         Deque<Program> candidates = programs.get(query.name());
         if (candidates == null || timeoutMillis <= 0) {
             return false;
         }
         String id = Encodings.hex(ThreadLocalRandom.current().nextLong());
-        IncomingQueryDocument document = IncomingQueryDocument.of(id, query, owner, timeoutMillis);
+        IncomingQueryDocument document =
+                IncomingQueryDocument.of(id, query, owner, timeoutMillis, signals.delivered(StreamKind.QUERY));
         for (int tried = 0; tried < candidates.size(); tried++) {
             candidates.add(candidates.remove());
             if (candidates.getLast().offer(document)) {

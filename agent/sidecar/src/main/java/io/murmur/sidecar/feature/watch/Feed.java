@@ -5,6 +5,7 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
 import io.murmur.sidecar.host.node.Observer;
+import io.murmur.telemetry.FeatureSignals;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,6 +30,7 @@ public final class Feed implements Observer {
     private long oldest;
     private long next;
     private long published;
+    private FeatureSignals signals = FeatureSignals.NONE;
 
     /**
      * Creates an empty feed.
@@ -47,12 +49,23 @@ public final class Feed implements Observer {
      * A change to an entry or a member, with its position in the feed.
      *
      * @param expired whether the entry expired
+     * @param signals records its deliveries in the entry's trace
      */
     public record Change(
-            long position, @Nullable Entry entry, @Nullable Member member, long delayNanos, boolean expired) {}
+            long position,
+            @Nullable Entry entry,
+            @Nullable Member member,
+            long delayNanos,
+            boolean expired,
+            FeatureSignals signals) {}
 
     /** @param lost whether changes between the requested position and these were evicted */
     record Slice(List<Change> changes, boolean lost) {}
+
+    /** Starts tracing the deliveries of later changes. */
+    public synchronized void trace(FeatureSignals recorder) {
+        signals = recorder;
+    }
 
     @Override
     public void event(Event event) {
@@ -92,7 +105,8 @@ public final class Feed implements Observer {
         while (next - oldest >= ring.length || (oldest < next && bytes > bytesMax)) {
             evictOldest();
         }
-        ring[(int) (next % ring.length)] = new Change(next, entry, member, delayNanos, expired);
+        FeatureSignals caused = entry == null || expired ? FeatureSignals.NONE : signals.causedBy(entry);
+        ring[(int) (next % ring.length)] = new Change(next, entry, member, delayNanos, expired, caused);
         bytes += entry == null ? 0 : entry.accountedLength();
         next++;
     }

@@ -5,6 +5,7 @@ import io.murmur.protocol.expiry.ExpiryRecord;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
+import io.murmur.schema.MurmurAttributes.StreamKind;
 import io.murmur.sidecar.api.http.ChangeStream;
 import io.murmur.sidecar.api.http.EventStream;
 import io.murmur.sidecar.api.http.Json;
@@ -76,7 +77,7 @@ public final class Watch implements ChangeStream {
             Member member = change.member();
             if (entry == null) {
                 MemberDocument now = member == null ? null : MemberDocument.of(member, self);
-                return new ChangeDocument("member", null, now, null, null);
+                return new ChangeDocument("member", null, now, null, null, null);
             }
             EntryDocument written = EntryDocument.of(entry, ends.get());
             return new ChangeDocument(
@@ -84,7 +85,8 @@ public final class Watch implements ChangeStream {
                     change.expired() ? written.deleted() : written,
                     null,
                     change.delayNanos() / 1_000_000,
-                    change.expired() ? true : null);
+                    change.expired() ? true : null,
+                    change.signals().delivered(StreamKind.WATCH));
         }
     }
 

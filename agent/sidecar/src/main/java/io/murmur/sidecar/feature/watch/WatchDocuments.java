@@ -16,13 +16,15 @@ public final class WatchDocuments {
      * @param member the member after the change
      * @param delayMillis milliseconds from the write to its arrival at this agent
      * @param ended {@code true} if the key expired rather than being deleted; absent otherwise
+     * @param traceparent the W3C trace context of the span that delivered it; absent if it is not traced
      */
     public record ChangeDocument(
             String change,
             @Nullable EntryDocument entry,
             @Nullable MemberDocument member,
             @Nullable Long delayMillis,
-            @Nullable Boolean ended) {}
+            @Nullable Boolean ended,
+            @Nullable String traceparent) {}
 
     /**
      * The watch missed changes.

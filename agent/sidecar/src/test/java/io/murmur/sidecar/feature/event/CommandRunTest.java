@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 class CommandRunTest {
     private static CommandRun.Result run(String within, String... command) throws Exception {
         HandlerSpec handler = new HandlerSpec(HandlerTrigger.EVENT, "", List.of(command), ConfigDuration.parse(within));
-        return CommandRun.of(handler, Occurrence.of(HandlerTrigger.EVENT, Map.of("name", "deploy")));
+        return CommandRun.of(handler, Occurrence.of(HandlerTrigger.EVENT, Map.of("name", "deploy")), null);
     }
 
     @Test

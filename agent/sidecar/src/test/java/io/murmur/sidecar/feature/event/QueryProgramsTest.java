@@ -10,6 +10,7 @@ import io.murmur.protocol.event.SwarmEvent;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.feature.event.EventDocuments.IncomingQueryDocument;
+import io.murmur.telemetry.FeatureSignals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -22,7 +23,8 @@ class QueryProgramsTest {
     private final List<byte[]> sent = new ArrayList<>();
 
     private boolean ask(String name) {
-        return programs.dispatch(new SwarmEvent(name, Bytes.NONE, Audience.ALL, null), 1, 1_000, sent::add);
+        return programs.dispatch(
+                new SwarmEvent(name, Bytes.NONE, Audience.ALL, null), 1, 1_000, FeatureSignals.NONE, sent::add);
     }
 
     private void assertExpired(String id) {
