@@ -227,6 +227,22 @@ attributes:
         - {id: split, value: split, brief: Agents that agreed are split between two values., stability: development}
         - {id: anomaly, value: anomaly, brief: One agent's values are outliers., stability: development}
         - {id: herding, value: herding, brief: Most agents switched to the same value within seconds., stability: development}
+  - key: murmur.rollup.measure
+    stability: development
+    brief: A value by which a leader ranks its members. Rates, and the shares of requests and exchanges, cover five minutes.
+    type:
+      members:
+        - {id: awareness, value: awareness, brief: The local health score., stability: development}
+        - {id: heap, value: heap, brief: The share of the heap in use after a collection., stability: development}
+        - {id: passport, value: passport, brief: The seconds until the passport expires. The lowest are the worst., stability: development}
+        - {id: unhealthy_services, value: unhealthy_services, brief: The number of services that fail their checks., stability: development}
+        - {id: failed_handlers, value: failed_handlers, brief: Failed or dropped runs per second., stability: development}
+        - {id: failed_requests, value: failed_requests, brief: The share of API requests that failed., stability: development}
+        - {id: unanswered_exchanges, value: unanswered_exchanges, brief: The share of exchanges without a response., stability: development}
+        - {id: throttled_datagrams, value: throttled_datagrams, brief: Throttled datagrams per second., stability: development}
+        - {id: invalid_datagrams, value: invalid_datagrams, brief: Invalid datagrams per second., stability: development}
+        - {id: forged_entries, value: forged_entries, brief: Forged entries per second., stability: development}
+        - {id: dropped_spans, value: dropped_spans, brief: Dropped spans per second., stability: development}
   - key: murmur.pattern.subject
     type: string
     stability: development

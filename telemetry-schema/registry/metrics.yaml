@@ -283,6 +283,31 @@ metrics:
         requirement_level: required
       - ref: murmur.peer.zone
         requirement_level: required
+  - name: murmur.rollup.agents
+    stability: development
+    requirement_level: recommended
+    brief: "The number of agents whose counters and histograms this one exports, including itself. Only with `telemetry.rollup`."
+    instrument: gauge
+    unit: "{agent}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: []}}}
+    entity_associations: [murmur.agent]
+  - name: murmur.rollup.worst
+    stability: development
+    requirement_level: recommended
+    brief: "For each measure, the five worst of the agents that this one exports for. Only with `telemetry.rollup`."
+    instrument: gauge
+    unit: "{value}"
+    annotations: {code_generation: {metric_value_type: double}, murmur: {basic: {by: [murmur.rollup.measure, murmur.peer.id, murmur.peer.name, murmur.peer.zone]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.rollup.measure
+        requirement_level: required
+      - ref: murmur.peer.id
+        requirement_level: required
+      - ref: murmur.peer.name
+        requirement_level: required
+      - ref: murmur.peer.zone
+        requirement_level: required
   - name: murmur.trust.refusals
     stability: development
     requirement_level: recommended

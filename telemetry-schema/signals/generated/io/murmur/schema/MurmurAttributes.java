@@ -293,6 +293,9 @@ public final class MurmurAttributes {
     /** The state of an open question. */
     public static final AttributeKey<String> QUESTION_STATE = AttributeKey.stringKey("murmur.question.state");
 
+    /** A value by which a leader ranks its members. Rates, and the shares of requests and exchanges, cover five minutes. */
+    public static final AttributeKey<String> ROLLUP_MEASURE = AttributeKey.stringKey("murmur.rollup.measure");
+
     /** The result of a service's last health check. */
     public static final AttributeKey<String> SERVICE_HEALTH = AttributeKey.stringKey("murmur.service.health");
 
@@ -1495,6 +1498,43 @@ public final class MurmurAttributes {
         }
     }
 
+    /** A value by which a leader ranks its members. Rates, and the shares of requests and exchanges, cover five minutes. */
+    public enum RollupMeasure {
+        /** The local health score. */
+        AWARENESS("awareness"),
+        /** The share of the heap in use after a collection. */
+        HEAP("heap"),
+        /** The seconds until the passport expires. The lowest are the worst. */
+        PASSPORT("passport"),
+        /** The number of services that fail their checks. */
+        UNHEALTHY_SERVICES("unhealthy_services"),
+        /** Failed or dropped runs per second. */
+        FAILED_HANDLERS("failed_handlers"),
+        /** The share of API requests that failed. */
+        FAILED_REQUESTS("failed_requests"),
+        /** The share of exchanges without a response. */
+        UNANSWERED_EXCHANGES("unanswered_exchanges"),
+        /** Throttled datagrams per second. */
+        THROTTLED_DATAGRAMS("throttled_datagrams"),
+        /** Invalid datagrams per second. */
+        INVALID_DATAGRAMS("invalid_datagrams"),
+        /** Forged entries per second. */
+        FORGED_ENTRIES("forged_entries"),
+        /** Dropped spans per second. */
+        DROPPED_SPANS("dropped_spans");
+
+        private final String value;
+
+        RollupMeasure(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
     /** The result of a service's last health check. */
     public enum ServiceHealth {
         /** The service is returned by lookups. */
@@ -1945,6 +1985,7 @@ public final class MurmurAttributes {
         static final Attribute QUESTION_ID = new Attribute(MurmurAttributes.QUESTION_ID, List.of(), Stability.DEVELOPMENT);
         static final Attribute QUESTION_OUTCOME = new Attribute(MurmurAttributes.QUESTION_OUTCOME, List.of("decided", "no_quorum", "cancelled"), Stability.DEVELOPMENT);
         static final Attribute QUESTION_STATE = new Attribute(MurmurAttributes.QUESTION_STATE, List.of("answering", "due"), Stability.DEVELOPMENT);
+        static final Attribute ROLLUP_MEASURE = new Attribute(MurmurAttributes.ROLLUP_MEASURE, List.of("awareness", "heap", "passport", "unhealthy_services", "failed_handlers", "failed_requests", "unanswered_exchanges", "throttled_datagrams", "invalid_datagrams", "forged_entries", "dropped_spans"), Stability.DEVELOPMENT);
         static final Attribute SERVICE_HEALTH = new Attribute(MurmurAttributes.SERVICE_HEALTH, List.of("healthy", "unhealthy"), Stability.DEVELOPMENT);
         static final Attribute SERVICE_LABEL = new Attribute(MurmurAttributes.SERVICE_LABEL, List.of(), Stability.DEVELOPMENT);
         static final Attribute STATE_MERGE_OUTCOME = new Attribute(MurmurAttributes.STATE_MERGE_OUTCOME, List.of("applied", "duplicate", "stale", "behind_watermark", "ahead_of_time", "forged", "too_large", "full", "out_of_scope"), Stability.DEVELOPMENT);

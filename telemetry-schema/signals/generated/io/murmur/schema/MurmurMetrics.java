@@ -1092,6 +1092,28 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of());
 
+    /** The number of agents whose counters and histograms this one exports, including itself. Only with `telemetry.rollup`. */
+    public static final Signal.Metric ROLLUP_AGENTS = new Signal.Metric(
+            "murmur.rollup.agents",
+            Instrument.GAUGE,
+            false,
+            "{agent}",
+            "The number of agents whose counters and histograms this one exports, including itself. Only with `telemetry.rollup`.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** For each measure, the five worst of the agents that this one exports for. Only with `telemetry.rollup`. */
+    public static final Signal.Metric ROLLUP_WORST = new Signal.Metric(
+            "murmur.rollup.worst",
+            Instrument.GAUGE,
+            true,
+            "{value}",
+            "For each measure, the five worst of the agents that this one exports for. Only with `telemetry.rollup`.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.PEER_ID, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.PEER_NAME, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.PEER_ZONE, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.ROLLUP_MEASURE, Requirement.REQUIRED)));
+
     /** Number of services registered with the agent. Reported only if it has any. */
     public static final Signal.Metric SERVICE_INSTANCES = new Signal.Metric(
             "murmur.service.instances",
@@ -1554,6 +1576,8 @@ public final class MurmurMetrics {
             QUESTION_OPEN,
             QUESTION_RESULTS,
             QUESTION_VOTES,
+            ROLLUP_AGENTS,
+            ROLLUP_WORST,
             SERVICE_INSTANCES,
             STATE_COLLECTED,
             STATE_COLLECTIONS,
@@ -1631,6 +1655,8 @@ public final class MurmurMetrics {
             Map.entry("murmur.passport.remaining", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.question.open", new Basic(List.of("murmur.question.state"), List.of(), List.of())),
             Map.entry("murmur.question.results", new Basic(List.of("murmur.question.outcome"), List.of(), List.of())),
+            Map.entry("murmur.rollup.agents", new Basic(List.of(), List.of(), List.of())),
+            Map.entry("murmur.rollup.worst", new Basic(List.of("murmur.rollup.measure", "murmur.peer.id", "murmur.peer.name", "murmur.peer.zone"), List.of(), List.of())),
             Map.entry("murmur.service.instances", new Basic(List.of("murmur.service.health"), List.of(), List.of())),
             Map.entry("murmur.state.discarded", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.state.merges", new Basic(List.of("murmur.state.merge.outcome"), List.of("forged", "full"), List.of())),
@@ -2133,6 +2159,16 @@ public final class MurmurMetrics {
     /** Number of questions on which the agent voted. Unit: {@code {question}}. */
     public static LongCounterBuilder questionVotes(Meter meter) {
         return meter.counterBuilder(QUESTION_VOTES.name()).setUnit(QUESTION_VOTES.unit()).setDescription(QUESTION_VOTES.brief());
+    }
+
+    /** The number of agents whose counters and histograms this one exports, including itself. Only with `telemetry.rollup`. Unit: {@code {agent}}. */
+    public static LongGaugeBuilder rollupAgents(Meter meter) {
+        return meter.gaugeBuilder(ROLLUP_AGENTS.name()).ofLongs().setUnit(ROLLUP_AGENTS.unit()).setDescription(ROLLUP_AGENTS.brief());
+    }
+
+    /** For each measure, the five worst of the agents that this one exports for. Only with `telemetry.rollup`. Unit: {@code {value}}. */
+    public static DoubleGaugeBuilder rollupWorst(Meter meter) {
+        return meter.gaugeBuilder(ROLLUP_WORST.name()).setUnit(ROLLUP_WORST.unit()).setDescription(ROLLUP_WORST.brief());
     }
 
     /** Number of services registered with the agent. Reported only if it has any. Unit: {@code {service}}. */

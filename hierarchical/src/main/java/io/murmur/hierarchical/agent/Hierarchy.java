@@ -6,6 +6,7 @@ import io.murmur.hierarchical.query.facts.FactKeeper;
 import io.murmur.hierarchical.query.facts.Facts;
 import io.murmur.hierarchical.query.gather.question.GatherQuery;
 import io.murmur.hierarchical.query.index.ServiceIndex;
+import io.murmur.hierarchical.query.rollup.Rollup;
 import io.murmur.hierarchical.query.values.Values;
 import io.murmur.hierarchical.tree.bridge.FlatBridge;
 import io.murmur.hierarchical.tree.bridge.FlatEvidence;
@@ -64,6 +65,9 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
     private @Nullable SwarmQueries queries;
     /** Null until a large value, a replica count or an expiring key involves this agent. */
     private @Nullable Values values;
+    /** Null unless the host has flushed metrics. */
+    private @Nullable Rollup rollup;
+
     /** Null once the agent has joined a group, or has found a leader in the group that it resumed. */
     private @Nullable Startup startup;
     /** The settings of flat agents; null if the swarm cannot have any. */
@@ -133,6 +137,14 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
     /** Looks a service up for some time, as {@link ServiceIndex#lookup} describes. */
     public void lookup(long nowNanos, String service, long keepNanos) {
         queries().lookup(nowNanos, service, keepNanos);
+    }
+
+    /** Returns the component that adds up metrics. An agent takes its members' metrics only after this call. */
+    public Rollup rollup() {
+        if (rollup == null) {
+            rollup = new Rollup(local, groups);
+        }
+        return rollup;
     }
 
     public ServiceIndex.Usage indexUsage() {
@@ -315,6 +327,11 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
             case Family.ELECTION -> inbox().onElectionMessage(index, datagram);
             case Family.GATHER, Family.INDEX -> queries().receive(datagram.body(index), from, reply);
             case Family.VALUES -> links().receive(datagram.body(index), from, reply);
+            case Family.ROLLUP -> {
+                if (rollup != null) {
+                    rollup.receive(datagram.body(index), from, reply);
+                }
+            }
             case Family.SPREAD -> dissemination.receive(datagram.body(index), datagram, reply);
             case Family.TREE -> inbox().onTreeMessage(index, datagram, reply);
             case Family.HELLO -> inbox().onHello(index, datagram, reply);

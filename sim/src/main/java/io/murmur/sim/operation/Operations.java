@@ -9,6 +9,7 @@ import io.murmur.protocol.host.Event;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.wire.Family;
 import io.murmur.sim.check.Bounds;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.Population;
@@ -41,6 +42,7 @@ public final class Operations {
     private final Lookups lookups;
     private final OperationChecks checks;
     private final int groupMax;
+    private @Nullable RollupDriver rollup;
     private final List<Run> runs = new ArrayList<>();
     private final List<Measurement> measurements = new ArrayList<>();
     private final List<Footprint> footprints = new ArrayList<>();
@@ -101,6 +103,9 @@ public final class Operations {
                 }
             }
         }
+        if (rollup != null) {
+            rollup.flush();
+        }
         boolean counting = censuses.vote();
         boolean defined = publications.define();
         return facts.flush() || defined || counting;
@@ -125,6 +130,10 @@ public final class Operations {
             case Operation.Lookup lookup -> lookups.start(lookup, startAt(lookup.agent(), randomBits));
             case Operation.Register register ->
                 register(register, startAt(register.agent(), randomBits).agent());
+            case Operation.Rollup added -> {
+                rollup = new RollupDriver(swarm, added);
+                runs.add(rollup.run);
+            }
             case Operation.Measure measure ->
                 measurements.add(new Measurement(new FootprintMeter(swarm), measure.rounds()));
         }
@@ -184,7 +193,7 @@ public final class Operations {
         lookups.check();
         publications.check();
         for (Run run : runs) {
-            if (!truth.isLive(run.agent)) {
+            if (run.family != Family.ROLLUP && !truth.isLive(run.agent)) {
                 run.abandon(swarm.nowNanos(), "the agent is not running");
             }
         }

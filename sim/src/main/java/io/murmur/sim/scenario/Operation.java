@@ -1,6 +1,7 @@
 package io.murmur.sim.scenario;
 
 import io.murmur.hierarchical.query.gather.question.Criteria;
+import io.murmur.hierarchical.query.rollup.RollupLevel;
 import io.murmur.hierarchical.query.summary.Shape;
 import java.util.List;
 
@@ -14,7 +15,11 @@ public sealed interface Operation {
 
     /** Returns whether the simulator can run this only in a tree. */
     default boolean needsTree() {
-        return this instanceof Count || this instanceof Lookup || this instanceof Register || this instanceof Publish;
+        return this instanceof Count
+                || this instanceof Lookup
+                || this instanceof Register
+                || this instanceof Publish
+                || this instanceof Rollup;
     }
 
     /** Returns the index of the agent that does it, or {@link #RANDOM}. */
@@ -115,6 +120,14 @@ public sealed interface Operation {
     record Census(
             List<Integer> at, int agent, double silent, int spreadMillis, int openMillis, boolean bls, Expected expect)
             implements Operation {}
+
+    /**
+     * All agents pass the number of datagrams that they send up the tree, as they would their metrics.
+     *
+     * @param every the rounds between an agent's flushes
+     * @param rounds the rounds over which they count. It completes when all of that is exported
+     */
+    record Rollup(List<Integer> at, RollupLevel by, int every, int rounds, Expected expect) implements Operation {}
 
     /** Measures the agents' entries, heap and traffic over some rounds. */
     record Measure(List<Integer> at, int rounds) implements Operation {}

@@ -4,10 +4,12 @@ import io.murmur.hierarchical.query.aggregate.Definitions;
 import io.murmur.hierarchical.query.facts.Where;
 import io.murmur.hierarchical.query.gather.question.Criteria;
 import io.murmur.hierarchical.query.gather.question.PagedQuery;
+import io.murmur.hierarchical.query.rollup.RollupLevel;
 import io.murmur.hierarchical.query.summary.Shape;
 import io.murmur.protocol.choice.SelectionRequest;
 import io.murmur.sim.facts.FactPlan;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -226,6 +228,24 @@ final class OperationKeys {
                             Integer.MAX_VALUE,
                             "the time until the question's deadline, in ms"),
                     Key.flag("bls", false, "whether ballots have real signatures, which cost about 1 ms each"),
+                    EXPECT),
+            kind(
+                    "rollup",
+                    Operation.Rollup.class,
+                    "adds up the datagrams that agents send, as `telemetry.rollup`, and compares the exported total with the truth",
+                    "at: 10, by: unit",
+                    AT,
+                    Key.of(
+                                    "by",
+                                    KeyHelp.ofChoice("group", "group, unit", "whose leader exports"),
+                                    operation -> operation
+                                                    .word("by", "group", List.of("group", "unit"))
+                                                    .equals("unit")
+                                            ? RollupLevel.UNIT
+                                            : RollupLevel.GROUP)
+                            .encodedBy((_, by) -> by.name().toLowerCase(Locale.ROOT)),
+                    Key.integer("every", 50, 1, ScenarioKeys.ROUNDS_MAX, "the rounds between an agent's exports"),
+                    Key.integer("rounds", 100, 1, ScenarioKeys.ROUNDS_MAX, "the rounds over which agents count"),
                     EXPECT),
             kind(
                     "measure",

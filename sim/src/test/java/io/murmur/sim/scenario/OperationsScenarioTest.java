@@ -52,6 +52,14 @@ class OperationsScenarioTest {
     }
 
     @Test
+    void oneLeaderExportsTheTotalOfAllAgents() {
+        Result result =
+                run(parse(TREE + "operations: [{kind: rollup, by: unit, every: 3, rounds: 9, expect: {exact: true}}]"));
+        assertEquals(List.of(), result.violations());
+        assertTrue(result.operations().results().getFirst().answer().endsWith("agents that export: 1"));
+    }
+
+    @Test
     void agentsThatJoinOrRestartPublishTheirFacts() {
         Result result = run(parse(TREE + """
             faults:

@@ -33,6 +33,9 @@ public final class Family {
     /** Post-quantum countersignatures of decided blocks. */
     public static final int COUNTERSIGNATURE = 12;
 
+    /** The agents' own metrics on their way to a leader. */
+    public static final int ROLLUP = 14;
+
     private Family() {}
 
     /** Returns whether a family keeps the tree together. Leases expire and groups go missing if its messages wait. */

@@ -7,6 +7,7 @@ import io.opentelemetry.sdk.metrics.data.AggregationTemporality;
 import io.opentelemetry.sdk.metrics.data.HistogramData;
 import io.opentelemetry.sdk.metrics.data.HistogramPointData;
 import io.opentelemetry.sdk.metrics.data.MetricData;
+import io.opentelemetry.sdk.metrics.data.MetricDataType;
 import io.opentelemetry.sdk.metrics.export.MetricProducer;
 import io.opentelemetry.sdk.resources.Resource;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ public final class EmptyHistograms implements MetricProducer {
         for (Placeholder each : all) {
             if (!each.retired) {
                 HistogramData data = HistogramData.create(AggregationTemporality.CUMULATIVE, List.of(point(each)));
-                metrics.add(new HistogramMetric(resource, each.metric, data));
+                metrics.add(new ProducedMetric(resource, each.metric, MetricDataType.HISTOGRAM, data));
             }
         }
         return metrics;

@@ -5,6 +5,7 @@ import io.opentelemetry.sdk.metrics.data.AggregationTemporality;
 import io.opentelemetry.sdk.metrics.data.HistogramData;
 import io.opentelemetry.sdk.metrics.data.HistogramPointData;
 import io.opentelemetry.sdk.metrics.data.MetricData;
+import io.opentelemetry.sdk.metrics.data.MetricDataType;
 import io.opentelemetry.sdk.metrics.export.MetricProducer;
 import io.opentelemetry.sdk.resources.Resource;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ public final class ThreadHistograms implements MetricProducer {
                     .toList();
             if (!points.isEmpty()) {
                 HistogramData data = HistogramData.create(AggregationTemporality.CUMULATIVE, points);
-                all.add(new HistogramMetric(resource, measure.metric(), data));
+                all.add(new ProducedMetric(resource, measure.metric(), MetricDataType.HISTOGRAM, data));
             }
         }
         return all;

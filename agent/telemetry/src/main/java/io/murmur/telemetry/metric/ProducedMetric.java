@@ -4,13 +4,14 @@ import io.murmur.schema.MurmurSchema;
 import io.murmur.schema.Signal;
 import io.murmur.telemetry.vocabulary.Build;
 import io.opentelemetry.sdk.common.InstrumentationScopeInfo;
-import io.opentelemetry.sdk.metrics.data.HistogramData;
+import io.opentelemetry.sdk.metrics.data.Data;
 import io.opentelemetry.sdk.metrics.data.MetricData;
 import io.opentelemetry.sdk.metrics.data.MetricDataType;
 import io.opentelemetry.sdk.resources.Resource;
 
-/** A histogram snapshot that does not come from an SDK instrument. */
-record HistogramMetric(Resource resource, Signal.Metric metric, HistogramData data) implements MetricData {
+/** A snapshot of a metric that does not come from an SDK instrument. */
+public record ProducedMetric(Resource resource, Signal.Metric metric, MetricDataType type, Data<?> data)
+        implements MetricData {
     private static final InstrumentationScopeInfo SCOPE = InstrumentationScopeInfo.builder(Build.SCOPE)
             .setSchemaUrl(MurmurSchema.URL)
             .build();
@@ -42,11 +43,11 @@ record HistogramMetric(Resource resource, Signal.Metric metric, HistogramData da
 
     @Override
     public MetricDataType getType() {
-        return MetricDataType.HISTOGRAM;
+        return type;
     }
 
     @Override
-    public HistogramData getData() {
+    public Data<?> getData() {
         return data;
     }
 }

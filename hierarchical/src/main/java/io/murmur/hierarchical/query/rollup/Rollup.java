@@ -1,0 +1,144 @@
+package io.murmur.hierarchical.query.rollup;
+
+import io.murmur.hierarchical.tree.group.LocalGroup;
+import io.murmur.hierarchical.tree.group.LocalGroups;
+import io.murmur.hierarchical.tree.group.Roles;
+import io.murmur.hierarchical.tree.group.TreeEvent;
+import io.murmur.hierarchical.tree.model.Contact;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.wire.Bytes;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides where an agent's metrics go. The host {@linkplain #flush flushes} them whenever it would export them, and
+ * all timeouts are numbers of flushes. Every increment is held by some agent until one exports it, so the sum of all
+ * exports is the swarm's total, whoever leads.
+ */
+public final class Rollup {
+    /** The number of flushes without a report taken after which an agent exports for itself. It outlasts an election and the new leader's warm-up. */
+    private static final int SILENCE_MAX = 6;
+
+    /** The same without a leader. One such flush may fall into an election. */
+    private static final int LEADERLESS_MAX = 1;
+
+    /** The number of first exports that add nothing. A rate misses whatever the first sample of a series holds. */
+    private static final int WARM_UP = 2;
+
+    private final AgentContext local;
+    private final LocalGroups groups;
+    private final Backlog backlog = new Backlog();
+    private final Outbox outbox;
+
+    /** Null while no member reports to this agent. */
+    private @Nullable Inbox inbox;
+
+    private int flushes;
+    private int silence;
+    private int leaderless;
+
+    /** The number of consecutive exports, up to one more than {@link #WARM_UP}. */
+    private int exports;
+
+    public Rollup(AgentContext local, LocalGroups groups) {
+        this.local = local;
+        this.groups = groups;
+        this.outbox = new Outbox(local, backlog);
+    }
+
+    /**
+     * Passes on this agent's figures and those of its members.
+     *
+     * @param own its increments since the previous flush, and its gauges
+     * @param alone whether it must export for itself
+     * @param last whether it is about to stop
+     * @return what it must export, or null if its leader does
+     */
+    public @Nullable Figures flush(long nowNanos, RollupLevel by, Figures own, boolean alone, boolean last) {
+        local.now(nowNanos);
+        outbox.retry(++flushes);
+        backlog.add(own.counts(), 1);
+
+        LocalGroup above = followed(by);
+        Contact leader = alone || above == null || !above.isLed() ? null : above.leader();
+        boolean chosen = alone || exportsAt(by);
+        silence = chosen ? 0 : Math.min(silence + 1, SILENCE_MAX + 1);
+        leaderless = chosen || leader != null ? 0 : Math.min(leaderless + 1, LEADERLESS_MAX + 1);
+        boolean exporting = chosen || silence > SILENCE_MAX || leaderless > LEADERLESS_MAX;
+        exports = exporting ? Math.min(exports + 1, WARM_UP + 1) : 0;
+        boolean passing = exporting ? exports > WARM_UP || last : leader != null;
+
+        Figures all = new Figures();
+        all.addGauges(own);
+        Map<String, Long> received = Map.of();
+        if (inbox != null) {
+            inbox.addGauges(all, this::isLiveFollower);
+            received = inbox.flush(passing);
+            inbox = inbox.isEmpty() ? null : inbox;
+        }
+        all.trimPeaks();
+
+        if (!exporting) {
+            backlog.add(received, 0);
+            if (leader != null) {
+                outbox.send(leader, flushes, backlog.take(last), all);
+            }
+            return null;
+        }
+        if (leader != null) {
+            outbox.send(leader, flushes, new Backlog.Batch(new TreeMap<>(), 0), new Figures());
+        }
+        if (passing) {
+            all.counts().putAll(backlog.take(last).counts());
+            received.forEach((series, count) -> all.counts().merge(series, count, Figures::sum));
+        }
+        return all;
+    }
+
+    /** Returns the lowest membership that this agent does not lead, unless that is above the exporting level. */
+    private @Nullable LocalGroup followed(RollupLevel by) {
+        for (int level = 0; level <= by.level; level++) {
+            LocalGroup membership = groups.at(level);
+            if (membership == null || !membership.leads()) {
+                return membership;
+            }
+        }
+        return null;
+    }
+
+    /** Returns whether this agent leads the exporting level, or the top of a lower tree. */
+    private boolean exportsAt(RollupLevel by) {
+        LocalGroup membership = groups.at(Math.min(by.level, groups.tree().top()));
+        return membership != null && membership.leads() && followed(by) == null;
+    }
+
+    private boolean isLiveFollower(long agent) {
+        Member member = local.roster().find(agent);
+        return (member == null || member.status().live()) && new Roles(local, groups).isFollower(agent);
+    }
+
+    /** Handles a message of the rollup family. */
+    public void receive(Bytes body, long from, Reply reply) {
+        switch (RollupMessage.read(body)) {
+            case null -> local.observe(new TreeEvent.Rejected(from, TreeEvent.Reason.MALFORMED));
+            case RollupMessage.Counts counts -> {
+                boolean follower = new Roles(local, groups).isFollower(from); // a leaving member sends its last counts
+                inbox().receive(counts, from, follower, Figures.SERIES_MAX - backlog.size(), reply);
+            }
+            case RollupMessage.Gauges gauges -> inbox().receive(gauges, from);
+            case RollupMessage.Inquiry(long report) -> inbox().answer(report, from, reply);
+            case RollupMessage.Receipt receipt ->
+                silence = outbox.receive(receipt, from) && receipt.taken() ? 0 : silence;
+        }
+    }
+
+    private Inbox inbox() {
+        if (inbox == null) {
+            inbox = new Inbox(local);
+        }
+        return inbox;
+    }
+}

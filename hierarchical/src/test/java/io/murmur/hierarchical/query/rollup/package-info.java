@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.hierarchical.query.rollup;
+
+import org.jspecify.annotations.NullMarked;
