@@ -203,6 +203,22 @@ groups:
         annotations:
           summary: "The program in agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) has failed, or is blocked."
           description: "The application's log names the program, the callback and the line. A failed program stays stopped until the application starts a new agent."
+      - alert: MurmurServiceUnhealthy
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_service_instances{murmur_service_health=\"unhealthy\"}) > 0"
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) has services that fail their checks, so lookups omit them. Unhealthy services: {{ $value }}."
+          description: "The agent's log names each service, and why its check fails. Repair the service, or deregister it."
+      - alert: MurmurHandlerFails
+        expr: "sum by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (increase(murmur_handler_runs_total{murmur_handler_outcome=~\"failed|dropped\"}[5m])) > 0"
+        for: 0m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A handler of agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) failed, or was not run because its queue was full."
+          description: "The agent's log has the command's exit code and output. Repair the command, or raise its `within` if it timed out. The run is not repeated."
       - alert: MurmurAgentOverloaded
         expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"overload\"}) > 0"
         for: 1m

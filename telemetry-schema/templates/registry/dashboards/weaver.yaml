@@ -6,7 +6,9 @@
 #
 # A panel has `queries`, or shows the quantiles of a histogram (`times`), or shows one line per agent: `each` is the line, and
 # `rank` orders agents by interest. Up to 20 agents are drawn by name. With more, the panel shows the top five, and the 10th,
-# 50th and 90th percentiles of all.
+# 50th and 90th percentiles of all. Quantiles, and queries with `exemplars`, show exemplars that link to traces.
+#
+# Each metric of the registry has a panel, or an exemption in GeneratedFilesTest.
 #
 # Missing data never appears as zero: `NONE` is 0 only while agents export metrics.
 whitespace_control:
@@ -35,6 +37,8 @@ params:
     # Restricts to agents in the selected groups: now, or at any time in the displayed range.
     - {word: OF_GROUP, means: 'and on (job, instance) murmur.membership.size{murmur.member.state="alive", murmur.group.id=~"$group"}'}
     - {word: EVER_OF, means: 'and on (job, instance) last_over_time(murmur.membership.size{murmur.member.state="alive", murmur.group.id=~"$group"}SHOWN)'}
+    # Span metrics are per swarm, unless the Collector breaks them down by agent.
+    - {word: SPANS, means: 'murmur.swarm.name=~"$swarm"'}
     - {word: AGENTS, means: 'murmur.swarm.name=~"$swarm", murmur.agent.zone=~"$zone", murmur.agent.name=~"$name"'}
     - {word: NOW, means: '[$__rate_interval]'}
     - {word: SHOWN, means: '[$__range] @ end()'}
@@ -154,7 +158,7 @@ params:
               # Groups differ in size, so rank agents by how far they fall below their group's median.
               rank: '(quantile by (murmur.swarm.name, murmur.group.id) (0.5, LEAST) - on (murmur.swarm.name, murmur.group.id) group_right LEAST)'
             - title: Entries per agent
-              description: "The lines should overlap. A persistent gap indicates an agent that is missing updates. `./murmur count` shows how many agents have identical state."
+              description: "Groups differ, because each also has keys of its own. Within a group the lines should overlap, and a persistent gap indicates an agent that is missing updates. `./murmur count` shows how many agents have identical state."
               kind: timeseries
               width: 12
               each: 'murmur.state.size{AGENTS}'
@@ -187,9 +191,16 @@ params:
             - {title: State size, kind: timeseries, width: 8, unit: bytes, each: 'murmur.state.usage{AGENTS}', rank: 'max_over_time(murmur.state.usage{AGENTS}SHOWN)'}
         - title: Rounds
           panels:
-            - {title: Rounds, kind: timeseries, width: 8, unit: ops, each: 'rate(murmur.gossip.rounds{AGENTS}NOW)', rank: '- rate(murmur.gossip.rounds{AGENTS}SHOWN)'}
-            - {title: Exchanges initiated, kind: timeseries, width: 8, unit: ops, queries: [{expr: 'sum by (murmur.exchange.outcome) (rate(murmur.gossip.exchanges{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_exchange_outcome}}"}]}
-            - {title: Unanswered digests, kind: timeseries, width: 8, unit: ops, each: 'rate(murmur.gossip.exchanges{AGENTS, murmur.exchange.outcome="unanswered"}NOW)', rank: 'rate(murmur.gossip.exchanges{AGENTS, murmur.exchange.outcome="unanswered"}SHOWN)'}
+            - {title: Rounds, kind: timeseries, width: 6, unit: ops, each: 'rate(murmur.gossip.rounds{AGENTS}NOW)', rank: '- rate(murmur.gossip.rounds{AGENTS}SHOWN)'}
+            - {title: Exchanges initiated, kind: timeseries, width: 6, unit: ops, queries: [{expr: 'sum by (murmur.exchange.outcome) (rate(murmur.gossip.exchanges{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_exchange_outcome}}"}]}
+            - {title: Unanswered digests, kind: timeseries, width: 6, unit: ops, each: 'rate(murmur.gossip.exchanges{AGENTS, murmur.exchange.outcome="unanswered"}NOW)', rank: 'rate(murmur.gossip.exchanges{AGENTS, murmur.exchange.outcome="unanswered"}SHOWN)'}
+            - title: Old values after an absence
+              description: "An agent that missed deletions keeps the values that the swarm never had, and drops those that count as deleted."
+              kind: timeseries
+              width: 6
+              queries:
+                - {expr: 'sum(increase(murmur.state.rescued{AGENTS}NOW) OF_GROUP)', legend: kept}
+                - {expr: 'sum(increase(murmur.state.discarded{AGENTS}NOW) OF_GROUP)', legend: dropped}
         - title: "Only with telemetry.metrics: all"
           closed: true
           panels:
@@ -202,6 +213,14 @@ params:
             - {title: Repairs, kind: timeseries, width: 6, unit: ops, queries: [{expr: 'sum(rate(murmur.gossip.repairs{AGENTS}NOW) OF_GROUP)', legend: repairs}]}
             - {title: Tombstones collected, kind: timeseries, width: 6, unit: ops, queries: [{expr: 'sum(rate(murmur.state.collected{AGENTS}NOW) OF_GROUP)', legend: tombstones}]}
             - {title: Large values fetched, kind: timeseries, width: 6, unit: ops, queries: [{expr: 'sum by (murmur.content.fetch.outcome) (rate(murmur.content.fetches{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_content_fetch_outcome}}"}]}
+            - {title: Bytes of large values, kind: timeseries, width: 6, unit: Bps, queries: [{expr: 'sum(rate(murmur.content.io{AGENTS}NOW) OF_GROUP)', legend: fetched}]}
+            - title: Cleanup after members
+              description: "Tags and services dropped or rewritten when members change groups, and owners whose expiring keys were removed."
+              kind: timeseries
+              width: 6
+              queries:
+                - {expr: 'sum by (murmur.fact.action) (increase(murmur.facts{AGENTS}NOW) OF_GROUP)', legend: "facts {{murmur_fact_action}}"}
+                - {expr: 'sum(increase(murmur.owner.expirations{AGENTS}NOW) OF_GROUP)', legend: owners expired}
 
     - uid: murmur-membership
       file: membership
@@ -237,8 +256,9 @@ params:
             - {title: Leader resignations, kind: timeseries, width: 6, queries: [{expr: 'sum(increase(murmur.leader.resignations{AGENTS}NOW) OF_GROUP)', legend: leaders}]}
         - title: The whole tree
           panels:
-            - {title: Lost groups, kind: timeseries, width: 12, nothing: None, description: "`murmur doctor` lists them.", queries: [{expr: 'max by (murmur.swarm.name) (murmur.hierarchy.lost_groups{murmur.swarm.name=~"$swarm"})', legend: "{{murmur_swarm_name}}"}]}
-            - {title: Gathers, kind: timeseries, width: 12, unit: ops, nothing: None, description: Requests to every group. Only a whole answer covers the swarm., queries: [{expr: 'sum by (murmur.gather.outcome) (rate(murmur.gathers{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_gather_outcome}}"}]}
+            - {title: Lost groups, kind: timeseries, width: 8, nothing: None, description: "`murmur doctor` lists them.", queries: [{expr: 'max by (murmur.swarm.name) (murmur.hierarchy.lost_groups{murmur.swarm.name=~"$swarm"})', legend: "{{murmur_swarm_name}}"}]}
+            - {title: Gathers, kind: timeseries, width: 8, unit: ops, nothing: None, description: Requests to every group. Only a whole answer covers the swarm., queries: [{expr: 'sum by (murmur.gather.outcome) (rate(murmur.gathers{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_gather_outcome}}"}]}
+            - {title: Flat agents beside the tree, kind: state-timeline, width: 8, states: [{value: 1, text: present, colour: orange}], nothing: None, queries: [{expr: 'max by (murmur.swarm.name) (murmur.swarm.legacy{murmur.swarm.name=~"$swarm"})', legend: "{{murmur_swarm_name}}"}]}
         - title: "Only with telemetry.metrics: all"
           closed: true
           panels:
@@ -269,17 +289,71 @@ params:
               unit: ops
               queries:
                 - {expr: 'sum(rate(murmur.multicast.entries{AGENTS}NOW) OF_GROUP)', legend: entries}
+                - {expr: 'sum(rate(murmur.multicast.jobs{AGENTS}NOW) OF_GROUP)', legend: datagrams to forward}
                 - {expr: 'sum(rate(murmur.multicast.announcements{AGENTS}NOW) OF_GROUP)', legend: announcements}
                 - {expr: 'sum(rate(murmur.multicast.abandonments{AGENTS}NOW) OF_GROUP)', legend: abandoned}
-            - {title: Gather duration, kind: timeseries, width: 12, unit: s, nothing: No gathers, times: 'murmur.gather.duration_bucket{AGENTS}'}
+            - {title: Gather duration, kind: timeseries, width: 24, unit: s, nothing: No gathers, times: 'murmur.gather.duration_bucket{AGENTS}'}
+
+    - uid: murmur-applications
+      file: applications
+      title: Murmur / Applications
+      description: "What applications use: services, DNS, handlers, queries, aggregates, values that merge, and patterns."
+      rows:
+        - title: Services
+          panels:
+            - {title: Service instances, kind: timeseries, width: 8, nothing: No services, queries: [{expr: 'sum by (murmur.service.health) (murmur.service.instances{AGENTS} OF_GROUP)', legend: "{{murmur_service_health}}"}]}
+            - title: Agents with unhealthy services
+              description: "The agent's log names the service, and why its check fails."
+              kind: state-timeline
+              width: 8
+              states: [{value: 1, text: unhealthy, colour: orange}, {value: 4, text: unknown, colour: gray}]
+              nothing: None
+              queries:
+                - {expr: 'topk(20, group by (murmur.agent.name) (murmur.service.instances{AGENTS, murmur.service.health="unhealthy"} > 0 OF_GROUP))', legend: "{{murmur_agent_name}}"}
+                - {expr: '4 * SILENCE', legend: all agents}
+            - {title: DNS responses, kind: timeseries, width: 8, unit: ops, nothing: No DNS server, queries: [{expr: 'sum by (murmur.dns.outcome) (rate(murmur.dns.answers{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_dns_outcome}}"}]}
+        - title: Handlers and patterns
+          panels:
+            - {title: Handler runs, kind: timeseries, width: 8, nothing: No handlers, queries: [{expr: 'sum by (murmur.handler.outcome) (increase(murmur.handler.runs{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_handler_outcome}}"}]}
+            - title: Agents with failing handlers
+              description: "The agent's log has the exit code and output of each failed command."
+              kind: state-timeline
+              width: 8
+              states: [{value: 1, text: failing, colour: orange}, {value: 4, text: unknown, colour: gray}]
+              nothing: None
+              queries:
+                - {expr: 'topk(20, group by (murmur.agent.name) (increase(murmur.handler.runs{AGENTS, murmur.handler.outcome=~"failed|dropped"}NOW) > 0 OF_GROUP))', legend: "{{murmur_agent_name}}"}
+                - {expr: '4 * SILENCE', legend: all agents}
+            - title: Patterns
+              description: "Collective behaviour that at least one agent detects. `murmur patterns` shows the keys and agents."
+              kind: state-timeline
+              width: 8
+              states: [{value: 1, text: detected, colour: orange}, {value: 4, text: unknown, colour: gray}]
+              nothing: None
+              queries:
+                - {expr: 'group by (murmur.pattern.kind) (murmur.swarm.patterns{AGENTS} > 0 OF_GROUP)', legend: "{{murmur_pattern_kind}}"}
+                - {expr: '4 * SILENCE', legend: all agents}
+        - title: "Only with telemetry.metrics: all"
+          closed: true
+          panels:
+            - {title: Health checks, kind: timeseries, width: 6, unit: ops, nothing: No checks, description: "Checks of services, by kind and result.", queries: [{expr: 'sum by (murmur.check.kind, murmur.service.health) (rate(murmur.check.duration_count{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_check_kind}} {{murmur_service_health}}"}]}
+            - {title: Check duration, kind: timeseries, width: 6, unit: s, nothing: No checks, times: 'murmur.check.duration_bucket{AGENTS}'}
             - title: Service lookups in the index
               description: A repeated lookup is answered locally, and is not counted. Evicted or refused subscriptions mean that too many services are looked up.
               kind: timeseries
-              width: 12
+              width: 6
               unit: ops
               queries:
                 - {expr: 'sum by (murmur.lookup.outcome) (rate(murmur.lookups{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_lookup_outcome}}"}
                 - {expr: 'sum by (murmur.subscription.change) (rate(murmur.subscription.changes{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_subscription_change}}"}
+            - {title: Lookup duration, kind: timeseries, width: 6, unit: s, nothing: No lookups, times: 'murmur.lookup.duration_bucket{AGENTS}'}
+            - {title: Queries, kind: timeseries, width: 6, unit: ops, nothing: No queries, description: "Queries that agents sent, by whether all expected agents responded.", queries: [{expr: 'sum by (murmur.query.outcome) (rate(murmur.query.duration_count{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_query_outcome}}"}]}
+            - {title: Query duration, kind: timeseries, width: 6, unit: s, nothing: No queries, times: 'murmur.query.duration_bucket{AGENTS}'}
+            - {title: Time to respond to a query, kind: timeseries, width: 6, unit: s, nothing: No queries, times: 'murmur.query.response.duration_bucket{AGENTS}'}
+            - {title: Handler duration, kind: timeseries, width: 6, unit: s, nothing: No handler ran, times: 'murmur.handler.duration_bucket{AGENTS}'}
+            - {title: Aggregate operations, kind: timeseries, width: 8, unit: ops, nothing: No aggregates, description: "Operations on aggregates, with the error of those that failed.", queries: [{expr: 'sum by (murmur.aggregate.operation, error.type) (rate(murmur.aggregate.duration_count{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_aggregate_operation}} {{error_type}}"}]}
+            - {title: Aggregate latency, kind: timeseries, width: 8, unit: s, nothing: No aggregates, times: 'murmur.aggregate.duration_bucket{AGENTS}'}
+            - {title: Changes to values that merge, kind: timeseries, width: 8, unit: ops, nothing: None, queries: [{expr: 'sum by (murmur.merging.kind, murmur.merging.outcome) (rate(murmur.merging.changes{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_merging_kind}} {{murmur_merging_outcome}}"}]}
 
     - uid: murmur-decisions
       file: decisions
@@ -311,21 +385,25 @@ params:
             - title: Failed rounds
               description: "An occasional one means that a voter was down. Many indicate clock skew or a slow network."
               kind: timeseries
-              width: 12
+              width: 8
               nothing: No voters
               queries: [{expr: 'max by (murmur.swarm.name) (increase(murmur.decision.failed_rounds{AGENTS}NOW))', legend: "{{murmur_swarm_name}}"}]
             - title: Equivocations
               description: "How often agents received evidence that a voter signed conflicting messages. `murmur voters` identifies the voters."
               kind: timeseries
-              width: 12
+              width: 8
               nothing: No voters
               queries: [{expr: 'sum(increase(murmur.decision.contradictions{AGENTS}NOW))', legend: detected}]
+            - {title: Post-quantum countersignatures, kind: timeseries, width: 8, nothing: No voters, queries: [{expr: 'sum by (murmur.countersignature.step) (increase(murmur.decision.countersignatures{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_countersignature_step}}"}]}
         - title: "Only with telemetry.metrics: all"
           closed: true
           panels:
-            - {title: Votes, kind: timeseries, width: 12, nothing: No voters, queries: [{expr: 'sum(increase(murmur.question.votes{AGENTS}NOW))', legend: votes}]}
-            - {title: Consensus latency, kind: timeseries, width: 12, unit: s, nothing: No voters, queries: [{expr: 'histogram_quantile(0.5, sum by (le) (rate(murmur.decision.duration_bucket{AGENTS}NOW)))', legend: p50}, {expr: 'histogram_quantile(0.99, sum by (le) (rate(murmur.decision.duration_bucket{AGENTS}NOW)))', legend: p99}]}
-            - {title: Rejected or ignored messages, kind: timeseries, width: 12, nothing: No voters, queries: [{expr: 'sum by (error.type) (increase(murmur.decision.refusals{AGENTS}NOW))', legend: "{{error_type}}"}]}
+            - {title: Votes, kind: timeseries, width: 8, nothing: No voters, queries: [{expr: 'sum(increase(murmur.question.votes{AGENTS}NOW))', legend: votes}]}
+            - {title: Consensus latency, kind: timeseries, width: 8, unit: s, nothing: No voters, queries: [{expr: 'histogram_quantile(0.5, sum by (le) (rate(murmur.decision.duration_bucket{AGENTS}NOW)))', legend: p50}, {expr: 'histogram_quantile(0.99, sum by (le) (rate(murmur.decision.duration_bucket{AGENTS}NOW)))', legend: p99}]}
+            - {title: Rejected or ignored messages, kind: timeseries, width: 8, nothing: No voters, queries: [{expr: 'sum by (error.type) (increase(murmur.decision.refusals{AGENTS}NOW))', legend: "{{error_type}}"}]}
+            - {title: Weight at risk, kind: timeseries, width: 8, unit: percentunit, nothing: No weight factors, queries: [{expr: 'topk(20, max by (murmur.agent.name) (murmur.voter.penalty{AGENTS}))', legend: "{{murmur_agent_name}}"}]}
+            - {title: Census results, kind: timeseries, width: 8, nothing: No censuses, description: "Censuses that closed, at the agent that followed the most.", queries: [{expr: 'max by (murmur.census.outcome) (increase(murmur.census.results{AGENTS}NOW))', legend: "{{murmur_census_outcome}}"}]}
+            - {title: Rejected census messages, kind: timeseries, width: 8, nothing: None, queries: [{expr: 'sum by (murmur.census.rejection) (increase(murmur.census.rejections{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_census_rejection}}"}]}
 
     - uid: murmur-ledger
       file: ledger
@@ -421,6 +499,90 @@ params:
               width: 8
               nothing: No ledger
               queries: [{expr: 'max by (murmur.swarm.name, murmur.ledger.shard) (murmur.ledger.open_transactions{AGENTS})', legend: "shard {{murmur_ledger_shard}}"}]
+        - title: "Only with telemetry.metrics: all"
+          closed: true
+          panels:
+            - {title: Lock operations, kind: timeseries, width: 12, unit: ops, nothing: No locks, description: "Acquisitions and releases of locks, by result.", queries: [{expr: 'sum by (murmur.lock.outcome) (rate(murmur.lock.duration_count{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_lock_outcome}}"}]}
+            - {title: Time to acquire a lock, kind: timeseries, width: 12, unit: s, nothing: No locks, times: 'murmur.lock.duration_bucket{AGENTS, murmur.lock.operation="acquire"}'}
+
+    - uid: murmur-security
+      file: security
+      title: Murmur / Security
+      description: Passports, keys, and members that are not admitted or break the protocol.
+      rows:
+        - title: Members
+          panels:
+            - title: Faulty members
+              description: "Members that have provably broken the protocol within the last hour."
+              kind: state-timeline
+              width: 12
+              states: [{value: 1, text: faulty, colour: red}, {value: 4, text: unknown, colour: gray}]
+              nothing: None
+              queries:
+                - {expr: 'topk(20, max by (murmur.peer.name, murmur.peer.zone) (murmur.member.faulty{murmur.swarm.name=~"$swarm", murmur.peer.zone=~"$zone", murmur.peer.name=~"$name"}))', legend: "{{murmur_peer_name}} ({{murmur_peer_zone}})"}
+                - {expr: '4 * SILENCE', legend: all agents}
+            - {title: Refused messages and claims, kind: timeseries, width: 12, unit: ops, nothing: None, description: "Their sender is not admitted, or did not prove them.", queries: [{expr: 'sum by (error.type) (rate(murmur.trust.refusals{AGENTS}NOW) OF_GROUP)', legend: "{{error_type}}"}]}
+        - title: Passports and keys
+          panels:
+            - {title: Passport validity, kind: timeseries, width: 12, unit: s, nothing: No passports, each: 'murmur.passport.remaining{AGENTS}', rank: '- min_over_time(murmur.passport.remaining{AGENTS}SHOWN)'}
+            - title: Agents with a problem of keys or identity
+              description: "`murmur health` on the agent shows the cause."
+              kind: state-timeline
+              width: 12
+              states: [{value: 1, text: unhealthy, colour: orange}, {value: 4, text: unknown, colour: gray}]
+              nothing: None
+              queries:
+                - expr: 'topk(20, max by (murmur.agent.name, murmur.agent.trouble) (murmur.agent.troubles{AGENTS, murmur.agent.trouble=~"key|keyring|identity|admission|enrolment|api"} OF_GROUP) > 0)'
+                  legend: "{{murmur_agent_name}}: {{murmur_agent_trouble}}"
+                - {expr: '4 * SILENCE', legend: all agents}
+        - title: "Only with telemetry.metrics: all"
+          closed: true
+          panels:
+            - {title: Dropped datagrams, kind: timeseries, width: 6, unit: ops, nothing: None, description: "Datagrams that were not sent, or not read, by cause. An unknown key indicates an unfinished rotation, or a stranger.", queries: [{expr: 'sum by (error.type) (rate(murmur.network.datagrams{AGENTS, error.type=~".+"}NOW) OF_GROUP)', legend: "{{error_type}}"}]}
+            - {title: Key changes, kind: timeseries, width: 6, nothing: None, description: "Changes of the swarm's keys, with the error of those that failed.", queries: [{expr: 'sum by (murmur.keyring.step, error.type) (increase(murmur.keyring.change.duration_count{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_keyring_step}} {{error_type}}"}]}
+            - {title: Key change duration, kind: timeseries, width: 6, unit: s, nothing: None, times: 'murmur.keyring.change.duration_bucket{AGENTS}'}
+            - {title: Duplicate identities, kind: timeseries, width: 6, queries: [{expr: 'sum(increase(murmur.agent.twins{AGENTS}NOW) OF_GROUP)', legend: detected}]}
+
+    - uid: murmur-traces
+      file: traces
+      title: Murmur / Traces and Collector
+      description: The rate, errors and duration of sampled operations, and what the Collector accepts and exports.
+      rows:
+        - title: Spans
+          panels:
+            - {title: Spans, kind: timeseries, width: 8, unit: ops, nothing: No spans, description: "The ten most frequent names. Only sampled operations have spans.", queries: [{expr: 'sum by (span_name) (rate(traces_span_metrics_calls_total{SPANS}NOW)) and on (span_name) topk(10, sum by (span_name) (rate(traces_span_metrics_calls_total{SPANS}SHOWN)))', legend: "{{span_name}}"}]}
+            - {title: Failed spans, kind: timeseries, width: 8, unit: ops, nothing: None, description: Spans that ended with an error., queries: [{expr: 'sum by (span_name) (rate(traces_span_metrics_calls_total{SPANS, status_code="STATUS_CODE_ERROR"}NOW))', legend: "{{span_name}}"}]}
+            - {title: Span duration, kind: timeseries, width: 8, unit: s, nothing: No spans, description: "The 99th percentile of the ten slowest names.", queries: [{exemplars: true, expr: 'histogram_quantile(0.99, sum by (le, span_name) (rate(traces_span_metrics_duration_seconds_bucket{SPANS}NOW))) >= 0 and on (span_name) topk(10, histogram_quantile(0.99, sum by (le, span_name) (rate(traces_span_metrics_duration_seconds_bucket{SPANS}SHOWN))))', legend: "{{span_name}}"}]}
+        - title: Collector
+          panels:
+            - title: Accepted
+              description: What all Collectors receive, from all swarms.
+              kind: timeseries
+              width: 6
+              unit: ops
+              nothing: No Collector
+              queries:
+                - {expr: 'sum(rate(otelcol_receiver_accepted_metric_points NOW))', legend: metric points}
+                - {expr: 'sum(rate(otelcol_receiver_accepted_spans NOW))', legend: spans}
+                - {expr: 'sum(rate(otelcol_receiver_accepted_log_records NOW))', legend: log records}
+            - title: Refused or not exported
+              description: "A Collector refuses data when its memory is nearly full. Exports fail while a backend is down."
+              kind: timeseries
+              width: 6
+              unit: ops
+              nothing: No Collector
+              queries:
+                - {expr: 'sum(rate(otelcol_receiver_refused_metric_points NOW))', legend: metric points refused}
+                - {expr: 'sum(rate(otelcol_receiver_refused_spans NOW))', legend: spans refused}
+                - {expr: 'sum(rate(otelcol_receiver_refused_log_records NOW))', legend: log records refused}
+                - {expr: 'sum(rate(otelcol_exporter_send_failed_spans NOW))', legend: spans not exported}
+                - {expr: 'sum(rate(otelcol_exporter_send_failed_log_records NOW))', legend: log records not exported}
+            - {title: Collector memory, kind: timeseries, width: 6, unit: bytes, nothing: No Collector, description: The resident memory of each Collector., queries: [{expr: 'otelcol_process_memory_rss', legend: "{{instance}}"}]}
+            - {title: Collector CPU, kind: timeseries, width: 6, unit: percentunit, nothing: No Collector, description: The share of one core that each Collector uses., queries: [{expr: 'rate(otelcol_process_cpu_seconds NOW)', legend: "{{instance}}"}]}
+        - title: "Only with telemetry.metrics: all"
+          closed: true
+          panels:
+            - {title: Trace contexts, kind: timeseries, width: 24, unit: ops, queries: [{expr: 'sum by (murmur.trace.context.outcome) (rate(murmur.trace.contexts{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_trace_context_outcome}}"}]}
 
     - uid: murmur-process
       file: process
@@ -492,8 +654,8 @@ templates:
           | [{expr: "\($each) and on (job, instance) (topk(5, \($rank)) or topk(20, \($rank)) and on () MANY == 0)", legend: "{{murmur_agent_name}}"}]
             + [([0.1, "p10"], [0.5, "p50"], [0.9, "p90"])
                | {expr: "quantile(\(.[0]), \($each)) and on () MANY == 1", legend: .[1]}];
-        def times: (["0.5", "p50"], ["0.99", "p99"]) as $q | {expr: "histogram_quantile(\($q[0]), sum by (le) (rate(\(.times)NOW) OF_GROUP)) >= 0", legend: $q[1]};
-        def target($ref; $moment): {ref: ($ref | tojson), moment: $moment, expr: (.expr | promql | tojson), legend: (.legend | tojson)};
+        def times: (["0.5", "p50", false], ["0.99", "p99", true]) as $q | {expr: "histogram_quantile(\($q[0]), sum by (le) (rate(\(.times)NOW) OF_GROUP)) >= 0", legend: $q[1], exemplars: $q[2]};
+        def target($ref; $moment): {ref: ($ref | tojson), moment: ($moment + (if .exemplars then "\"exemplar\": true, " else "" end)), expr: (.expr | promql | tojson), legend: (.legend | tojson)};
 
         # --- Grafana's panel options ---
         def colour: "\"color\": {\"mode\": \"fixed\", \"fixedColor\": \(tojson)}";

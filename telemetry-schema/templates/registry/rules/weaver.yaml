@@ -251,6 +251,24 @@ params:
       summary: "The program in agent AGENT has failed, or is blocked."
       description: "The application's log names the program, the callback and the line. A failed program stays stopped until the application starts a new agent."
 
+    # A service is also unhealthy until its first check passes, so allow time for it to start.
+    - alert: MurmurServiceUnhealthy
+      expr: max by (AGENT) (murmur.service.instances{murmur.service.health="unhealthy"}) > 0
+      for: 2m
+      severity: warning
+      summary: "Agent AGENT has services that fail their checks, so lookups omit them. Unhealthy services: {{ $value }}."
+      description: "The agent's log names each service, and why its check fails. Repair the service, or deregister it."
+      more: "See [checks](../guides/services.md#checks)."
+
+    # Handlers run rarely, and are not retried, so one failure is enough.
+    - alert: MurmurHandlerFails
+      expr: sum by (AGENT) (increase(murmur.handler.runs{murmur.handler.outcome=~"failed|dropped"}[5m])) > 0
+      for: 0m
+      severity: warning
+      summary: "A handler of agent AGENT failed, or was not run because its queue was full."
+      description: "The agent's log has the command's exit code and output. Repair the command, or raise its `within` if it timed out. The run is not repeated."
+      more: "See [handlers](../guides/events.md#handlers). The alert resolves five minutes after the last failure."
+
     - alert: MurmurAgentOverloaded
       expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="overload"}) > 0
       for: 1m

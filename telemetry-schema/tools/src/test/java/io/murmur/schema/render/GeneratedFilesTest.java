@@ -8,12 +8,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.murmur.schema.registry.Checked;
 import io.murmur.schema.registry.Definition;
+import io.murmur.schema.registry.RegistryReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,6 +29,11 @@ import org.junit.jupiter.api.Test;
 class GeneratedFilesTest {
     private static final Path ROOT = Path.of("../..");
     private static final Path RULES = ROOT.resolve("telemetry-schema/rules");
+
+    /** The metrics without a panel, and why they need none. */
+    private static final Map<String, String> WITHOUT_PANEL = Map.of(
+            "murmur.state.collections", "the panel of collected tombstones shows their effect",
+            "murmur.agent.awareness.changes", "the score itself has a panel");
 
     private static List<Rendered> documents() throws IOException {
         return GeneratedFiles.render(ROOT, ResolvedDocument.of(registry()));
@@ -104,6 +111,25 @@ class GeneratedFilesTest {
                 }
             }
         }
+    }
+
+    @Test
+    void everyMetricHasAPanelOrAnExemption() throws IOException {
+        String queries = dashboards().stream()
+                .flatMap(dashboard -> dashboard.findValuesAsText("expr").stream())
+                .collect(Collectors.joining("\n"));
+
+        Set<String> withoutPanel = new TreeSet<>();
+        for (Definition.Metric metric :
+                RegistryReader.read(ROOT.resolve("telemetry-schema/registry")).metrics()) {
+            String series = "\\b" + metric.name().replace('.', '_')
+                    + "(_seconds|_bytes|_ratio)?(_total|_bucket|_count|_sum)?\\{";
+            if (!Pattern.compile(series).matcher(queries).find()) {
+                withoutPanel.add(metric.name());
+            }
+        }
+
+        assertEquals(new TreeSet<>(WITHOUT_PANEL.keySet()), withoutPanel);
     }
 
     @Test

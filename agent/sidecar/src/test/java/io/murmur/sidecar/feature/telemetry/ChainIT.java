@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -41,6 +42,10 @@ class ChainIT {
     private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
     private static final String TRACEPARENT = "00-" + TRACE + "-00f067aa0ba902b7-01";
     private static final int WRITES = 20;
+    /** The metrics of features that this swarm does not use, and of failures that it does not have. */
+    private static final Pattern UNUSED = Pattern.compile(
+            "murmur_(ledger|lock|aggregate|census|check|dns|handler|keyring|merging|passport|query|service|swarm|voter)_"
+                    + "|murmur_hierarchy_lost_groups|murmur_member_faulty");
 
     @TempDir
     private static Path directory = Path.of("");
@@ -174,8 +179,7 @@ class ChainIT {
     void everyMetricThatDashboardsQueryExists() throws Exception {
         Set<String> queried = new TreeSet<>();
         Dashboards.panels().forEach(panel -> queried.addAll(panel.metrics()));
-        queried.removeIf(metric -> metric.startsWith("murmur_ledger_")); // no ledger here: see LedgerSwarmIT
-        queried.remove("murmur_hierarchy_lost_groups"); // no lost group here: see TreeSignalsIT
+        queried.removeIf(metric -> UNUSED.matcher(metric).lookingAt());
         prometheus.program().awaitNone("exported metrics", () -> {
             Set<String> missing = new TreeSet<>(queried);
             prometheus.get("/api/v1/label/__name__/values").forEach(name -> missing.remove(name.asText()));
