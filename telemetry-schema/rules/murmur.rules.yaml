@@ -14,7 +14,9 @@ groups:
       - record: instance:murmur_network_io_bytes:rate_5m
         expr: "sum by (network_io_direction, job, instance) (rate(murmur_network_io_bytes_total[5m]))"
       - record: swarm:murmur_membership_size:alive
-        expr: "sum by (job, murmur_swarm_name) (floor(quantile by (job, murmur_swarm_name, murmur_group_id) (0.5, murmur_membership_size{murmur_member_state=\"alive\"})))"
+        expr: "sum by (job, murmur_swarm_name) (murmur_rollup_agents) or sum by (job, murmur_swarm_name) (floor(quantile by (job, murmur_swarm_name, murmur_group_id) (0.5, murmur_membership_size{murmur_member_state=\"alive\"})))"
+      - record: instance:murmur_rollup_worst:max
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name, murmur_rollup_measure) (label_replace(label_replace(label_replace( murmur_rollup_worst and on (job, instance) murmur_rollup_agents > 1, \"murmur_agent_name\", \"$1\", \"murmur_peer_name\", \"(.*)\"), \"murmur_agent_zone\", \"$1\", \"murmur_peer_zone\", \"(.*)\"), \"instance\", \"$1\", \"murmur_peer_id\", \"(.*)\"))"
       - record: murmur_agent_awareness_score_ratio
         expr: "murmur_agent_awareness_score"
   - name: murmur-alerts
@@ -108,7 +110,7 @@ groups:
           summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) is running but not gossiping: its event loop is stalled."
           description: "Take a thread dump for a bug report (`jcmd PID Thread.print`), then restart the agent."
       - alert: MurmurAgentSlow
-        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_awareness_score) > 4 and on (job, instance) murmur_membership_size{murmur_member_state=\"alive\"} > 1"
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_awareness_score) > 4 and on (job, instance) murmur_membership_size{murmur_member_state=\"alive\"} > 1 unless on (job, instance) max_over_time(murmur_rollup_agents[5m]) > 1 or max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (instance:murmur_rollup_worst:max{murmur_rollup_measure=\"awareness\"}) > 4"
         for: 5m
         labels:
           severity: warning
@@ -204,7 +206,7 @@ groups:
           summary: "The program in agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) has failed, or is blocked."
           description: "The application's log names the program, the callback and the line. A failed program stays stopped until the application starts a new agent."
       - alert: MurmurServiceUnhealthy
-        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_service_instances{murmur_service_health=\"unhealthy\"}) > 0"
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_service_instances{murmur_service_health=\"unhealthy\"}) > 0 unless on (job, instance) max_over_time(murmur_rollup_agents[5m]) > 1 or max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (instance:murmur_rollup_worst:max{murmur_rollup_measure=\"unhealthy_services\"}) > 0"
         for: 2m
         labels:
           severity: warning
@@ -212,7 +214,7 @@ groups:
           summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) has services that fail their checks, so lookups omit them. Unhealthy services: {{ $value }}."
           description: "The agent's log names each service, and why its check fails. Repair the service, or deregister it."
       - alert: MurmurHandlerFails
-        expr: "sum by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (increase(murmur_handler_runs_total{murmur_handler_outcome=~\"failed|dropped\"}[5m])) > 0"
+        expr: "sum by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (increase(murmur_handler_runs_total{murmur_handler_outcome=~\"failed|dropped\"}[5m])) > 0 unless on (job, instance) max_over_time(murmur_rollup_agents[5m]) > 1 or max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (instance:murmur_rollup_worst:max{murmur_rollup_measure=\"failed_handlers\"}) > 0"
         for: 0m
         labels:
           severity: warning
@@ -236,7 +238,7 @@ groups:
           summary: "The state of agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) is full: it rejects writes and lacks entries that other agents have."
           description: "Delete unneeded keys (`./murmur delete KEY`), or raise `limits` and the heap size (`MURMUR_JAVA_OPTS=-Xmx256m`) on all agents."
       - alert: MurmurHeapFull
-        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (jvm_memory_used_after_last_gc_bytes{jvm_memory_type=\"heap\", jvm_memory_pool_name=~\".*(Old|Tenured).*|ZHeap|Shenandoah|\"} / jvm_memory_limit_bytes) > 0.9"
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (jvm_memory_used_after_last_gc_bytes{jvm_memory_type=\"heap\", jvm_memory_pool_name=~\".*(Old|Tenured).*|ZHeap|Shenandoah|\"} / jvm_memory_limit_bytes) > 0.9 unless on (job, instance) max_over_time(murmur_rollup_agents[5m]) > 1 or max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (instance:murmur_rollup_worst:max{murmur_rollup_measure=\"heap\"}) > 0.9"
         for: 1m
         labels:
           severity: critical
@@ -252,7 +254,7 @@ groups:
           summary: "The p99 propagation delay in swarm {{ $labels.murmur_swarm_name }} is {{ $value | humanizeDuration }}."
           description: "Check for packet loss, slow agents (`MurmurAgentSlow`) and clock skew: the delay is measured across two clocks."
       - alert: MurmurExchangesUnanswered
-        expr: "sum by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (rate(murmur_gossip_exchanges_total{murmur_exchange_outcome=\"unanswered\"}[5m])) / sum by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (rate(murmur_gossip_exchanges_total[5m])) > 0.3"
+        expr: "sum by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (rate(murmur_gossip_exchanges_total{murmur_exchange_outcome=\"unanswered\"}[5m])) / sum by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (rate(murmur_gossip_exchanges_total[5m])) > 0.3 unless on (job, instance) max_over_time(murmur_rollup_agents[5m]) > 1 or max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (instance:murmur_rollup_worst:max{murmur_rollup_measure=\"unanswered_exchanges\"}) > 0.3"
         for: 10m
         labels:
           severity: warning
@@ -260,7 +262,7 @@ groups:
           summary: "{{ $value | humanizePercentage }} of the digests sent by agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) get no response."
           description: "Datagrams to or from the agent are being lost. Check its network, `transport.receiveBuffer`, and the operating system's limit for that buffer."
       - alert: MurmurThrottled
-        expr: "sum by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (rate(murmur_network_throttles_total[5m])) > 0"
+        expr: "sum by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (rate(murmur_network_throttles_total[5m])) > 0 unless on (job, instance) max_over_time(murmur_rollup_agents[5m]) > 1 or max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (instance:murmur_rollup_worst:max{murmur_rollup_measure=\"throttled_datagrams\"}) > 0"
         for: 10m
         labels:
           severity: warning
@@ -268,7 +270,7 @@ groups:
           summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) has reached its rate limit for sending. Updates are delayed, not lost."
           description: "Reduce the write rate, or raise `transport.datagramsMax` (`tree.bandwidth` in a tree)."
       - alert: MurmurDatagramsRefused
-        expr: "sum by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (rate(murmur_wire_refusals_total[5m])) > 1"
+        expr: "sum by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (rate(murmur_wire_refusals_total[5m])) > 1 unless on (job, instance) max_over_time(murmur_rollup_agents[5m]) > 1 or max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (instance:murmur_rollup_worst:max{murmur_rollup_measure=\"invalid_datagrams\"}) > 1"
         for: 10m
         labels:
           severity: warning
@@ -276,7 +278,7 @@ groups:
           summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) rejects {{ $value | humanize }} datagrams per second that use the swarm's key but not its protocol."
           description: "The senders usually run another version. Check `./murmur version` on each agent, and bring all to the same version."
       - alert: MurmurForgedEntries
-        expr: "sum by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (increase(murmur_state_merges_total{murmur_state_merge_outcome=\"forged\"}[5m])) > 0"
+        expr: "sum by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (increase(murmur_state_merges_total{murmur_state_merge_outcome=\"forged\"}[5m])) > 0 unless on (job, instance) max_over_time(murmur_rollup_agents[5m]) > 1 or max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (instance:murmur_rollup_worst:max{murmur_rollup_measure=\"forged_entries\"}) > 0"
         for: 0m
         labels:
           severity: critical
@@ -324,7 +326,7 @@ groups:
           summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) cannot obtain or renew its passport, or is an issuer whose delegation is invalid or expires within two weeks."
           description: "`./murmur health` on this agent shows the cause. Create a join token with `./murmur invite`, start an issuer, or renew the delegation."
       - alert: MurmurPassportEnds
-        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_passport_remaining_seconds) < 604800"
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_passport_remaining_seconds) < 604800 unless on (job, instance) max_over_time(murmur_rollup_agents[5m]) > 1 or max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (instance:murmur_rollup_worst:max{murmur_rollup_measure=\"passport\"}) < 604800"
         for: 1m
         labels:
           severity: warning
@@ -388,7 +390,7 @@ groups:
           summary: "A shard on agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) changed leader more than five times in ten minutes. Requests wait during each election."
           description: "Check for slow disks, overloaded machines and packet loss, or raise `ledger.electionTimeout`."
       - alert: MurmurApiErrors
-        expr: "sum by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (rate(http_server_request_duration_seconds_count{error_type=~\"5..\"}[5m])) / sum by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (rate(http_server_request_duration_seconds_count[5m])) > 0.05"
+        expr: "sum by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (rate(http_server_request_duration_seconds_count{error_type=~\"5..\"}[5m])) / sum by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (rate(http_server_request_duration_seconds_count[5m])) > 0.05 unless on (job, instance) max_over_time(murmur_rollup_agents[5m]) > 1 or max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (instance:murmur_rollup_worst:max{murmur_rollup_measure=\"failed_requests\"}) > 0.05"
         for: 5m
         labels:
           severity: warning
@@ -404,7 +406,7 @@ groups:
           summary: "The token file, certificate or audit log of the API of agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) has a problem. The API keeps using what it last loaded."
           description: "`./murmur health` on this agent shows the file and the error. The agent reloads the file once it is fixed."
       - alert: MurmurTelemetryDropped
-        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"telemetry\"}) > 0 or sum by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (rate(otel_sdk_processor_span_processed_total{error_type=~\".+\"}[5m])) > 0"
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"telemetry\"}) > 0 or sum by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (rate(otel_sdk_processor_span_processed_total{error_type=~\".+\"}[5m])) > 0 unless on (job, instance) max_over_time(murmur_rollup_agents[5m]) > 1 or max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (instance:murmur_rollup_worst:max{murmur_rollup_measure=\"dropped_spans\"}) > 0"
         for: 10m
         labels:
           severity: warning

@@ -8,6 +8,9 @@
 # `rank` orders agents by interest. Up to 20 agents are drawn by name. With more, the panel shows the top five, and the 10th,
 # 50th and 90th percentiles of all. Quantiles, and queries with `exemplars`, show exemplars that link to traces.
 #
+# With `telemetry.rollup`, a leader's counters are totals. A panel with `each` then divides rates by `COVERED`, and one with
+# `worst` adds the members that leaders name for that measure.
+#
 # Each metric of the registry has a panel, or an exemption in GeneratedFilesTest.
 #
 # Missing data never appears as zero: `NONE` is 0 only while agents export metrics.
@@ -20,6 +23,9 @@ params:
   words:
     # 1 if there are too many agents to draw by name, otherwise 0.
     - {word: MANY, means: '(count(last_over_time(ALIVE SHOWN)) > bool 20 or vector(0))'}
+    # The number of agents that each exporter counts for.
+    - {word: COVERED, means: '(max by (job, instance) (murmur.rollup.agents) or group by (job, instance) (murmur.membership.size))'}
+    - {word: FOR_ITSELF, means: 'unless on (job, instance) murmur.rollup.agents > 1'}
     # The lowest number of live members that each agent saw.
     - {word: LEAST, means: 'min_over_time(ALIVE SHOWN)'}
     - {word: ALIVE, means: 'murmur.membership.size{AGENTS, murmur.member.state="alive", murmur.group.id=~"$group"}'}
@@ -64,8 +70,8 @@ params:
               width: 3
               colour: blue
               nothing: no metrics
-              description: Agents that export metrics.
-              queries: [{expr: 'count(ALIVE)', legend: agents}]
+              description: Agents whose metrics are exported, by themselves or by a leader.
+              queries: [{expr: 'sum(COVERED and on (job, instance) ALIVE)', legend: agents}]
             - title: Dead
               kind: stat
               width: 3
@@ -234,7 +240,7 @@ params:
               kind: timeseries
               width: 8
               queries: [{expr: 'sum by (murmur.member.state) (quantile by (murmur.swarm.name, murmur.group.id, murmur.member.state) (0.5, murmur.membership.size{AGENTS, murmur.group.id=~"$group"}))', legend: "{{murmur_member_state}}"}]
-            - {title: Local health score (0 is healthy), kind: timeseries, width: 8, each: 'murmur.agent.awareness.score{AGENTS}', rank: 'max_over_time(murmur.agent.awareness.score{AGENTS}SHOWN)'}
+            - {title: Local health score (0 is healthy), kind: timeseries, width: 8, worst: awareness, each: 'murmur.agent.awareness.score{AGENTS}', rank: 'max_over_time(murmur.agent.awareness.score{AGENTS}SHOWN)'}
             - {title: Clock skew, kind: timeseries, width: 8, unit: s, signed: true, each: 'murmur.clock.difference{AGENTS}', rank: 'max_over_time(abs(murmur.clock.difference{AGENTS})[$__range:1m] @ end())'}
         - title: Leaders
           panels:
@@ -308,8 +314,9 @@ params:
               width: 8
               states: [{value: 1, text: unhealthy, colour: orange}, {value: 4, text: unknown, colour: gray}]
               nothing: None
+              worst: unhealthy_services
               queries:
-                - {expr: 'topk(20, group by (murmur.agent.name) (murmur.service.instances{AGENTS, murmur.service.health="unhealthy"} > 0 OF_GROUP))', legend: "{{murmur_agent_name}}"}
+                - {expr: 'topk(20, group by (murmur.agent.name) (murmur.service.instances{AGENTS, murmur.service.health="unhealthy"} > 0 OF_GROUP FOR_ITSELF))', legend: "{{murmur_agent_name}}"}
                 - {expr: '4 * SILENCE', legend: all agents}
             - {title: DNS responses, kind: timeseries, width: 8, unit: ops, nothing: No DNS server, queries: [{expr: 'sum by (murmur.dns.outcome) (rate(murmur.dns.answers{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_dns_outcome}}"}]}
         - title: Handlers and patterns
@@ -321,8 +328,9 @@ params:
               width: 8
               states: [{value: 1, text: failing, colour: orange}, {value: 4, text: unknown, colour: gray}]
               nothing: None
+              worst: failed_handlers
               queries:
-                - {expr: 'topk(20, group by (murmur.agent.name) (increase(murmur.handler.runs{AGENTS, murmur.handler.outcome=~"failed|dropped"}NOW) > 0 OF_GROUP))', legend: "{{murmur_agent_name}}"}
+                - {expr: 'topk(20, group by (murmur.agent.name) (increase(murmur.handler.runs{AGENTS, murmur.handler.outcome=~"failed|dropped"}NOW) > 0 OF_GROUP FOR_ITSELF))', legend: "{{murmur_agent_name}}"}
                 - {expr: '4 * SILENCE', legend: all agents}
             - title: Patterns
               description: "Collective behaviour that at least one agent detects. `murmur patterns` shows the keys and agents."
@@ -373,7 +381,7 @@ params:
               kind: timeseries
               width: 8
               nothing: No voters
-              queries: [{expr: 'sum by (murmur.question.outcome) (quantile by (murmur.swarm.name, murmur.question.outcome) (0.5, increase(murmur.question.results{AGENTS}NOW)))', legend: "{{murmur_question_outcome}}"}]
+              queries: [{expr: 'sum by (murmur.question.outcome) (quantile by (murmur.swarm.name, murmur.question.outcome) (0.5, increase(murmur.question.results{AGENTS}NOW) FOR_ITSELF))', legend: "{{murmur_question_outcome}}"}]
             - title: Voters
               description: "All voters, and those that are running and export metrics. Voters with more than two thirds of the weight must be running."
               kind: timeseries
@@ -387,7 +395,7 @@ params:
               kind: timeseries
               width: 8
               nothing: No voters
-              queries: [{expr: 'max by (murmur.swarm.name) (increase(murmur.decision.failed_rounds{AGENTS}NOW))', legend: "{{murmur_swarm_name}}"}]
+              queries: [{expr: 'max by (murmur.swarm.name) (increase(murmur.decision.failed_rounds{AGENTS}NOW) FOR_ITSELF)', legend: "{{murmur_swarm_name}}"}]
             - title: Equivocations
               description: "How often agents received evidence that a voter signed conflicting messages. `murmur voters` identifies the voters."
               kind: timeseries
@@ -402,7 +410,7 @@ params:
             - {title: Consensus latency, kind: timeseries, width: 8, unit: s, nothing: No voters, queries: [{expr: 'histogram_quantile(0.5, sum by (le) (rate(murmur.decision.duration_bucket{AGENTS}NOW)))', legend: p50}, {expr: 'histogram_quantile(0.99, sum by (le) (rate(murmur.decision.duration_bucket{AGENTS}NOW)))', legend: p99}]}
             - {title: Rejected or ignored messages, kind: timeseries, width: 8, nothing: No voters, queries: [{expr: 'sum by (error.type) (increase(murmur.decision.refusals{AGENTS}NOW))', legend: "{{error_type}}"}]}
             - {title: Weight at risk, kind: timeseries, width: 8, unit: percentunit, nothing: No weight factors, queries: [{expr: 'topk(20, max by (murmur.agent.name) (murmur.voter.penalty{AGENTS}))', legend: "{{murmur_agent_name}}"}]}
-            - {title: Census results, kind: timeseries, width: 8, nothing: No censuses, description: "Censuses that closed, at the agent that followed the most.", queries: [{expr: 'max by (murmur.census.outcome) (increase(murmur.census.results{AGENTS}NOW))', legend: "{{murmur_census_outcome}}"}]}
+            - {title: Census results, kind: timeseries, width: 8, nothing: No censuses, description: "Censuses that closed, at the agent that followed the most.", queries: [{expr: 'max by (murmur.census.outcome) (increase(murmur.census.results{AGENTS}NOW) / on (job, instance) group_left COVERED)', legend: "{{murmur_census_outcome}}"}]}
             - {title: Rejected census messages, kind: timeseries, width: 8, nothing: None, queries: [{expr: 'sum by (murmur.census.rejection) (increase(murmur.census.rejections{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_census_rejection}}"}]}
 
     - uid: murmur-ledger
@@ -524,7 +532,7 @@ params:
             - {title: Refused messages and claims, kind: timeseries, width: 12, unit: ops, nothing: None, description: "Their sender is not admitted, or did not prove them.", queries: [{expr: 'sum by (error.type) (rate(murmur.trust.refusals{AGENTS}NOW) OF_GROUP)', legend: "{{error_type}}"}]}
         - title: Passports and keys
           panels:
-            - {title: Passport validity, kind: timeseries, width: 12, unit: s, nothing: No passports, each: 'murmur.passport.remaining{AGENTS}', rank: '- min_over_time(murmur.passport.remaining{AGENTS}SHOWN)'}
+            - {title: Passport validity, kind: timeseries, width: 12, unit: s, nothing: No passports, worst: passport, each: 'murmur.passport.remaining{AGENTS}', rank: '- min_over_time(murmur.passport.remaining{AGENTS}SHOWN)'}
             - title: Agents with a problem of keys or identity
               description: "`murmur health` on the agent shows the cause."
               kind: state-timeline
@@ -595,10 +603,11 @@ params:
               kind: timeseries
               width: 8
               unit: percentunit
+              worst: heap
               each: 'sum by (job, instance, murmur.agent.name) (jvm.memory.used_after_last_gc{AGENTS, OLD}) / sum by (job, instance, murmur.agent.name) (jvm.memory.limit{AGENTS, OLD})'
               rank: 'max_over_time(jvm.memory.used_after_last_gc{AGENTS, OLD}SHOWN)'
             - {title: Failed requests, kind: timeseries, width: 8, unit: reqps, nothing: None, each: 'rate(http.server.request.duration_count{AGENTS, error.type=~"5.."}NOW)', rank: 'rate(http.server.request.duration_count{AGENTS, error.type=~"5.."}SHOWN)'}
-            - {title: Spans dropped, kind: timeseries, width: 8, unit: ops, nothing: None, each: 'rate(otel.sdk.processor.span.processed{AGENTS, error.type=~".+"}NOW)', rank: 'rate(otel.sdk.processor.span.processed{AGENTS, error.type=~".+"}SHOWN)'}
+            - {title: Spans dropped, kind: timeseries, width: 8, unit: ops, nothing: None, worst: dropped_spans, each: 'rate(otel.sdk.processor.span.processed{AGENTS, error.type=~".+"}NOW)', rank: 'rate(otel.sdk.processor.span.processed{AGENTS, error.type=~".+"}SHOWN)'}
         - title: "Only with telemetry.metrics: all"
           closed: true
           panels:
@@ -649,11 +658,16 @@ templates:
         # Draws agents by name if there are few, otherwise the top five and percentiles. There are two topk calls because
         # Prometheus ignores `@ end()` in topk's first argument.
         def agents:
-          ("sum by (job, instance, murmur_agent_name) (\(.each) OF_GROUP)") as $each
+          (if .each | startswith("rate(") then " / on (job, instance) group_left COVERED" else "" end) as $mean
+          | ("sum by (job, instance, murmur_agent_name) (\(.each)\($mean) OF_GROUP)") as $each
           | "sum by (job, instance) (\(.rank) EVER_OF)" as $rank
           | [{expr: "\($each) and on (job, instance) (topk(5, \($rank)) or topk(20, \($rank)) and on () MANY == 0)", legend: "{{murmur_agent_name}}"}]
             + [([0.1, "p10"], [0.5, "p50"], [0.9, "p90"])
                | {expr: "quantile(\(.[0]), \($each)) and on () MANY == 1", legend: .[1]}];
+        def worst:
+          (if .worst == "passport" then "bottomk" else "topk" end) as $pick
+          | (if .kind == "state-timeline" then "group" else "max" end) as $merge
+          | if .worst then [{expr: "\($pick)(5, \($merge) by (murmur.peer.name) (murmur.rollup.worst{murmur.swarm.name=~\"$swarm\", murmur.peer.zone=~\"$zone\", murmur.peer.name=~\"$name\", murmur.rollup.measure=\"\(.worst)\"} and on (job, instance) murmur.rollup.agents > 1))", legend: "{{murmur_peer_name}}"}] else [] end;
         def times: (["0.5", "p50", false], ["0.99", "p99", true]) as $q | {expr: "histogram_quantile(\($q[0]), sum by (le) (rate(\(.times)NOW) OF_GROUP)) >= 0", legend: $q[1], exemplars: $q[2]};
         def target($ref; $moment): {ref: ($ref | tojson), moment: ($moment + (if .exemplars then "\"exemplar\": true, " else "" end)), expr: (.expr | promql | tojson), legend: (.legend | tojson)};
 
@@ -683,7 +697,7 @@ templates:
         def panel($id; $x; $y; $height):
           # Stat panels use instant queries: a stale value would look healthy while no metrics arrive.
           (if .kind == "stat" then "\"instant\": true, " else "" end) as $moment
-          | (if .each then agents elif .times then [times] else .queries end) as $queries
+          | ((if .each then agents elif .times then [times] else .queries end) + worst) as $queries
           | {
               id: $id, x: $x, y: $y, height: $height, width,
               kind: (.kind | tojson), title: (.title | tojson),

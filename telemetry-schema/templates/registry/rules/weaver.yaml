@@ -4,6 +4,8 @@
 # Expressions are PromQL with the registry's dotted metric and attribute names, which are translated to Prometheus names. An
 # unknown name is an error. The `words` below expand to identifying labels in expressions, and to their values in texts.
 #
+# An alert with `worst` also fires for the members that a leader names under `telemetry.rollup`, instead of for its totals.
+#
 # Timing: agents export every 10 s, Prometheus scrapes and evaluates every 15 s, and the Collector expires a series 45 s after
 # its last export. So a killed agent's series remain for up to a minute, and a health problem takes up to 40 s to appear.
 whitespace_control:
@@ -50,7 +52,14 @@ params:
       expr: sum by (network.io.direction, job, instance) (rate(murmur.network.io[5m]))
     # Each group counts its own members, and its agents may briefly disagree, so sum the groups' medians.
     - record: swarm:murmur_membership_size:alive
-      expr: sum by (SWARM) (floor(quantile by (GROUP) (0.5, murmur.membership.size{murmur.member.state="alive"})))
+      expr: sum by (SWARM) (murmur.rollup.agents) or sum by (SWARM) (floor(quantile by (GROUP) (0.5, murmur.membership.size{murmur.member.state="alive"})))
+    # The worst members of each leader, with the labels that their own series would have.
+    - record: instance:murmur_rollup_worst:max
+      expr: >-
+        max by (AGENT, murmur.rollup.measure) (label_replace(label_replace(label_replace(
+        murmur.rollup.worst and on (job, instance) murmur.rollup.agents > 1,
+        "murmur_agent_name", "$1", "murmur_peer_name", "(.*)"), "murmur_agent_zone", "$1", "murmur_peer_zone", "(.*)"),
+        "instance", "$1", "murmur_peer_id", "(.*)"))
 
     # The score's name in release 0.1, where its unit was `1`.
     - record: murmur_agent_awareness_score_ratio
@@ -164,6 +173,7 @@ params:
       expr: >-
         max by (AGENT) (murmur.agent.awareness.score) > 4
         and on (job, instance) murmur.membership.size{murmur.member.state="alive"} > 1
+      worst: {measure: awareness, is: "> 4"}
       for: 5m
       severity: warning
       summary: "Agent AGENT is too slow to process responses in time: its local health score is {{ $value }} of 8."
@@ -254,6 +264,7 @@ params:
     # A service is also unhealthy until its first check passes, so allow time for it to start.
     - alert: MurmurServiceUnhealthy
       expr: max by (AGENT) (murmur.service.instances{murmur.service.health="unhealthy"}) > 0
+      worst: {measure: unhealthy_services, is: "> 0"}
       for: 2m
       severity: warning
       summary: "Agent AGENT has services that fail their checks, so lookups omit them. Unhealthy services: {{ $value }}."
@@ -263,6 +274,7 @@ params:
     # Handlers run rarely, and are not retried, so one failure is enough.
     - alert: MurmurHandlerFails
       expr: sum by (AGENT) (increase(murmur.handler.runs{murmur.handler.outcome=~"failed|dropped"}[5m])) > 0
+      worst: {measure: failed_handlers, is: "> 0"}
       for: 0m
       severity: warning
       summary: "A handler of agent AGENT failed, or was not run because its queue was full."
@@ -287,6 +299,7 @@ params:
     # The pool for long-lived objects, or the entire heap if pools are not reported.
     - alert: MurmurHeapFull
       expr: max by (AGENT) (jvm.memory.used_after_last_gc{jvm.memory.type="heap", jvm.memory.pool.name=~".*(Old|Tenured).*|ZHeap|Shenandoah|"} / jvm.memory.limit) > 0.9
+      worst: {measure: heap, is: "> 0.9"}
       for: 1m
       severity: critical
       summary: "The heap of agent AGENT is {{ $value | humanizePercentage }} full after garbage collection."
@@ -301,6 +314,7 @@ params:
 
     - alert: MurmurExchangesUnanswered
       expr: sum by (AGENT) (rate(murmur.gossip.exchanges{murmur.exchange.outcome="unanswered"}[5m])) / sum by (AGENT) (rate(murmur.gossip.exchanges[5m])) > 0.3
+      worst: {measure: unanswered_exchanges, is: "> 0.3"}
       for: 10m
       severity: warning
       summary: "{{ $value | humanizePercentage }} of the digests sent by agent AGENT get no response."
@@ -308,6 +322,7 @@ params:
 
     - alert: MurmurThrottled
       expr: sum by (AGENT) (rate(murmur.network.throttles[5m])) > 0
+      worst: {measure: throttled_datagrams, is: "> 0"}
       for: 10m
       severity: warning
       summary: "Agent AGENT has reached its rate limit for sending. Updates are delayed, not lost."
@@ -315,6 +330,7 @@ params:
 
     - alert: MurmurDatagramsRefused
       expr: sum by (AGENT) (rate(murmur.wire.refusals[5m])) > 1
+      worst: {measure: invalid_datagrams, is: "> 1"}
       for: 10m
       severity: warning
       summary: "Agent AGENT rejects {{ $value | humanize }} datagrams per second that use the swarm's key but not its protocol."
@@ -322,6 +338,7 @@ params:
 
     - alert: MurmurForgedEntries
       expr: sum by (AGENT) (increase(murmur.state.merges{murmur.state.merge.outcome="forged"}[5m])) > 0
+      worst: {measure: forged_entries, is: "> 0"}
       for: 0m
       severity: critical
       summary: "Agent AGENT received entries that their owner did not sign. None was applied."
@@ -374,6 +391,7 @@ params:
     # One week, like the warning in the agent's log. Agents without security.passport have no such series.
     - alert: MurmurPassportEnds
       expr: max by (AGENT) (murmur.passport.remaining) < 604800
+      worst: {measure: passport, is: "< 604800"}
       for: 1m
       severity: warning
       summary: "The passport of agent AGENT expires in {{ $value | humanizeDuration }}."
@@ -432,6 +450,7 @@ params:
 
     - alert: MurmurApiErrors
       expr: sum by (AGENT) (rate(http.server.request.duration_count{error.type=~"5.."}[5m])) / sum by (AGENT) (rate(http.server.request.duration_count[5m])) > 0.05
+      worst: {measure: failed_requests, is: "> 0.05"}
       for: 5m
       severity: warning
       summary: "{{ $value | humanizePercentage }} of the API requests to agent AGENT fail."
@@ -448,6 +467,7 @@ params:
       expr: >-
         max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="telemetry"}) > 0
         or sum by (AGENT) (rate(otel.sdk.processor.span.processed{error.type=~".+"}[5m])) > 0
+      worst: {measure: dropped_spans, is: "> 0"}
       for: 10m
       severity: warning
       summary: "Agent AGENT is dropping spans or events, because the receiver does not accept them. The agent is otherwise unaffected."
@@ -533,13 +553,14 @@ templates:
           // error("the registry has neither a metric nor an attribute " + $name);
         def labelled: reduce $words[] as $word (.; gsub($word.word; $word.labels));
         def promql: labelled | gsub("(?<name>[a-z]+([.][a-z0-9_]+)+)"; .name | translated) | tojson;
+        def members: if .worst then " unless on (job, instance) max_over_time(murmur.rollup.agents[5m]) > 1 or max by (AGENT) (instance:murmur_rollup_worst:max{murmur.rollup.measure=\"\(.worst.measure)\"}) \(.worst.is)" else "" end;
         def filled: reduce $words[] as $word (.; gsub("\\b\($word.word)\\b"; $word.text)) | tojson;
         def general: reduce $words[] as $word (.; gsub("\\b\($word.word)\\b"; $word.page)) | gsub("\\{\\{[^}]*\\}\\}"; "N") | gsub("\\|"; "\\|");
         {
           recordings: [$recordings[] | {record, expr: (.expr | promql)}],
           alerts: [$alerts[] | {
             alert, severity, pause: .for,
-            expr: (.expr | promql),
+            expr: (.expr + members | promql),
             summary: (.summary | filled), description: (.description | filled),
             means: (.summary | general), remedy: (.description + (if .more then " " + .more else "" end) | general)
           }]
