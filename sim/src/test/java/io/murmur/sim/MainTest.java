@@ -226,6 +226,7 @@ class MainTest {
                 "--model rumor --topology hierarchical",
                 "--model rumor --scenario partition-heals",
                 "--agents 10 --json no/such/folder/out.json",
+                "--realtime",
                 "--tracing off --otlp http://127.0.0.1:1",
                 "--tracing everything",
                 "--spans 2",

@@ -10,9 +10,14 @@ import java.util.concurrent.TimeUnit;
 /** Emits a log record for every {@link Change} that has an event in the registry. */
 final class ChangeLogger {
     private final Logger logger;
+    private volatile long shiftNanos;
 
     ChangeLogger(Logger logger) {
         this.logger = logger;
+    }
+
+    void shift(long nanos) {
+        shiftNanos = nanos;
     }
 
     /** Emits in {@code context}, which links the log record to the change's span if that was sampled. */
@@ -23,7 +28,7 @@ final class ChangeLogger {
         }
         change.event()
                 .builder(logger)
-                .setTimestamp(nowNanos, TimeUnit.NANOSECONDS)
+                .setTimestamp(nowNanos + shiftNanos, TimeUnit.NANOSECONDS)
                 .setSeverity(Severity.INFO)
                 .setContext(context)
                 .setAllAttributes(change.attributes())

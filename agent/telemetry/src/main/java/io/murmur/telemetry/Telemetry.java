@@ -229,6 +229,11 @@ public final class Telemetry implements AutoCloseable {
         return entries;
     }
 
+    /** Dates the log events of all threads this much later, for a host with a simulated clock. */
+    public void shiftLogEvents(long nanos) {
+        shared.changeLogger().shift(nanos);
+    }
+
     /** Sets the source of the state and membership gauges. */
     public void observeState(Supplier<AgentSnapshot> source) {
         shared.gauges().setStateSource(source);

@@ -132,6 +132,11 @@ public final class SimCommand implements Callable<Integer> {
             description = "Fraction of traces to sample with --tracing sampled. Default 0.001.")
     double spans;
 
+    @Option(
+            names = "--realtime",
+            description = "With --otlp, runs no faster than the simulated clock, so that dashboards show true rates.")
+    boolean realtime;
+
     /** The level of detail of the simulation. */
     enum Model {
         PROTOCOL,
@@ -190,6 +195,9 @@ public final class SimCommand implements Callable<Integer> {
         }
         if (tracing == TracingMode.OFF && swarm.otlp != null) {
             throw swarm.usageError("--tracing off cannot be combined with --otlp");
+        }
+        if (realtime && swarm.otlp == null) {
+            throw swarm.usageError("--realtime needs --otlp");
         }
         String error = shrink.validate();
         if (error != null) {
@@ -311,6 +319,9 @@ public final class SimCommand implements Callable<Integer> {
         }
         try (SwarmSignals signals =
                 new SwarmSignals(swarm.identity(chosen, options), selection, swarm.receiver(), null)) {
+            if (realtime) {
+                signals.pace();
+            }
             return Simulation.run(played, options, progress, signals, recorder, snapshots.checkpointer());
         }
     }

@@ -6,6 +6,7 @@ import io.murmur.protocol.pattern.Pattern;
 import io.murmur.protocol.pattern.PatternKind;
 import io.murmur.protocol.pattern.SwarmPatterns;
 import io.murmur.sim.check.Violation;
+import io.murmur.sim.engine.DatagramSink;
 import io.murmur.sim.engine.EventSink;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.scenario.Expectations;
@@ -64,6 +65,11 @@ final class PatternChecker implements SwarmPatterns.Listener, IntSupplier {
             @Override
             public boolean observesExchanges() {
                 return true; // the detector takes its time from events
+            }
+
+            @Override
+            public @Nullable DatagramSink datagrams() {
+                return delegate.datagrams();
             }
         };
     }

@@ -2,6 +2,7 @@ package io.murmur.sim.run;
 
 import io.murmur.protocol.host.Event;
 import io.murmur.sim.check.Violation;
+import io.murmur.sim.engine.DatagramSink;
 import io.murmur.sim.engine.EventSink;
 import io.murmur.sim.engine.Plan;
 import io.murmur.sim.engine.Swarm;
@@ -11,6 +12,7 @@ import io.murmur.sim.scenario.Fault;
 import io.murmur.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The event consumers that contribute to a run's result. They are part of a checkpoint. */
 record RunMonitors(
@@ -77,6 +79,11 @@ record RunMonitors(
                 @Override
                 public boolean observesExchanges() {
                     return signals.observesExchanges();
+                }
+
+                @Override
+                public @Nullable DatagramSink datagrams() {
+                    return signals.datagrams();
                 }
             };
         };

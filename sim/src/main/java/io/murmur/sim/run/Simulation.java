@@ -179,7 +179,7 @@ public final class Simulation {
         try (Swarm swarm = new Swarm(plan, watchers.sinks(scenario, telemetry, observer))) {
             Simulation simulation = new Simulation(scenario, options, swarm, watchers, observer);
             observer.onStart(swarm);
-            simulation.runRounds(progress, checkpointer);
+            simulation.runRounds(progress, checkpointer, telemetry);
             Result result = simulation.result(startNanos, heap, telemetry);
             checkpointer.saveIfDue(simulation, swarm.rounds(), true);
             observer.onFinish(swarm);
@@ -213,7 +213,7 @@ public final class Simulation {
             try (Swarm swarm = new Swarm(plan, sinks, graph, from)) {
                 Simulation simulation = next == null ? graph.read(from) : startScenario(next, options, swarm, watchers);
                 watchers.attach(swarm);
-                simulation.runRounds(progress, checkpointer);
+                simulation.runRounds(progress, checkpointer, telemetry);
                 Result result = simulation.result(startNanos, heap, telemetry);
                 checkpointer.saveIfDue(simulation, swarm.rounds(), true);
                 return result;
@@ -279,7 +279,7 @@ public final class Simulation {
         return runtime.totalMemory() - runtime.freeMemory();
     }
 
-    private void runRounds(Progress progress, Checkpointer checkpointer) {
+    private void runRounds(Progress progress, Checkpointer checkpointer, OperationTracer telemetry) {
         progress.started(Progress.Schedule.of(scenario, roundsMax), swarm::roundsWithFraction);
         progress.passed(injector.running(), tracker.holders());
         while (!settled && !hasFailed() && swarm.rounds() < roundsMax) {
@@ -295,6 +295,7 @@ public final class Simulation {
             load.onRound();
             check();
             observer.onRound(swarm);
+            telemetry.onRound(swarm);
             long live = tracker.settled() ? injector.running() : tracker.live();
             progress.passed(live, Math.min(live, tracker.holders()));
             settled = swarm.rounds() > scenario.quiescentFrom()

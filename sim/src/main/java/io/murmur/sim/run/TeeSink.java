@@ -3,14 +3,10 @@ package io.murmur.sim.run;
 import io.murmur.protocol.host.Event;
 import io.murmur.sim.engine.DatagramSink;
 import io.murmur.sim.engine.EventSink;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Forwards events to two sinks.
- *
- * @param primary receives events only
- * @param secondary also receives datagrams
- */
+/** Forwards events and datagrams to two sinks. */
 record TeeSink(EventSink primary, EventSink secondary) implements EventSink {
     @Override
     public void observe(int agent, long nowNanos, Event event) {
@@ -25,6 +21,11 @@ record TeeSink(EventSink primary, EventSink secondary) implements EventSink {
 
     @Override
     public @Nullable DatagramSink datagrams() {
-        return secondary.datagrams();
+        DatagramSink first = primary.datagrams();
+        DatagramSink second = secondary.datagrams();
+        if (first == null || second == null) {
+            return first == null ? second : first;
+        }
+        return DatagramSink.all(List.of(first, second));
     }
 }

@@ -31,6 +31,7 @@ final class SpanAccounting implements SpanProcessor {
     private final boolean sampling;
     private final @Nullable BlockingExporter exporter;
     private final IntFunction<Resource> resources;
+    private final long shiftNanos;
     private final Queue<ThreadState> states = new ConcurrentLinkedQueue<>();
     private final ThreadLocal<ThreadState> local = ThreadLocal.withInitial(this::open);
 
@@ -53,11 +54,14 @@ final class SpanAccounting implements SpanProcessor {
      * @param mode determines whether all spans or only a sample are exported
      * @param exporter receives the spans; null if there is no receiver
      * @param resources returns the resource of the agent with a given index
+     * @param shiftNanos added to the times of exported spans
      */
-    SpanAccounting(TracingMode mode, @Nullable BlockingExporter exporter, IntFunction<Resource> resources) {
+    SpanAccounting(
+            TracingMode mode, @Nullable BlockingExporter exporter, IntFunction<Resource> resources, long shiftNanos) {
         this.sampling = mode == TracingMode.ALL;
         this.exporter = exporter;
         this.resources = resources;
+        this.shiftNanos = shiftNanos;
     }
 
     private ThreadState open() {
@@ -107,7 +111,7 @@ final class SpanAccounting implements SpanProcessor {
     }
 
     private void send(ReadableSpan span, ThreadState state, BlockingExporter to) {
-        state.batch.add(new AgentSpan(span.toSpanData(), state.agent, resources));
+        state.batch.add(new AgentSpan(span.toSpanData(), state.agent, resources, shiftNanos));
         if (state.batch.size() == BATCH) {
             flush(state, to);
         }
@@ -122,8 +126,8 @@ final class SpanAccounting implements SpanProcessor {
 
     private void offerToSample(ReadableSpan span, ThreadState state, SpanSeries series) {
         if (series.belongsInSample(span, SAMPLE_PER_NAME)) {
-            state.aggregated +=
-                    series.addToSample(new AgentSpan(span.toSpanData(), state.agent, resources), SAMPLE_PER_NAME);
+            state.aggregated += series.addToSample(
+                    new AgentSpan(span.toSpanData(), state.agent, resources, shiftNanos), SAMPLE_PER_NAME);
         } else {
             state.aggregated++;
         }
