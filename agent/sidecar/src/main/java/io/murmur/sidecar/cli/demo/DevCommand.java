@@ -7,6 +7,7 @@ import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.LedgerJar;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.cli.demo.DevSwarm.SwarmDocument;
+import io.murmur.sidecar.cli.observe.Backends.AddressesDocument;
 import io.murmur.sidecar.feature.log.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -19,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Level;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -30,10 +32,11 @@ import picocli.CommandLine.Spec;
         name = "dev",
         description = {
             "Run a local swarm to develop against, with a tree, a ledger, voters and the web page.",
-            "The agents run in one process on loopback, and all are voters. Their addresses are printed once everything works. SIGINT or SIGTERM stops them, and deletes their data."
+            "The agents run in one process on loopback, and all are voters. Their addresses are printed once everything works. SIGINT or SIGTERM stops them, and deletes their data.",
+            "The agents export telemetry as the variables MURMUR_TELEMETRY_* and OTEL_* say."
         },
         footerHeading = "%nExamples:%n",
-        footer = {"  murmur dev", "  murmur dev 10 --port 0 --json"})
+        footer = {"  murmur dev", "  murmur dev --observe", "  murmur dev 10 --port 0 --json"})
 public final class DevCommand implements Callable<Integer> {
     private static final int PORT_MAX = 65_535;
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
@@ -60,6 +63,12 @@ public final class DevCommand implements Callable<Integer> {
             paramLabel = "DURATION",
             description = "How long the swarm may take to start (default: ${DEFAULT-VALUE}).")
     private String timeout = "2m";
+
+    @Option(
+            names = "--observe",
+            description = "Also run the OpenTelemetry Collector, Prometheus and Jaeger from the PATH, and print the"
+                    + " addresses of the dashboards and of a trace. Runs without those that are missing.")
+    private boolean observe;
 
     @Option(names = "--json", description = "Print the addresses as one line of JSON.")
     private boolean json;
@@ -88,6 +97,7 @@ public final class DevCommand implements Callable<Integer> {
                 }
             }));
             try {
+                prepare(swarm);
                 // On its own thread, so that the timeout also covers a step that blocks.
                 Thread.ofPlatform().daemon().name("murmur-dev").start(start);
                 print(await(start, swarm, timeoutNanos));
@@ -137,9 +147,18 @@ public final class DevCommand implements Callable<Integer> {
         }
     }
 
+    /** Not subject to the timeout, because the first start downloads and builds. */
+    private static void prepare(DevSwarm swarm) throws InterruptedException {
+        try {
+            swarm.prepare();
+        } catch (IOException e) {
+            throw new Failure(Failure.NEGATIVE, "cannot prepare the viewer of the dashboards: " + e);
+        }
+    }
+
     private DevSwarm createSwarm() {
         try {
-            return new DevSwarm(size, port);
+            return new DevSwarm(size, port, System.getenv(), observe ? line -> err().println("murmur: " + line) : null);
         } catch (IOException e) {
             throw new Failure(Failure.MISUSE, "cannot create the temporary directory " + e.getMessage());
         }
@@ -196,8 +215,22 @@ public final class DevCommand implements Callable<Integer> {
                 "Commands:   murmur tree" + (port == Config.DEFAULT.api().bind().port() ? "" : " --api " + first));
         out.println("Voting:     every agent is a voter, and a decision needs " + swarm.quorum() + " of " + size);
         out.println("Authority:  " + swarm.authority());
+        AddressesDocument observed = swarm.observe();
+        if (observed != null) {
+            out.println();
+            printIfSet(out, "Dashboards: ", observed.dashboard());
+            printIfSet(out, "A trace:    ", observed.trace());
+            printIfSet(out, "Prometheus: ", observed.prometheus());
+            printIfSet(out, "OTLP/HTTP:  ", observed.otlp());
+        }
         out.println();
         out.println("The swarm is ready. Ctrl+C stops it, and deletes its data.");
+    }
+
+    private static void printIfSet(PrintWriter out, String label, @Nullable String url) {
+        if (url != null) {
+            out.println(label + url);
+        }
     }
 
     private PrintWriter err() {

@@ -1,9 +1,13 @@
 package io.murmur.sidecar.cli.demo;
 
+import io.murmur.config.ConfigReader;
+import io.murmur.config.HostPort;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.observe.Backends;
+import io.murmur.sidecar.cli.observe.Backends.AddressesDocument;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.TransactionResultDocument;
 import io.murmur.sidecar.feature.service.ServiceDocuments.InstancesDocument;
 import io.murmur.sidecar.feature.service.ServiceDocuments.RegistrationDocument;
@@ -25,13 +29,16 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The swarm of {@code murmur dev}: a tree in which every agent serves the API and the ledger, and is a voter. */
 final class DevSwarm implements AutoCloseable {
@@ -48,27 +55,52 @@ final class DevSwarm implements AutoCloseable {
     private final int firstPort;
     private final LocalAgents agents;
     private final Authority authority;
+    private final Map<String, String> telemetry;
+    private final @Nullable Backends backends;
     private volatile String waitingFor = "the agents to start";
 
     /**
      * How to reach the swarm.
      *
      * @param quorum how many voters must agree on a choice
+     * @param observe null without {@code --observe}
      * @param directory the temporary directory with the agents' data
      * @param authority the file with the public key that verifies decisions
      */
-    record SwarmDocument(List<AgentDocument> agents, int quorum, String directory, String authority) {}
+    record SwarmDocument(
+            List<AgentDocument> agents,
+            int quorum,
+            @Nullable AddressesDocument observe,
+            String directory,
+            String authority) {}
 
     record AgentDocument(String name, String id, String api, String group) {}
 
-    /** @param firstPort the port of the first agent's API, which the others follow; 0 for any free ports */
-    DevSwarm(int size, int firstPort) throws IOException {
+    /**
+     * Creates the swarm's directory.
+     *
+     * @param firstPort the port of the first agent's API, which the others follow; 0 for any free ports
+     * @param environment its variables for telemetry apply to every agent
+     * @param observer receives the warnings of the {@link Backends}; null to run none
+     */
+    DevSwarm(int size, int firstPort, Map<String, String> environment, @Nullable Consumer<String> observer)
+            throws IOException {
+        this.telemetry = new HashMap<>(environment);
+        telemetry.keySet().removeIf(name -> !name.startsWith("MURMUR_TELEMETRY_") && !name.startsWith("OTEL_"));
         this.names = LocalAgents.NAMES.subList(0, size);
         this.firstPort = firstPort;
         SecureRandom random = new SecureRandom();
         this.authority = new Authority(OwnerKey.generate(random, new Hasher()), InstantSource.system(), random);
         this.agents = new LocalAgents("murmur-dev");
+        this.backends = observer == null ? null : new Backends(directory().resolve("observe"), observer);
         Files.writeString(authorityFile(), authority.publicKeys());
+    }
+
+    /** Builds what the first start on a machine needs. */
+    void prepare() throws IOException, InterruptedException {
+        if (backends != null) {
+            backends.prepare();
+        }
     }
 
     /** Returns what {@link #start} is waiting for. */
@@ -82,6 +114,10 @@ final class DevSwarm implements AutoCloseable {
 
     /** Starts the agents, and blocks without a timeout until every feature works at each of them. */
     SwarmDocument start() throws IOException, InterruptedException {
+        if (backends != null) {
+            waitingFor = "Jaeger, the Collector and Prometheus to start";
+            backends.start(names.size());
+        }
         List<Passport> passports = new ArrayList<>();
         for (String name : names) {
             waitingFor = name + " to start";
@@ -97,9 +133,16 @@ final class DevSwarm implements AutoCloseable {
         awaitEach("the services to be listed", this::findsAllAgents);
         awaitEach("readiness", agent -> !client(agent).get("/v1/health/ready").isEmpty());
         await("the tree to count all agents", () -> tree.isSettled() && tree.isCounted());
+        List<AgentDocument> described =
+                agents.running().stream().map(DevSwarm::describe).toList();
+        waitingFor = "the first metrics and spans";
+        List<String> ids = described.stream().map(AgentDocument::id).toList();
         return new SwarmDocument(
-                agents.running().stream().map(DevSwarm::describe).toList(),
+                described,
                 names.size() - voters.epoch().failuresTolerated(),
+                backends == null
+                        ? null
+                        : backends.awaitData(client(agents.running().getFirst()), ids),
                 directory().toString(),
                 authorityFile().toString());
     }
@@ -112,11 +155,34 @@ final class DevSwarm implements AutoCloseable {
     private Passport startAgent(String name) throws IOException, InterruptedException {
         Path data = directory().resolve(name);
         Path file = data.resolve(name + ".passport");
-        agents.start(name, settings(name), Map.of("security.authority", authorityFile(), "security.passport", file));
+        agents.start(
+                name,
+                settings(name),
+                Map.of("security.authority", authorityFile(), "security.passport", file),
+                variables(names.indexOf(name)));
         Passport passport =
                 authority.issue(SwarmFile.REQUEST.read(data.resolve(name + ".request")), name, 1, PASSPORT_LIFETIME);
         SwarmFile.PASSPORT.replace(file, passport);
         return passport;
+    }
+
+    /** Agents cannot share the port of {@code telemetry.prometheus}, so they take the following ones. */
+    private Map<String, String> variables(int agent) throws IOException {
+        if (backends != null) {
+            return backends.variables(agent, telemetry);
+        }
+        Map<String, String> variables = new HashMap<>(telemetry);
+        String name = ConfigReader.variable("telemetry.prometheus");
+        if (!variables.getOrDefault(name, "").isEmpty()) {
+            try {
+                HostPort first = HostPort.parse(variables.get(name));
+                variables.put(
+                        name, new HostPort(first.host(), first.port() == 0 ? 0 : first.port() + agent).toString());
+            } catch (IllegalArgumentException e) {
+                throw new IOException(name + ": " + e.getMessage(), e);
+            }
+        }
+        return variables;
     }
 
     /** Groups are far smaller than in production, so that five agents already make a tree. */
@@ -221,6 +287,9 @@ final class DevSwarm implements AutoCloseable {
 
     @Override
     public void close() {
+        if (backends != null) {
+            backends.close(); // first, because their files are in the agents' directory
+        }
         agents.close();
     }
 }

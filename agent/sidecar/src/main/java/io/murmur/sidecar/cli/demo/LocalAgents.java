@@ -52,17 +52,22 @@ final class LocalAgents implements AutoCloseable {
         return directory;
     }
 
+    /** Starts an agent that reads no environment variables. */
+    Sidecar start(String name, String yaml, Map<String, Path> paths) throws IOException, InterruptedException {
+        return start(name, yaml, paths, Map.of());
+    }
+
     /**
      * Starts an agent, or restarts it from its data directory.
      *
      * @param paths the settings that are paths, by configuration key; these would need escaping in YAML
      */
-    synchronized Sidecar start(String name, String yaml, Map<String, Path> paths)
+    synchronized Sidecar start(String name, String yaml, Map<String, Path> paths, Map<String, String> environment)
             throws IOException, InterruptedException {
         if (closed) {
             throw new IOException("the swarm has stopped");
         }
-        Map<String, String> variables = new HashMap<>();
+        Map<String, String> variables = new HashMap<>(environment);
         paths.forEach((key, path) -> variables.put(ConfigReader.variable(key), path.toString()));
         variables.put(
                 ConfigReader.variable("store.dataDir"), directory.resolve(name).toString());

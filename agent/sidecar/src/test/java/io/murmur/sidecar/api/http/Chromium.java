@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A real browser with one page, driven over the DevTools protocol. It resolves no host but 127.0.0.1. */
-final class Chromium implements AutoCloseable, WebSocket.Listener {
+public final class Chromium implements AutoCloseable, WebSocket.Listener {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int TIMEOUT_SECONDS = 60;
 
@@ -46,7 +46,7 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
      *
      * @param directory for its profile and log
      */
-    Chromium(Path directory) throws Exception {
+    public Chromium(Path directory) throws Exception {
         String browser = Stream.of(System.getenv("PATH").split(File.pathSeparator))
                 .flatMap(path -> Stream.of("chromium", "chromium-browser", "google-chrome")
                         .map(name -> Path.of(path, name)))
@@ -138,12 +138,12 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
         return response.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
-    void open(String address) throws Exception {
+    public void open(String address) throws Exception {
         call("Page.navigate", Map.of("url", address));
     }
 
     /** Emulates a screen of this size. */
-    void show(int width, int height, boolean dark) throws Exception {
+    public void show(int width, int height, boolean dark) throws Exception {
         call(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", width < 500));
@@ -152,7 +152,7 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
     }
 
     /** Evaluates an expression in the page, awaiting it if it is a promise. */
-    JsonNode evaluate(String expression) throws Exception {
+    public JsonNode evaluate(String expression) throws Exception {
         JsonNode response = tryEvaluate(expression);
         assertTrue(response.at("/result/exceptionDetails").isMissingNode(), () -> expression + ": " + response);
         return response.at("/result/result/value");
@@ -163,7 +163,7 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
     }
 
     /** Waits until an expression is true. Errors are ignored, since a page may still be loading. */
-    void await(String expression) throws Exception {
+    public void await(String expression) throws Exception {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         while (!tryEvaluate("Boolean(" + expression + ")")
                 .at("/result/result/value")
@@ -230,7 +230,7 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
     }
 
     /** Returns the page's uncaught exceptions and security policy violations. */
-    List<String> errors() {
+    public List<String> errors() {
         return List.copyOf(faults);
     }
 

@@ -2,6 +2,7 @@ package io.murmur.sidecar.cli.demo;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 
 /** The swarm of {@code murmur dev}, for tests that need every feature at once. */
 public final class RunningDevSwarm implements AutoCloseable {
@@ -12,7 +13,7 @@ public final class RunningDevSwarm implements AutoCloseable {
     public record Agent(String name, String id, String api, String group) {}
 
     public RunningDevSwarm(int size) throws IOException, InterruptedException {
-        swarm = new DevSwarm(size, 0);
+        swarm = new DevSwarm(size, 0, Map.of(), null);
         try {
             agents = swarm.start().agents().stream()
                     .map(agent -> new Agent(agent.name(), agent.id(), agent.api(), agent.group()))
