@@ -35,8 +35,7 @@
     <bouncycastle.version>1.86</bouncycastle.version>
     <hash4j.version>0.31.0</hash4j.version>
     <netty.version>4.2.18.Final</netty.version>
-    <opentelemetry.version>1.65.0</opentelemetry.version>
-    <opentelemetry-sender-jdk.version>1.63.0</opentelemetry-sender-jdk.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
     <opentelemetry-instrumentation.version>2.31.1</opentelemetry-instrumentation.version>
     <opentelemetry-semconv.version>1.43.0</opentelemetry-semconv.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
@@ -259,29 +258,6 @@
         <groupId>io.opentelemetry.instrumentation</groupId>
         <artifactId>opentelemetry-runtime-telemetry</artifactId>
         <version>${opentelemetry-instrumentation.version}-alpha</version>
-      </dependency>
-      <dependency>
-        <groupId>io.opentelemetry</groupId>
-        <artifactId>opentelemetry-exporter-otlp</artifactId>
-        <version>${opentelemetry.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>io.opentelemetry</groupId>
-            <artifactId>opentelemetry-exporter-sender-okhttp</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <!-- The JDK's own HTTP client instead of OkHttp and Kotlin; one release behind the SDK, so it brings nothing along. -->
-      <dependency>
-        <groupId>io.opentelemetry</groupId>
-        <artifactId>opentelemetry-exporter-sender-jdk</artifactId>
-        <version>${opentelemetry-sender-jdk.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>*</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.opentelemetry.proto</groupId>

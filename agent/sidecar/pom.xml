@@ -206,12 +206,6 @@
           <groupId>io.murmur</groupId>
           <artifactId>murmur-schema-tools</artifactId>
           <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>io.opentelemetry</groupId>
-              <artifactId>opentelemetry-exporter-sender-okhttp</artifactId>
-            </exclusion>
-          </exclusions>
         </dependency>
         <!-- Checks answers of the API against docs/openapi.yaml. -->
         <dependency>

@@ -61,6 +61,11 @@ final class Binder {
         int before = problems.size();
         boolean isSet = false;
         for (int i = 0; i < components.length; i++) {
+            if (!Records.isSetting(components[i])) {
+                written[i] = Records.get(components[i], defaults);
+                values[i] = written[i];
+                continue;
+            }
             String child = childPath(path, components[i].getName());
             written[i] = component(components[i], defaults, mapping, child);
             Setting given = isSection(written[i]) ? null : overrides.apply(child);
@@ -206,8 +211,10 @@ final class Binder {
     }
 
     private void rejectUnknown(RecordComponent[] components, Map<String, Field> fields, String path) {
-        List<String> known =
-                Arrays.stream(components).map(RecordComponent::getName).toList();
+        List<String> known = Arrays.stream(components)
+                .filter(Records::isSetting)
+                .map(RecordComponent::getName)
+                .toList();
         fields.forEach((name, field) -> {
             if (!known.contains(name)) {
                 problems.add(new ConfigProblem(field.at(), childPath(path, name), ClosestWord.unknown(name, known)));

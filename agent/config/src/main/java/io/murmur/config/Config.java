@@ -15,6 +15,8 @@ import java.util.stream.IntStream;
 /**
  * The configuration of an agent. The bundled {@code murmur.yaml} documents each setting under the name of its record
  * component.
+ *
+ * @param otel not a setting: the {@code OTEL_*} variables of the environment
  */
 public record Config(
         Swarm swarm,
@@ -33,7 +35,8 @@ public record Config(
         LedgerConfig ledger,
         Log log,
         EventConfig events,
-        TelemetryConfig telemetry) {
+        TelemetryConfig telemetry,
+        OtelVariables otel) {
     private static final long MILLI = 1_000_000L;
 
     public Config {
@@ -88,7 +91,8 @@ public record Config(
             LedgerConfig.DEFAULT,
             new Log(LogFormat.PLAIN, LogLevel.INFO),
             EventConfig.DEFAULT,
-            TelemetryConfig.DEFAULT);
+            TelemetryConfig.DEFAULT,
+            OtelVariables.NONE);
 
     /**
      * The swarm that the agent belongs to.
@@ -449,6 +453,11 @@ public record Config(
     /** Returns a copy in which {@code other} replaces the section of its type. */
     public Config with(Section other) {
         return Records.with(this, other);
+    }
+
+    /** Returns where telemetry goes. */
+    public Destinations destinations() {
+        return Destinations.of(telemetry, otel);
     }
 
     /** Returns whether the swarm is a tree of groups. */

@@ -23,7 +23,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a configuration. In ascending precedence, its sources are the defaults, a file, the environment and options.
+ * Reads a configuration. In ascending precedence, its sources are the defaults, {@code OTEL_*} variables, a file,
+ * {@code MURMUR_*} variables and options.
  */
 public final class ConfigReader {
     /** The prefix of environment variables that override settings. */
@@ -92,9 +93,7 @@ public final class ConfigReader {
     public static Config read(Config defaults, @Nullable Path file, Map<String, Setting> options)
             throws ConfigException {
         ConfigReader reader = new ConfigReader(defaults, options, Map.of());
-        return file == null
-                ? reader.bind(new Yaml.Mapping(Map.of(), new Yaml.Mark("settings", 0, 0)))
-                : reader.parse(file.toString(), TextFile.read(file));
+        return file == null ? reader.bind(empty()) : reader.parse(file.toString(), TextFile.read(file));
     }
 
     private Config parse(String name, String document) throws ConfigException {
@@ -106,7 +105,21 @@ public final class ConfigReader {
     }
 
     private Config bind(Yaml document) throws ConfigException {
-        return new Binder(this::findOverride).read(defaults, document);
+        Config config = new Binder(this::findOverride).read(defaults, document);
+        OtelVariables otel = OtelVariables.of(environment);
+        if (otel.valid().isEmpty() && otel.ignored().isEmpty()) {
+            return config;
+        }
+        if (!config.with(otel).destinations().file().isEmpty()) {
+            return config.with(otel);
+        }
+        // A variable that stands for a setting replaces only its default.
+        Config base = new Binder(otel.settings()::get).read(defaults, empty());
+        return new Binder(this::findOverride).read(base, document).with(otel);
+    }
+
+    private static Yaml empty() {
+        return new Yaml.Mapping(Map.of(), new Yaml.Mark("settings", 0, 0));
     }
 
     /** Returns a setting's variable, such as {@code MURMUR_GOSSIP_NEWS_INTERVAL} for {@code gossip.newsInterval}. */
@@ -149,7 +162,7 @@ public final class ConfigReader {
             String child = childPath(path, component.getName());
             if (Records.get(component, record) instanceof Record section && !Scalars.known(component.getType())) {
                 paths(section, child, into);
-            } else {
+            } else if (Records.isSetting(component)) {
                 into.add(child);
             }
         }

@@ -38,7 +38,7 @@ public final class ProtocolSettings {
             String child = childPath(path, component.getName());
             if (value instanceof Record section && !Scalars.known(component.getType())) {
                 collect(section, (Record) defaultValue, child, changed);
-            } else if (!value.equals(defaultValue)) {
+            } else if (Records.isSetting(component) && !value.equals(defaultValue)) {
                 changed.put(child, Scalars.name(value));
             }
         }

@@ -9,6 +9,11 @@ import java.util.Arrays;
 final class Records {
     private Records() {}
 
+    /** Returns whether a file or a {@code MURMUR_} variable can set a component. */
+    static boolean isSetting(RecordComponent component) {
+        return component.getType() != OtelVariables.class;
+    }
+
     static Object get(RecordComponent component, Record record) {
         try {
             return component.getAccessor().invoke(record);

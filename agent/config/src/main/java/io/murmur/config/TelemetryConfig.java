@@ -1,6 +1,7 @@
 package io.murmur.config;
 
 import io.murmur.protocol.wire.CreationContext;
+import io.murmur.telemetry.export.Endpoint;
 import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.trace.FollowSettings;
 
@@ -29,13 +30,15 @@ public record TelemetryConfig(
         double followsPerSecond,
         int followHops)
         implements Config.Section {
+    static final String PORT = "(\\d{1,4}|[1-5]\\d{4}|6[0-4]\\d{3}|65[0-4]\\d\\d|655[0-2]\\d|6553[0-5])";
+    /** An at sign in the path is most likely the end of a password with a slash, which would then be shown. */
+    static final String URL = "https?://([^/?#\\s]*@)?([\\w.-]+|\\[[\\p{XDigit}:.]+])(:" + PORT + ")?(/[^?#@\\s]*)?";
+
     static final TelemetryConfig DEFAULT =
             new TelemetryConfig("", ConfigDuration.parse("10s"), "", "", MetricSet.BASIC, .01, 1, 10, 8);
 
     public TelemetryConfig {
-        Check.that(
-                endpoint.isEmpty() || endpoint.matches("https?://[^/\\s]+\\S*"),
-                "endpoint must be a URL such as http://127.0.0.1:4318");
+        Check.that(endpoint.isEmpty() || endpoint.matches(URL), "endpoint must be a URL such as http://127.0.0.1:4318");
         Check.that(interval.nanos() >= 1_000_000, "interval must be at least 1ms");
         Check.that(spanShare >= 0 && spanShare <= 1, "spanShare must be 0 to 1");
         Check.that(followShare >= 0 && followShare <= 1, "followShare must be 0 to 1");
@@ -51,18 +54,15 @@ public record TelemetryConfig(
         }
     }
 
-    /** Returns whether any exporter is configured. */
-    public boolean enabled() {
-        return !endpoint.isEmpty() || !prometheus.isEmpty() || !configuration.isEmpty();
-    }
-
-    /** Returns whether spans are exported. A Prometheus endpoint serves only metrics. */
-    public boolean traces() {
-        return !endpoint.isEmpty() || !configuration.isEmpty();
+    /** Omits the endpoint's user and password. */
+    @Override
+    public String toString() {
+        return "TelemetryConfig[endpoint=" + Endpoint.withoutCredentials(endpoint) + ", prometheus=" + prometheus
+                + ", configuration=" + configuration + "]";
     }
 
     /** Returns the settings for continuing incoming traces. */
     public FollowSettings following() {
-        return traces() ? new FollowSettings(followShare, followsPerSecond, followHops) : FollowSettings.NONE;
+        return new FollowSettings(followShare, followsPerSecond, followHops);
     }
 }

@@ -2,6 +2,7 @@ package io.murmur.embedded;
 
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
+import io.murmur.config.OtelVariables;
 import io.murmur.config.Setting;
 import io.murmur.config.text.ClosestWord;
 import io.murmur.config.text.ConfigException;
@@ -12,6 +13,7 @@ import io.murmur.sidecar.trust.security.SecretFile;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +35,11 @@ record ApplicationConfig(@Nullable Path file, Map<String, Setting> settings) imp
 
     @Override
     public Config config() throws ConfigException {
-        return ConfigReader.read(ConfigReader.read(Config.DEFAULT, null, DEFAULTS), file, settings);
+        // The other OTEL_* variables configure the application's own export.
+        Map<String, String> resource = new HashMap<>(System.getenv());
+        resource.keySet().retainAll(List.of("OTEL_SERVICE_NAME", "OTEL_RESOURCE_ATTRIBUTES"));
+        return ConfigReader.read(ConfigReader.read(Config.DEFAULT, null, DEFAULTS), file, settings)
+                .with(OtelVariables.of(resource));
     }
 
     @Override

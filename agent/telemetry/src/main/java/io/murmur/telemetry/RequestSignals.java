@@ -236,11 +236,6 @@ public final class RequestSignals {
      */
     private static final TextMapGetter<Headers> GETTER = new TextMapGetter<>() {
         @Override
-        public Iterable<String> keys(Headers headers) {
-            return W3CTraceContextPropagator.getInstance().fields();
-        }
-
-        @Override
         public @Nullable String get(@Nullable Headers headers, String name) {
             List<String> lines = headers == null ? List.of() : headers.values(name);
             return lines.isEmpty() || (lines.size() > 1 && name.equals(PARENT)) ? null : String.join(",", lines);

@@ -228,7 +228,7 @@ final class Features {
                 operations.keys()::ring,
                 store.owner(),
                 admission,
-                telemetry == null ? null : telemetry.ledger(node.config().telemetry()),
+                telemetry == null ? null : telemetry.ledger(),
                 telemetry == null ? FeatureSignals.NONE : telemetry.features());
     }
 

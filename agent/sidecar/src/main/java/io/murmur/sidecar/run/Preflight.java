@@ -3,23 +3,20 @@ package io.murmur.sidecar.run;
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
 import io.murmur.config.Sockets;
+import io.murmur.sidecar.feature.telemetry.Pipelines;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.os.transport.EventLoops;
 import io.murmur.sidecar.trust.access.ServerCertificate;
 import io.murmur.sidecar.trust.access.Tokens;
 import io.murmur.sidecar.trust.authority.AuthorityKey;
 import io.netty.channel.epoll.Epoll;
-import io.opentelemetry.api.incubator.config.DeclarativeConfigException;
-import io.opentelemetry.sdk.autoconfigure.declarativeconfig.DeclarativeConfiguration;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
-import java.util.Objects;
 
 /** Checks whether an agent could start on this machine, without starting it. */
 public final class Preflight {
@@ -66,8 +63,8 @@ public final class Preflight {
         if (!config.security().authority().isEmpty()) {
             AuthorityKey.read(config.security().authority());
         }
-        if (!config.telemetry().configuration().isEmpty()) {
-            checkTelemetry(Path.of(config.telemetry().configuration()));
+        if (config.destinations().enabled()) {
+            Pipelines.check(config);
         }
         config.events()
                 .handlers()
@@ -126,16 +123,6 @@ public final class Preflight {
             return address.resolve().getAddress();
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException(key + ": cannot resolve " + address.host(), e);
-        }
-    }
-
-    private static void checkTelemetry(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            Objects.requireNonNull(DeclarativeConfiguration.parse(in));
-        } catch (IOException e) {
-            throw new IllegalArgumentException("telemetry.configuration: cannot read " + file, e);
-        } catch (DeclarativeConfigException e) {
-            throw new IllegalArgumentException("telemetry.configuration: " + file + ": " + e.getMessage(), e);
         }
     }
 

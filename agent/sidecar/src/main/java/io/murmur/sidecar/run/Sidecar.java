@@ -113,7 +113,7 @@ public final class Sidecar implements AutoCloseable {
         Node node = null;
         Sidecar sidecar = null;
         try {
-            if (config.telemetry().enabled()) {
+            if (config.destinations().enabled()) {
                 telemetry = new AgentTelemetry(config, store.owner().id(), version, troubles);
                 all.addFirst(telemetry); // an event's span must exist before its handlers look for it
             }

@@ -24,9 +24,9 @@ class UnusedFeaturesIT {
     private static final Pattern LEDGER_CLASS = Pattern.compile(
             "^(io\\.murmur\\.(ledger|sidecar\\.feature\\.ledger\\.Ledger(Host|Members|Gossip|Roots)|telemetry\\.(\\w+\\.)?Ledger)|org\\.apache\\.ratis|org\\.slf4j)");
 
-    /** The libraries for a census, for distinct counts, and for post-quantum signatures. */
-    private static final Pattern LIBRARY_CLASS =
-            Pattern.compile("^(supranational|com\\.dynatrace|sun\\.security\\.provider\\.ML_DSA)");
+    /** The libraries for a census, distinct counts, post-quantum signatures and telemetry. */
+    private static final Pattern LIBRARY_CLASS = Pattern.compile(
+            "^(supranational|com\\.dynatrace|sun\\.security\\.provider\\.ML_DSA|io\\.opentelemetry\\.(sdk\\.(?!testing)|exporter)|okhttp3|kotlin)");
 
     @Test
     void aPlainAgentLoadsNeitherTheLedgerNorTheLibrariesOfOtherFeatures(@TempDir Path folder) throws Exception {
@@ -34,6 +34,8 @@ class UnusedFeaturesIT {
         Map<String, String> settings = Map.of(
                 "MURMUR_SECURITY_KEYS",
                 Keyring.generate(new SecureRandom()),
+                "OTEL_SERVICE_NAME",
+                "exports-nothing",
                 "JDK_JAVA_OPTIONS",
                 "-Xlog:class+load:file=classes:none");
         try (Program agent = Launched.start(folder, "ada", settings, "--bind=127.0.0.1:0", "--api=" + api)) {

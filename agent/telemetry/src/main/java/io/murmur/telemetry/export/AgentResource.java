@@ -4,7 +4,12 @@ import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurEntities;
 import io.murmur.telemetry.vocabulary.Vocabulary;
 import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.sdk.autoconfigure.ResourceConfiguration;
+import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
+import io.opentelemetry.sdk.autoconfigure.spi.internal.DefaultConfigProperties;
 import io.opentelemetry.sdk.resources.Resource;
+import java.lang.System.Logger.Level;
+import java.util.Map;
 
 /**
  * The OpenTelemetry resource of an agent's signals. The agent is an instance of the service {@code murmur}.
@@ -21,12 +26,33 @@ public record AgentResource(long id, String name, String swarm, String zone, Str
         this(id, name, swarm, "", version);
     }
 
-    /** Returns the SDK resource. Attributes from environment variables override all but the agent's identity. */
+    /** Returns the SDK resource, with the attributes in the process's environment. */
     public Resource resource() {
-        return resource(ListedAttributes.FROM_ENVIRONMENT);
+        return resource(Inherited.ATTRIBUTES);
     }
 
-    Resource resource(Attributes fromEnvironment) {
+    /** Returns the SDK resource. The attributes in the variables override all but the agent's identity. */
+    Resource resource(Map<String, String> variables) {
+        return resource(attributes(variables));
+    }
+
+    private static Attributes attributes(Map<String, String> variables) {
+        try {
+            return ResourceConfiguration.createEnvironmentResource(DefaultConfigProperties.createFromMap(variables))
+                    .getAttributes();
+        } catch (ConfigurationException _) {
+            System.getLogger(AgentResource.class.getName())
+                    .log(Level.WARNING, "ignoring the variable OTEL_RESOURCE_ATTRIBUTES: expected key=value pairs");
+            return Attributes.empty();
+        }
+    }
+
+    /** Parsed once, because a simulation has a resource for each agent. */
+    private static final class Inherited {
+        static final Attributes ATTRIBUTES = attributes(System.getenv());
+    }
+
+    private Resource resource(Attributes fromEnvironment) {
         return Resource.getDefault()
                 .merge(Resource.create(service()))
                 .merge(Resource.create(fromEnvironment))

@@ -1,61 +1,55 @@
 package io.murmur.telemetry.export;
 
-import java.util.Locale;
-
-/** Receives the outcome of each export. Called on the SDK's threads. */
+/** Receives the outcome of each export, after the SDK's retries. Called on the SDK's threads. */
 public interface ExportListener {
     /** Ignores all outcomes. */
     ExportListener NONE = new ExportListener() {
-        private static final Export IGNORED = new Export() {
-            @Override
-            public void succeeded() {}
-
-            @Override
-            public void failed(boolean rejected, String reason) {}
-        };
+        @Override
+        public void succeeded(Destination destination) {}
 
         @Override
-        public void dropped(long total) {}
+        public void failed(Destination destination, Failure failure) {}
 
         @Override
-        public Export start(Kind kind, int count) {
-            return IGNORED;
-        }
+        public void dropped(long count) {}
     };
 
-    /** A signal type. Each has its own OTLP path. */
+    /** A signal type. */
     enum Kind {
         TRACES,
         METRICS,
-        LOGS;
-
-        /** Returns the path relative to the receiver's base URL. */
-        public String path() {
-            return "/v1/" + name().toLowerCase(Locale.ROOT);
-        }
+        LOGS
     }
-
-    /** Reports how many spans and log records the SDK has dropped from full queues since it started. */
-    void dropped(long total);
 
     /**
-     * Called when an export starts. The export includes the SDK's retries.
+     * Where a signal goes.
      *
-     * @param count how many signals are lost if it fails; 0 for metrics, which are cumulative
+     * @param url has no credentials
      */
-    Export start(Kind kind, int count);
+    record Destination(Kind kind, String url) {}
 
-    /** An export in progress. Exactly one of its methods is called. */
-    interface Export {
-        /** Called when the receiver has accepted the export. */
-        void succeeded();
-
-        /**
-         * Called when the export has failed.
-         *
-         * @param rejected true if the receiver responded with an error, false if it did not respond
-         * @param reason a short human-readable cause
-         */
-        void failed(boolean rejected, String reason);
+    /** How an export failed. */
+    enum Cause {
+        /** The receiver did not respond, or not in time. */
+        UNANSWERED,
+        /** It responded with an error, or accepted only a part. */
+        REJECTED,
+        /** It responded that it has no service for the signal. */
+        UNSUPPORTED
     }
+
+    /**
+     * A failed export.
+     *
+     * @param reason short, human-readable and free of credentials
+     * @param lost how many spans or log records the receiver did not accept
+     */
+    record Failure(Cause cause, String reason, long lost) {}
+
+    void succeeded(Destination destination);
+
+    void failed(Destination destination, Failure failure);
+
+    /** Reports spans and log records that the SDK has dropped from full queues since the last call. */
+    void dropped(long count);
 }

@@ -5,35 +5,25 @@ import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.trace.DerivedIds;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.metrics.MeterProvider;
+import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
+import io.opentelemetry.sdk.autoconfigure.AutoConfiguredOpenTelemetrySdkBuilder;
+import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
 import io.opentelemetry.sdk.common.CompletableResultCode;
-import io.opentelemetry.sdk.common.InternalTelemetryVersion;
-import io.opentelemetry.sdk.logs.SdkLoggerProvider;
-import io.opentelemetry.sdk.logs.SdkLoggerProviderBuilder;
-import io.opentelemetry.sdk.logs.export.BatchLogRecordProcessor;
-import io.opentelemetry.sdk.metrics.SdkMeterProvider;
-import io.opentelemetry.sdk.metrics.SdkMeterProviderBuilder;
 import io.opentelemetry.sdk.metrics.export.MetricProducer;
 import io.opentelemetry.sdk.metrics.export.MetricReader;
-import io.opentelemetry.sdk.metrics.export.PeriodicMetricReader;
 import io.opentelemetry.sdk.resources.Resource;
-import io.opentelemetry.sdk.trace.SdkTracerProvider;
-import io.opentelemetry.sdk.trace.SdkTracerProviderBuilder;
 import io.opentelemetry.sdk.trace.SpanProcessor;
-import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
-import io.opentelemetry.sdk.trace.samplers.Sampler;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
- * An OpenTelemetry SDK that exports batches over OTLP/HTTP on its own threads. Its queues are bounded: if the receiver
- * is slow or down, excess signals are dropped and counted, and the agent never blocks.
+ * An OpenTelemetry SDK that exports batches on its own threads. Its queues are bounded: if the receiver is slow or down,
+ * excess signals are dropped and counted, and the agent never blocks.
  */
 public final class Pipeline implements AutoCloseable {
     /** The cardinality limit of an instrument. The SDK aggregates further series into one overflow series. */
@@ -42,7 +32,9 @@ public final class Pipeline implements AutoCloseable {
     /** How long {@link #close()} waits for the final export. */
     public static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
-    private static final InternalTelemetryVersion SDK_METRICS_VERSION = InternalTelemetryVersion.LATEST;
+    /** The variables of a pipeline without exporters. */
+    private static final Map<String, String> NO_EXPORTERS =
+            Map.of("OTEL_TRACES_EXPORTER", "none", "OTEL_METRICS_EXPORTER", "none", "OTEL_LOGS_EXPORTER", "none");
 
     private final OpenTelemetrySdk sdk;
     private final EmptyHistograms emptyHistograms;
@@ -53,27 +45,29 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /**
-     * Creates a pipeline that exports to an OTLP receiver, to metric readers, or to both.
+     * Creates a pipeline by the SDK's autoconfiguration.
      *
-     * @param settings null if there is no receiver
+     * @param variables the {@code OTEL_*} variables, in place of the process's
+     * @param readers in addition to those of the variables
      * @param set filters the SDK's internal metrics; the agent's own are filtered where they are recorded
-     * @param listener receives the outcome of each export
+     * @throws ConfigurationException if the SDK rejects a variable; the message can hold its value
      */
     public static Pipeline of(
-            @Nullable ExportSettings settings,
+            Map<String, String> variables,
             AgentResource agent,
             List<MetricReader> readers,
             MetricSet set,
-            ExportListener listener) {
+            Components components) {
         EmptyHistograms emptyHistograms = new EmptyHistograms();
-        Optional<Exporters> exporters = Optional.ofNullable(settings).map(given -> new Exporters(given, listener));
-        OpenTelemetrySdk sdk = of(
-                exporters,
-                agent,
-                readers,
-                set,
-                emptyHistograms,
-                meters -> exporters.map(otlp -> batches(otlp.spans(meters), meters)));
+        OpenTelemetrySdk sdk = builder(variables, agent.resource(variables), readers, emptyHistograms, components)
+                .addMeterProviderCustomizer((meters, _) -> {
+                    if (set == MetricSet.BASIC) {
+                        SdkMetrics.restrictToBasic(meters);
+                    }
+                    return meters;
+                })
+                .build()
+                .getOpenTelemetrySdk();
         return new Pipeline(sdk, emptyHistograms);
     }
 
@@ -89,26 +83,9 @@ public final class Pipeline implements AutoCloseable {
      */
     public static Pipeline otlp(
             ExportSettings settings, AgentResource agent, SpanProcessor spans, MetricProducer metrics) {
-        Exporters exporters = new Exporters(settings, ExportListener.NONE);
-        return of(of(Optional.of(exporters), agent, List.of(), MetricSet.ALL, metrics, _ -> Optional.of(spans)));
-    }
-
-    private static OpenTelemetrySdk of(
-            Optional<Exporters> exporters,
-            AgentResource agent,
-            List<MetricReader> readers,
-            MetricSet set,
-            MetricProducer producer,
-            Function<MeterProvider, Optional<SpanProcessor>> spans) {
-        Resource resource = agent.resource();
-        AtomicReference<MeterProvider> known = new AtomicReference<>(MeterProvider.noop());
-        SdkMeterProvider meters = metrics(exporters, resource, readers, set, producer, known);
-        known.set(meters);
-        return OpenTelemetrySdk.builder()
-                .setMeterProvider(meters)
-                .setTracerProvider(traces(resource, meters, spans.apply(meters)))
-                .setLoggerProvider(logs(exporters, resource, meters))
-                .build();
+        Map<String, String> variables = new HashMap<>(settings.variables());
+        variables.put("OTEL_TRACES_EXPORTER", "none");
+        return withProcessor(builder(variables, agent.resource(), List.of(), metrics, Components.PLAIN), spans);
     }
 
     /**
@@ -118,7 +95,37 @@ public final class Pipeline implements AutoCloseable {
      */
     public static Pipeline local(
             AgentResource agent, SpanProcessor spans, MetricProducer metrics, MetricReader reader) {
-        return of(of(Optional.empty(), agent, List.of(reader), MetricSet.ALL, metrics, _ -> Optional.of(spans)));
+        return withProcessor(
+                builder(NO_EXPORTERS, agent.resource(), List.of(reader), metrics, Components.PLAIN), spans);
+    }
+
+    private static Pipeline withProcessor(AutoConfiguredOpenTelemetrySdkBuilder builder, SpanProcessor spans) {
+        return of(builder.addTracerProviderCustomizer((traces, _) -> traces.addSpanProcessor(spans))
+                .build()
+                .getOpenTelemetrySdk());
+    }
+
+    private static AutoConfiguredOpenTelemetrySdkBuilder builder(
+            Map<String, String> variables,
+            Resource resource,
+            List<MetricReader> readers,
+            MetricProducer producer,
+            Components components) {
+        Map<String, String> all = new HashMap<>(variables);
+        all.put("OTEL_TRACES_SAMPLER", "always_on"); // SpanPolicy samples before a span starts
+        all.put("OTEL_EXPERIMENTAL_SDK_TELEMETRY_VERSION", "latest");
+        all.put("OTEL_JAVA_METRICS_CARDINALITY_LIMIT", Integer.toString(SERIES_MAX));
+        return SdkVariables.builder(all, components)
+                .addResourceCustomizer((_, _) -> resource)
+                .addTracerProviderCustomizer((traces, _) -> traces.setIdGenerator(new DerivedIds()))
+                .addSpanExporterCustomizer((exporter, _) -> components.wrap(exporter))
+                .addLogRecordExporterCustomizer((exporter, _) -> components.wrap(exporter))
+                .addMetricExporterCustomizer((exporter, _) -> components.wrap(exporter))
+                .addMetricReaderCustomizer((reader, _) -> components.wrap(reader))
+                .addMeterProviderCustomizer((meters, _) -> {
+                    readers.forEach(reader -> meters.registerMetricReader(components.wrap(reader), _ -> SERIES_MAX));
+                    return meters.registerMetricProducer(producer);
+                });
     }
 
     public OpenTelemetry openTelemetry() {
@@ -163,56 +170,11 @@ public final class Pipeline implements AutoCloseable {
 
     /** Creates an OTLP span exporter that reports neither outcomes nor metrics of its own. */
     public static SpanExporter spanExporter(ExportSettings settings) {
-        return new Exporters(settings, ExportListener.NONE).spans(MeterProvider.noop());
-    }
-
-    private static SpanProcessor batches(SpanExporter spans, MeterProvider meters) {
-        return BatchSpanProcessor.builder(spans)
-                .setMeterProvider(meters)
-                .setInternalTelemetryVersion(SDK_METRICS_VERSION)
-                .build();
-    }
-
-    private static SdkTracerProvider traces(Resource resource, MeterProvider meters, Optional<SpanProcessor> spans) {
-        SdkTracerProviderBuilder builder = SdkTracerProvider.builder()
-                .setResource(resource)
-                .setIdGenerator(new DerivedIds())
-                .setMeterProvider(() -> meters)
-                // SpanPolicy samples before a span starts
-                .setSampler(Sampler.alwaysOn());
-        spans.ifPresent(builder::addSpanProcessor);
-        return builder.build();
-    }
-
-    private static SdkMeterProvider metrics(
-            Optional<Exporters> exporters,
-            Resource resource,
-            List<MetricReader> readers,
-            MetricSet set,
-            MetricProducer producer,
-            AtomicReference<MeterProvider> meters) {
-        SdkMeterProviderBuilder builder =
-                SdkMeterProvider.builder().setResource(resource).registerMetricProducer(producer);
-        readers.forEach(reader -> builder.registerMetricReader(reader, instrument -> SERIES_MAX));
-        exporters.ifPresent(otlp -> builder.registerMetricReader(
-                PeriodicMetricReader.builder(otlp.metrics(meters::get))
-                        .setInterval(otlp.settings().interval())
-                        .setInternalTelemetryVersion(SDK_METRICS_VERSION)
-                        .build(),
-                instrument -> SERIES_MAX));
-        if (set == MetricSet.BASIC) {
-            SdkMetrics.restrictToBasic(builder);
-        }
-        return builder.build();
-    }
-
-    private static SdkLoggerProvider logs(Optional<Exporters> exporters, Resource resource, MeterProvider meters) {
-        SdkLoggerProviderBuilder builder =
-                SdkLoggerProvider.builder().setResource(resource).setMeterProvider(() -> meters);
-        exporters.ifPresent(otlp -> builder.addLogRecordProcessor(BatchLogRecordProcessor.builder(otlp.logs(meters))
-                .setMeterProvider(meters)
-                .setInternalTelemetryVersion(SDK_METRICS_VERSION)
-                .build()));
-        return builder.build();
+        return Components.PLAIN.wrap(OtlpHttpSpanExporter.builder()
+                .setComponentLoader(Components.PLAIN)
+                .setEndpoint(settings.endpoint() + "/v1/traces")
+                .setHeaders(settings::headers)
+                .setMeterProvider(MeterProvider.noop())
+                .build());
     }
 }

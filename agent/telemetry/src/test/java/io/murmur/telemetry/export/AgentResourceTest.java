@@ -2,7 +2,6 @@ package io.murmur.telemetry.export;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.sdk.resources.Resource;
@@ -13,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class AgentResourceTest {
     private static Resource resource(Map<String, String> environment) {
-        return new AgentResource(7, "cup", "kitchen", "1").resource(ListedAttributes.of(environment));
+        return new AgentResource(7, "cup", "kitchen", "1").resource(environment);
     }
 
     private static @Nullable String value(Resource resource, String key) {
@@ -41,8 +40,6 @@ class AgentResourceTest {
 
     @Test
     void aMalformedListIsIgnoredEntirely() {
-        assertThrows(IllegalArgumentException.class, () -> ListedAttributes.parse("a=%zz"));
-        assertThrows(IllegalArgumentException.class, () -> ListedAttributes.parse("just words"));
         assertNull(value(resource(Map.of("OTEL_RESOURCE_ATTRIBUTES", "a=1,b")), "a"));
     }
 

@@ -87,6 +87,6 @@ class PipelineIT {
     private Pipeline pipeline() {
         String endpoint = "http://127.0.0.1:" + server.getAddress().getPort();
         ExportSettings settings = new ExportSettings(endpoint, Map.of(), Duration.ofMinutes(1));
-        return Pipeline.of(settings, AGENT, List.of(), MetricSet.ALL, ExportListener.NONE);
+        return Pipeline.of(settings.variables(), AGENT, List.of(), MetricSet.ALL, Components.PLAIN);
     }
 }

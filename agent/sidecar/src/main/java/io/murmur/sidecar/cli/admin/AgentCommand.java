@@ -214,7 +214,12 @@ public final class AgentCommand implements Callable<Integer> {
             if (file != null) { // the template has no place for a misspelt setting
                 var _ = ConfigReader.read(file.toString(), document, options, System.getenv());
             }
-            return ConfigTemplate.with(document, values);
+            String template = ConfigTemplate.with(document, values);
+            String printed = template.replaceFirst("(?m)^(  endpoint: .https?://)[^/\\n]*@", "$1");
+            if (!printed.equals(template)) {
+                spec.commandLine().getErr().println("murmur: omitting the user and password of telemetry.endpoint");
+            }
+            return printed;
         } catch (ConfigException e) {
             throw invalid(e);
         }
@@ -247,10 +252,10 @@ public final class AgentCommand implements Callable<Integer> {
     private String validate(Config config) throws IOException {
         Config.Security security = config.security();
         boolean keys = !security.keys().isEmpty() || !security.keyFile().isEmpty();
-        ConfigReader.unknownVariables(System.getenv())
-                .forEach((variable, reason) -> spec.commandLine()
-                        .getErr()
-                        .println("murmur: ignoring the variable " + variable + ": " + reason));
+        Map<String, String> ignored = new LinkedHashMap<>(ConfigReader.unknownVariables(System.getenv()));
+        ignored.putAll(config.destinations().ignored());
+        ignored.forEach((variable, reason) ->
+                spec.commandLine().getErr().println("murmur: ignoring the variable " + variable + ": " + reason));
         try {
             Preflight.check(config);
             if (keys) {

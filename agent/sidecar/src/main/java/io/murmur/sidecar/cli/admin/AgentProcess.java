@@ -61,6 +61,7 @@ final class AgentProcess {
         Console console = Console.install(err, config.log());
         try {
             ConfigReader.unknownVariables(System.getenv()).forEach(AgentProcess::warn);
+            config.destinations().ignored().forEach(AgentProcess::warn);
             sidecar = start(config, new AgentSource(loader, devKey, console));
             started.complete(sidecar);
         } finally {

@@ -1,10 +1,8 @@
 package io.murmur.sidecar.feature.telemetry;
 
 import io.murmur.config.Config;
-import io.murmur.config.HostPort;
 import io.murmur.config.TelemetryConfig;
 import io.murmur.protocol.host.Event;
-import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurAttributes.AgentTrouble;
 import io.murmur.sidecar.feature.dns.DnsServer;
 import io.murmur.sidecar.feature.event.Handlers;
@@ -15,7 +13,6 @@ import io.murmur.sidecar.host.node.PatternWatch;
 import io.murmur.sidecar.host.node.View;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
-import io.murmur.sidecar.trust.access.TrustedCertificates;
 import io.murmur.sidecar.trust.security.OpenResult;
 import io.murmur.telemetry.FeatureRecorder;
 import io.murmur.telemetry.FeatureSignals;
@@ -23,9 +20,6 @@ import io.murmur.telemetry.LedgerSignals;
 import io.murmur.telemetry.RequestSignals;
 import io.murmur.telemetry.Telemetry;
 import io.murmur.telemetry.export.AgentResource;
-import io.murmur.telemetry.export.CollectorNames;
-import io.murmur.telemetry.export.ExportListener;
-import io.murmur.telemetry.export.ExportSettings;
 import io.murmur.telemetry.export.Pipeline;
 import io.murmur.telemetry.metric.AgentSnapshot;
 import io.murmur.telemetry.metric.ApplicationCounts;
@@ -37,11 +31,7 @@ import io.murmur.telemetry.trace.SpanPolicy;
 import io.murmur.telemetry.vocabulary.Loss;
 import io.murmur.voting.chain.DecisionView;
 import io.opentelemetry.api.OpenTelemetry;
-import io.opentelemetry.exporter.prometheus.PrometheusHttpServer;
 import io.opentelemetry.instrumentation.runtimetelemetry.RuntimeTelemetry;
-import io.opentelemetry.sdk.metrics.export.MetricReader;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -49,6 +39,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,14 +49,9 @@ import org.jspecify.annotations.Nullable;
  * destination for them.
  */
 public final class AgentTelemetry implements Observer, AutoCloseable {
-    /** The resource attributes that become labels of every series, so that queries can filter by them. */
-    private static final Set<String> RESOURCE_LABELS = Set.of(
-            MurmurAttributes.SWARM_NAME.getKey(),
-            MurmurAttributes.AGENT_ZONE.getKey(),
-            MurmurAttributes.AGENT_NAME.getKey());
-
     private final long agent;
     private final Troubles troubles;
+    private final boolean traces;
     private final Pipeline pipeline;
     private final Telemetry telemetry;
     private final RequestSignals requests;
@@ -80,9 +66,10 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
         String swarm = config.swarm().id();
         AgentResource resource = new AgentResource(
                 agent, Node.name(config), swarm, config.agent().zone(), version);
-        this.pipeline = pipeline(settings, resource, troubles);
-        SpanPolicy policy = settings.traces() ? SpanPolicy.share(settings.spanShare()) : SpanPolicy.off();
-        FollowSettings following = settings.following();
+        this.pipeline = Pipelines.start(config, resource, troubles, UnaryOperator.identity());
+        this.traces = config.destinations().traces();
+        SpanPolicy policy = traces ? SpanPolicy.share(settings.spanShare()) : SpanPolicy.off();
+        FollowSettings following = traces ? settings.following() : FollowSettings.NONE;
         this.telemetry = Telemetry.of(pipeline, settings.metrics(), policy, following, swarm.hashCode());
         telemetry.observeTroubles(() -> kinds(troubles));
         OpenTelemetry openTelemetry = pipeline.openTelemetry();
@@ -91,41 +78,6 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
         HeapGauges heap = settings.metrics() == MetricSet.BASIC ? new HeapGauges(openTelemetry) : null;
         this.closeRuntimeMetrics = heap == null ? RuntimeTelemetry.create(openTelemetry)::close : heap::close;
         this.log = LogBridge.install(openTelemetry);
-    }
-
-    private static Pipeline pipeline(TelemetryConfig settings, AgentResource agent, Troubles troubles) {
-        if (!settings.configuration().isEmpty() || settings.endpoint().startsWith("https:")) {
-            TrustedCertificates.addSystemAuthorities();
-        }
-        if (!settings.configuration().isEmpty()) {
-            return DeclarativePipeline.pipeline(Path.of(settings.configuration()), agent);
-        }
-        ExportSettings export = settings.endpoint().isEmpty()
-                ? null
-                : new ExportSettings(
-                        settings.endpoint(),
-                        Map.of(),
-                        Duration.ofNanos(settings.interval().nanos()));
-        List<MetricReader> readers = settings.prometheus().isEmpty()
-                ? List.of()
-                : List.of(new CollectorNames(
-                        prometheus(HostPort.parse(settings.prometheus()), settings.metrics()), settings.metrics()));
-        ExportListener listener =
-                export == null ? ExportListener.NONE : new ExportHealth(export.endpoint(), troubles, System::nanoTime);
-        return Pipeline.of(export, agent, readers, settings.metrics(), listener);
-    }
-
-    private static MetricReader prometheus(HostPort address, MetricSet set) {
-        try {
-            return PrometheusHttpServer.builder()
-                    .setHost(address.host())
-                    .setPort(address.port())
-                    .setAllowedResourceAttributesFilter(RESOURCE_LABELS::contains)
-                    .setOtelScopeLabelsEnabled(set == MetricSet.ALL)
-                    .build();
-        } catch (UncheckedIOException e) {
-            throw new IllegalArgumentException("telemetry.prometheus: cannot listen on " + address, e);
-        }
     }
 
     /** Returns the instrumentation for API requests. */
@@ -139,8 +91,8 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
     }
 
     /** Creates the instrumentation for the agent's ledger. */
-    public LedgerSignals ledger(TelemetryConfig settings) {
-        return new LedgerSignals(pipeline.openTelemetry(), settings.traces());
+    public LedgerSignals ledger() {
+        return new LedgerSignals(pipeline.openTelemetry(), traces);
     }
 
     /** Starts reporting the node's state, members, lost groups, decisions and swarm patterns. */

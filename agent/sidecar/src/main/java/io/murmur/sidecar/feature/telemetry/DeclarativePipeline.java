@@ -1,132 +1,92 @@
 package io.murmur.sidecar.feature.telemetry;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.murmur.telemetry.export.AgentResource;
-import io.murmur.telemetry.export.ListedAttributes;
+import io.murmur.telemetry.export.Components;
 import io.murmur.telemetry.export.Pipeline;
-import io.murmur.telemetry.trace.DerivedIds;
-import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.incubator.config.DeclarativeConfigException;
-import io.opentelemetry.api.incubator.config.DeclarativeConfigProperties;
-import io.opentelemetry.common.ComponentLoader;
 import io.opentelemetry.sdk.autoconfigure.declarativeconfig.DeclarativeConfiguration;
-import io.opentelemetry.sdk.autoconfigure.declarativeconfig.model.AttributeNameValueModel;
-import io.opentelemetry.sdk.autoconfigure.declarativeconfig.model.IdGeneratorModel;
-import io.opentelemetry.sdk.autoconfigure.declarativeconfig.model.IdGeneratorPropertyModel;
 import io.opentelemetry.sdk.autoconfigure.declarativeconfig.model.OpenTelemetryConfigurationModel;
-import io.opentelemetry.sdk.autoconfigure.declarativeconfig.model.ResourceModel;
-import io.opentelemetry.sdk.autoconfigure.declarativeconfig.model.TracerProviderModel;
-import io.opentelemetry.sdk.autoconfigure.declarativeconfig.model.internal.ExperimentalInstrumentationModel;
-import io.opentelemetry.sdk.autoconfigure.declarativeconfig.model.internal.ExperimentalLanguageSpecificInstrumentationModel;
-import io.opentelemetry.sdk.autoconfigure.declarativeconfig.model.internal.ExperimentalLanguageSpecificInstrumentationPropertyModel;
-import io.opentelemetry.sdk.autoconfigure.spi.internal.ComponentProvider;
-import io.opentelemetry.sdk.trace.IdGenerator;
+import io.opentelemetry.sdk.autoconfigure.declarativeconfig.model.internal.ModelMapper;
+import io.opentelemetry.sdk.autoconfigure.spi.internal.DefaultConfigProperties;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
+import java.util.Map;
+import java.util.Set;
 
 /**
- * Builds a pipeline from an OpenTelemetry declarative configuration file. Adds three things to the file's settings: the
- * agent's resource attributes, derived span ids, and the SDK's internal metrics.
+ * Builds a pipeline from an OpenTelemetry declarative configuration file. Adds to the file's settings the agent's
+ * resource attributes, also as Prometheus labels, derived span ids, and the SDK's internal metrics.
  */
 final class DeclarativePipeline {
-    private static final String IDS = "murmur_derived";
-    private static final String SDK = "otel_sdk";
-
     private DeclarativePipeline() {}
 
     /**
      * Parses the file and starts the SDK that it describes.
      *
-     * @throws IllegalArgumentException if the file is unreadable or invalid
+     * @throws DeclarativeConfigException if the file is invalid
      */
-    static Pipeline pipeline(Path file, AgentResource agent) {
+    static Pipeline pipeline(Path file, AgentResource agent, Components components) throws IOException {
+        OpenTelemetryConfigurationModel parsed;
         try (InputStream in = Files.newInputStream(file)) {
-            OpenTelemetryConfigurationModel model = DeclarativeConfiguration.parse(in);
-            addIdentity(model, agent);
-            deriveIds(model);
-            enableSdkMetrics(model);
-            return Pipeline.of(
-                    DeclarativeConfiguration.create(model, new Components()).getSdk());
-        } catch (IOException e) {
-            throw new IllegalArgumentException("telemetry.configuration: cannot read " + file, e);
-        } catch (DeclarativeConfigException e) {
-            throw new IllegalArgumentException("telemetry.configuration: " + file + ": " + e.getMessage(), e);
+            parsed = DeclarativeConfiguration.parse(in);
         }
+        if (parsed == null) {
+            throw new DeclarativeConfigException("the file is empty");
+        }
+        ObjectNode model = ModelMapper.MAPPER.valueToTree(parsed);
+        addIdentity(model.withObjectProperty("resource"), agent);
+        if (model.get("tracer_provider") instanceof ObjectNode traces) {
+            traces.putObject("id_generator").putObject(DeclarativeComponents.IDS);
+        }
+        model.path("meter_provider").path("readers").forEach(reader -> adapt((ObjectNode) reader));
+        ObjectNode sdk = model.withObjectProperty("instrumentation/development").withObject("/java/otel_sdk");
+        sdk.putIfAbsent("internal_telemetry_version", sdk.textNode("latest"));
+        return Pipeline.of(DeclarativeConfiguration.create(
+                        ModelMapper.MAPPER.convertValue(model, OpenTelemetryConfigurationModel.class),
+                        new DeclarativeComponents(components))
+                .getSdk());
     }
 
-    private static void addIdentity(OpenTelemetryConfigurationModel model, AgentResource agent) {
-        ResourceModel resource = model.getResource() == null ? new ResourceModel() : model.getResource();
+    private static void addIdentity(ObjectNode resource, AgentResource agent) {
         // The file must win, but attributes override attributes_list, so skip the keys that the list sets.
-        Attributes listed = ListedAttributes.parse(Objects.requireNonNullElse(resource.getAttributesList(), ""));
-        List<AttributeNameValueModel> attributes = new ArrayList<>();
+        Set<String> listed = DefaultConfigProperties.createFromMap(Map.of(
+                        "attributes_list", resource.path("attributes_list").asText()))
+                .getMap("attributes_list")
+                .keySet();
+        ArrayNode attributes = resource.withArrayProperty("attributes");
         agent.identity().forEach((key, value) -> {
-            if (listed.asMap().keySet().stream()
-                    .noneMatch(other -> other.getKey().equals(key.getKey()))) {
-                attributes.add(
-                        new AttributeNameValueModel().withName(key.getKey()).withValue(value));
+            if (!listed.contains(key.getKey())) {
+                attributes.insertObject(0).put("name", key.getKey()).put("value", value.toString());
             }
         });
-        if (resource.getAttributes() != null) {
-            attributes.addAll(resource.getAttributes());
-        }
-        model.withResource(resource.withAttributes(attributes));
     }
 
-    private static void deriveIds(OpenTelemetryConfigurationModel model) {
-        TracerProviderModel traces = model.getTracerProvider();
-        if (traces != null) {
-            traces.withIdGenerator(new IdGeneratorModel().withAdditionalProperty(IDS, new IdGeneratorPropertyModel()));
+    /**
+     * Gives a Prometheus reader its labels. Turns a periodic reader into a pull reader with the same exporter, which
+     * {@link DeclarativeComponents} turns back: the SDK has no other way to wrap it.
+     */
+    private static void adapt(ObjectNode reader) {
+        if (reader.path("pull").path("exporter").get("prometheus/development") instanceof ObjectNode prometheus
+                && !prometheus.has("resource_constant_labels")) {
+            Pipelines.RESOURCE_LABELS.forEach(
+                    prometheus.putObject("resource_constant_labels").putArray("included")::add);
         }
-    }
-
-    private static void enableSdkMetrics(OpenTelemetryConfigurationModel model) {
-        ExperimentalInstrumentationModel all = model.getInstrumentationDevelopment() == null
-                ? new ExperimentalInstrumentationModel()
-                : model.getInstrumentationDevelopment();
-        ExperimentalLanguageSpecificInstrumentationModel java =
-                all.getJava() == null ? new ExperimentalLanguageSpecificInstrumentationModel() : all.getJava();
-        if (!java.getAdditionalProperties().containsKey(SDK)) {
-            java.withAdditionalProperty(
-                    SDK,
-                    new ExperimentalLanguageSpecificInstrumentationPropertyModel()
-                            .withAdditionalProperty("internal_telemetry_version", "latest"));
-        }
-        model.withInstrumentationDevelopment(all.withJava(java));
-    }
-
-    /** Loads the components on the class path, plus the id generator. */
-    private static final class Components implements ComponentLoader {
-        private final ComponentLoader classPath =
-                ComponentLoader.forClassLoader(DeclarativePipeline.class.getClassLoader());
-
-        @Override
-        public <T> Iterable<T> load(Class<T> type) {
-            List<T> all = new ArrayList<>(ComponentLoader.loadList(classPath, type));
-            if (type == ComponentProvider.class) {
-                all.add(type.cast(new DerivedIdsProvider()));
+        if (reader.size() == 1 && reader.get("periodic") instanceof ObjectNode periodic) {
+            ObjectNode pull = reader.removeAll().putObject("pull");
+            for (String shared : Set.of("exporter", "cardinality_limits")) {
+                if (periodic.has(shared)) {
+                    pull.set(shared, periodic.remove(shared));
+                }
             }
-            return all;
-        }
-    }
-
-    private static final class DerivedIdsProvider implements ComponentProvider {
-        @Override
-        public Class<IdGenerator> getType() {
-            return IdGenerator.class;
-        }
-
-        @Override
-        public String getName() {
-            return IDS;
-        }
-
-        @Override
-        public Object create(DeclarativeConfigProperties properties) {
-            return new DerivedIds();
+            ObjectNode exporters = pull.withObjectProperty("exporter");
+            for (Map.Entry<String, JsonNode> exporter : Set.copyOf(exporters.properties())) {
+                exporters.withObjectProperty(exporter.getKey()).set(DeclarativeComponents.PERIODIC, periodic);
+            }
         }
     }
 }

@@ -4,106 +4,80 @@ import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.telemetry.export.ExportListener;
 import java.time.Duration;
-import java.util.EnumMap;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.LongSupplier;
-import java.util.logging.Level;
-import java.util.logging.Logger;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
- * Reports an outage of the OTLP receiver as one trouble, however many exports fail. The trouble starts with the first
- * failed export. It ends when a metrics export succeeds and no other signal is being rejected, because only metrics are
- * exported at regular intervals.
+ * Reports failing exports as one trouble, however many there are. It lasts until the last export to every destination
+ * has succeeded.
  */
 final class ExportHealth implements ExportListener {
-    /** Strong references: the JDK drops the level of a logger that has been garbage collected. */
-    private static final List<Logger> SDK_LOGGERS = Stream.of(
-                    "exporter", "sdk.trace.export", "sdk.metrics.export", "sdk.logs.export")
-            .map(part -> Logger.getLogger("io.opentelemetry." + part))
-            .toList();
-
-    /** How long a rejection counts against the receiver. */
-    private static final long REJECTION_TTL_NANOS = Duration.ofMinutes(1).toNanos();
-
-    private final String receiver;
     private final Troubles troubles;
+    private final boolean declarative;
     private final LongSupplier nanos;
-    /** The time of the last rejection of each signal that has not been accepted since. */
-    private final Map<Kind, Long> rejectedNanos = new EnumMap<>(Kind.class);
+    /** The destinations whose last export failed, oldest first. */
+    private final Map<Destination, Failure> failing = new LinkedHashMap<>();
 
-    private boolean down;
     private long sinceNanos;
-    private long lastSuccessNanos;
-    /** Spans and log records in failed exports. */
-    private long undelivered;
-    /** Spans and log records that the SDK dropped because a queue was full. */
-    private long dropped;
-    /** The sum of undelivered and dropped signals when the outage started. */
-    private long lostBefore;
+    /** The spans and log records that were lost since all destinations last worked. */
+    private long lost;
 
-    /** @param receiver the receiver's base URL */
-    ExportHealth(String receiver, Troubles troubles, LongSupplier nanos) {
-        this.receiver = receiver;
+    /** @param declarative whether a file configures the exporters, so that variables have no effect */
+    ExportHealth(Troubles troubles, boolean declarative, LongSupplier nanos) {
         this.troubles = troubles;
+        this.declarative = declarative;
         this.nanos = nanos;
-        this.lastSuccessNanos = nanos.getAsLong();
-        SDK_LOGGERS.forEach(logger -> logger.setLevel(Level.OFF)); // they log a stack trace for each attempt
     }
 
     @Override
-    public synchronized void dropped(long total) {
-        dropped = total;
+    public synchronized void dropped(long count) {
+        lost += count;
     }
 
     @Override
-    public Export start(Kind kind, int count) {
-        long startNanos = nanos.getAsLong();
-        return new Export() {
-            @Override
-            public void succeeded() {
-                ExportHealth.this.succeeded(kind);
-            }
-
-            @Override
-            public void failed(boolean rejected, String reason) {
-                ExportHealth.this.failed(kind, count, startNanos, rejected, reason);
-            }
-        };
+    public synchronized void failed(Destination destination, Failure failure) {
+        if (failing.isEmpty()) {
+            sinceNanos = nanos.getAsLong();
+        }
+        failing.put(destination, failure);
+        lost += failure.lost();
+        raise();
     }
 
-    private synchronized void failed(Kind kind, int count, long startNanos, boolean rejected, String reason) {
-        long before = undelivered + dropped;
-        undelivered += count;
-        if (rejected) {
-            rejectedNanos.put(kind, nanos.getAsLong());
-        } else if (startNanos - lastSuccessNanos < 0) {
-            return; // the export started during an outage that has since ended
+    @Override
+    public synchronized void succeeded(Destination destination) {
+        boolean failed = failing.remove(destination) != null;
+        if (!failing.isEmpty()) {
+            raise();
+            return;
         }
-        if (!down) {
-            down = true;
-            sinceNanos = startNanos;
-            lostBefore = before;
-        }
-        troubles.raise(
-                Trouble.TELEMETRY,
-                "cannot export telemetry to " + receiver + kind.path() + ": " + reason
-                        + ". The agent keeps running and retries");
-    }
-
-    private synchronized void succeeded(Kind kind) {
-        long now = nanos.getAsLong();
-        lastSuccessNanos = now;
-        rejectedNanos.remove(kind);
-        rejectedNanos.values().removeIf(lastNanos -> now - lastNanos > REJECTION_TTL_NANOS);
-        if (down && kind == Kind.METRICS && rejectedNanos.isEmpty()) {
-            down = false;
+        if (failed) {
             troubles.clear(
                     Trouble.TELEMETRY,
-                    "telemetry export to " + receiver + " recovered after " + time(Duration.ofNanos(now - sinceNanos))
-                            + "; " + lost(undelivered + dropped - lostBefore));
+                    "telemetry export to " + destination.url() + " recovered after "
+                            + time(Duration.ofNanos(nanos.getAsLong() - sinceNanos)) + "; " + lost(lost));
         }
+        lost = 0;
+    }
+
+    private void raise() {
+        Map.Entry<Destination, Failure> first = failing.entrySet().iterator().next();
+        String advice = failing.entrySet().stream()
+                .filter(each -> each.getValue().cause() == Cause.UNSUPPORTED)
+                .map(each -> advice(each.getKey().kind()))
+                .collect(Collectors.joining());
+        troubles.raise(
+                Trouble.TELEMETRY,
+                "cannot export telemetry to " + first.getKey().url() + ": "
+                        + first.getValue().reason() + ". The agent keeps running and retries" + advice);
+    }
+
+    private String advice(Kind kind) {
+        return ". If the receiver takes no " + kind.name().toLowerCase(Locale.ROOT)
+                + (declarative ? ", remove their exporter from the file" : ", set OTEL_" + kind + "_EXPORTER=none");
     }
 
     private static String time(Duration time) {

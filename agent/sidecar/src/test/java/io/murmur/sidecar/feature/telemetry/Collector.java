@@ -40,6 +40,10 @@ public final class Collector implements AutoCloseable {
         return "http://127.0.0.1:" + ports.get(0);
     }
 
+    String grpcEndpoint() {
+        return "http://127.0.0.1:" + ports.get(3);
+    }
+
     /** Returns the port that exposes the agents' metrics. */
     public int metricsPort() {
         return ports.get(1);

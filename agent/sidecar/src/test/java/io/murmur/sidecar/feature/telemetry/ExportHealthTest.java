@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.os.health.Troubles.Report;
-import io.murmur.telemetry.export.ExportListener.Export;
+import io.murmur.telemetry.export.ExportListener.Cause;
+import io.murmur.telemetry.export.ExportListener.Destination;
+import io.murmur.telemetry.export.ExportListener.Failure;
 import io.murmur.telemetry.export.ExportListener.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
@@ -26,7 +29,7 @@ class ExportHealthTest {
     private final Troubles troubles = new Troubles();
     private final Lines lines = new Lines();
     private long now = 7;
-    private final ExportHealth health = new ExportHealth(URL, troubles, () -> now);
+    private final ExportHealth health = new ExportHealth(troubles, false, () -> now);
 
     @BeforeEach
     void listen() {
@@ -42,16 +45,16 @@ class ExportHealthTest {
         now += TimeUnit.SECONDS.toNanos(seconds);
     }
 
+    private static Destination destination(Kind kind) {
+        return new Destination(kind, URL + "/v1/" + kind.name().toLowerCase(Locale.ROOT));
+    }
+
     private void accept(Kind kind) {
-        health.start(kind, 10).succeeded();
+        health.succeeded(destination(kind));
     }
 
     private void fail(Kind kind, int count) {
-        health.start(kind, count).failed(false, "connection failed");
-    }
-
-    private void reject(Kind kind, int count) {
-        health.start(kind, count).failed(true, "HTTP status 503");
+        health.failed(destination(kind), new Failure(Cause.UNANSWERED, "connection failed", count));
     }
 
     private List<Trouble> now() {
@@ -64,7 +67,7 @@ class ExportHealthTest {
         accept(Kind.METRICS);
         for (int i = 0; i < 360; i++) {
             fail(Kind.TRACES, 1);
-            health.dropped(5 + i);
+            health.dropped(1);
             fail(Kind.METRICS, 0);
             fail(Kind.LOGS, 2);
             advance(10);
@@ -79,38 +82,31 @@ class ExportHealthTest {
                 List.of(
                         "cannot export telemetry to " + URL
                                 + "/v1/traces: connection failed. The agent keeps running and retries",
-                        "telemetry export to " + URL + " recovered after 60 minutes; " + (360 * 3 + 359)
+                        "telemetry export to " + URL + "/v1/traces recovered after 60 minutes; " + (360 * 3 + 360)
                                 + " spans and log records were lost"),
                 lines.seen);
     }
 
     @Test
-    void acceptedMetricsDoNotEndTheTroubleWhileTracesAreRejected() {
-        reject(Kind.TRACES, 1);
+    void theTroubleLastsWhileAnyDestinationFails() {
+        fail(Kind.TRACES, 1);
+        advance(3_600);
         accept(Kind.METRICS);
         assertEquals(List.of(Trouble.TELEMETRY), now());
         accept(Kind.TRACES);
-        accept(Kind.METRICS);
         assertEquals(List.of(), now());
     }
 
     @Test
-    void aRejectionExpiresAfterAMinute() {
-        reject(Kind.TRACES, 1);
-        advance(61);
-        accept(Kind.METRICS);
-        assertEquals(List.of(), now());
-    }
-
-    @Test
-    void aLateFailureFromAnEndedOutageIsIgnored() {
-        Export late = health.start(Kind.TRACES, 3);
-        fail(Kind.METRICS, 0);
-        advance(5);
-        accept(Kind.METRICS);
-        late.failed(false, "request timed out");
-        assertEquals(List.of(), now());
-        assertEquals(2, lines.seen.size());
+    void theTroubleNamesTheVariableOfEachSignalThatTheReceiverLacks() {
+        for (Kind kind : List.of(Kind.LOGS, Kind.METRICS)) {
+            health.failed(destination(kind), new Failure(Cause.UNSUPPORTED, "HTTP status 404", 0));
+        }
+        assertEquals(
+                "cannot export telemetry to " + URL + "/v1/logs: HTTP status 404. The agent keeps running and retries."
+                        + " If the receiver takes no logs, set OTEL_LOGS_EXPORTER=none."
+                        + " If the receiver takes no metrics, set OTEL_METRICS_EXPORTER=none",
+                troubles.reason(Trouble.TELEMETRY));
     }
 
     /** Captures log messages. */

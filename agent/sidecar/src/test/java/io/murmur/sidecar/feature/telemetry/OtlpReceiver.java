@@ -58,7 +58,9 @@ public final class OtlpReceiver implements AutoCloseable {
         /** Accepts the connection but does not respond. */
         STALL,
         /** Responds with 503. */
-        REJECT
+        REJECT,
+        /** Responds with 404 to metrics and logs. */
+        TRACES_ONLY
     }
 
     /** A span and the id of the agent that exported it. */
@@ -106,6 +108,7 @@ public final class OtlpReceiver implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException {
         byte[] body = exchange.getRequestBody().readAllBytes();
         boolean accepts;
+        int refusal;
         lock.lock();
         try {
             waiting++;
@@ -114,7 +117,10 @@ public final class OtlpReceiver implements AutoCloseable {
                 changed.awaitUninterruptibly();
             }
             waiting--;
-            accepts = mode == Mode.ACCEPT;
+            accepts = mode == Mode.ACCEPT
+                    || (mode == Mode.TRACES_ONLY
+                            && exchange.getRequestURI().getPath().equals("/v1/traces"));
+            refusal = mode == Mode.TRACES_ONLY ? 404 : 503;
             if (accepts) {
                 store(exchange.getRequestURI().getPath(), body);
             }
@@ -122,7 +128,7 @@ public final class OtlpReceiver implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        exchange.sendResponseHeaders(accepts ? 200 : 503, -1);
+        exchange.sendResponseHeaders(accepts ? 200 : refusal, -1);
         exchange.close();
     }
 

@@ -14,7 +14,7 @@ import io.murmur.sidecar.testing.Ports;
 import io.murmur.telemetry.FeatureRecorder;
 import io.murmur.telemetry.Telemetry;
 import io.murmur.telemetry.export.AgentResource;
-import io.murmur.telemetry.export.ExportListener;
+import io.murmur.telemetry.export.Components;
 import io.murmur.telemetry.export.ExportSettings;
 import io.murmur.telemetry.export.Pipeline;
 import io.murmur.telemetry.metric.AgentSnapshot;
@@ -70,7 +70,8 @@ class SeriesIT {
         try (OtlpReceiver receiver = new OtlpReceiver()) {
             ExportSettings settings = new ExportSettings(receiver.endpoint(), Map.of(), Duration.ofMinutes(1));
             AgentResource agent = new AgentResource(7, "cup", "kitchen", "1");
-            try (Pipeline pipeline = Pipeline.of(settings, agent, List.of(reader), MetricSet.ALL, ExportListener.NONE);
+            try (Pipeline pipeline =
+                            Pipeline.of(settings.variables(), agent, List.of(reader), MetricSet.ALL, Components.PLAIN);
                     RuntimeTelemetry _ = RuntimeTelemetry.create(pipeline.openTelemetry())) {
                 System.gc();
                 exercise(pipeline);

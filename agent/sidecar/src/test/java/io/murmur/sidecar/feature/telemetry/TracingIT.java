@@ -202,7 +202,7 @@ class TracingIT {
 
     private static String declaration(String endpoint) {
         return """
-                file_format: "1.1"
+                file_format: "1.2"
                 tracer_provider:
                   processors:
                     - batch:

@@ -1,0 +1,146 @@
+package io.murmur.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.config.text.ConfigException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class OtelVariablesTest {
+    private static final String ENDPOINT = "OTEL_EXPORTER_OTLP_ENDPOINT=http://127.0.0.1:1";
+
+    private static Config read(String yaml, String... variables) throws ConfigException {
+        Map<String, String> environment = new HashMap<>();
+        for (String variable : variables) {
+            String[] parts = variable.split("=", 2);
+            environment.put(parts[0], parts[1]);
+        }
+        return ConfigReader.read("test.yaml", yaml, environment);
+    }
+
+    private static List<String> exported(Config config) {
+        return OtelVariables.SIGNALS.stream()
+                .filter(signal ->
+                        "otlp".equals(config.destinations().variables().get("OTEL_" + signal + "_EXPORTER")))
+                .toList();
+    }
+
+    @Test
+    void aSignalIsExportedOnlyIfItHasAnEndpointOrAnExporter() throws Exception {
+        assertFalse(read("", "OTEL_SERVICE_NAME=otlp", "OTEL_EXPORTER_OTLP_ENDPOINT=")
+                .destinations()
+                .enabled());
+        assertEquals(OtelVariables.SIGNALS, exported(read("", ENDPOINT)));
+        assertEquals(List.of("TRACES"), exported(read("", "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT=http://127.0.0.1:1")));
+        assertEquals(List.of("LOGS"), exported(read("", "OTEL_LOGS_EXPORTER=OTLP")));
+        assertEquals(List.of("TRACES", "LOGS"), exported(read("", ENDPOINT, "OTEL_METRICS_EXPORTER=none")));
+        assertEquals(
+                "localhost:9464",
+                read("", "OTEL_METRICS_EXPORTER=prometheus").destinations().prometheus());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"endpoint: 'http://127.0.0.1:2'", "prometheus: '127.0.0.1:2'", "configuration: otel.yaml"})
+    void aDisabledSdkExportsNothing(String setting) throws Exception {
+        assertFalse(read("telemetry: {" + setting + "}", "OTEL_SDK_DISABLED=True")
+                .destinations()
+                .enabled());
+    }
+
+    @Test
+    void settingsTakePrecedenceEvenAtTheirDefaultValues() throws Exception {
+        Config config = read(
+                "telemetry: {endpoint: 'http://127.0.0.1:2/', interval: 10s}",
+                "MURMUR_TELEMETRY_SPAN_SHARE=0.01",
+                "OTEL_EXPORTER_OTLP_LOGS_ENDPOINT=http://127.0.0.1:1",
+                "OTEL_EXPORTER_OTLP_PROTOCOL=grpc",
+                "OTEL_CONFIG_FILE=otel.yaml",
+                "OTEL_METRIC_EXPORT_INTERVAL=500",
+                "OTEL_TRACES_SAMPLER=always_on");
+
+        Map<String, String> variables = config.destinations().variables();
+        assertEquals("http://127.0.0.1:2", variables.get("OTEL_EXPORTER_OTLP_ENDPOINT"));
+        assertEquals("http/protobuf", variables.get("OTEL_EXPORTER_OTLP_PROTOCOL"));
+        assertEquals("10000000000ns", variables.get("OTEL_METRIC_EXPORT_INTERVAL"));
+        assertEquals(0.01, config.telemetry().spanShare());
+        assertEquals(
+                Set.of("OTEL_EXPORTER_OTLP_LOGS_ENDPOINT", "OTEL_EXPORTER_OTLP_PROTOCOL", "OTEL_CONFIG_FILE"),
+                config.destinations().ignored().keySet());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "always_on, 1, 1",
+        "always_off, 0, 0",
+        "traceidratio, 0.25, 0.25",
+        "parentbased_always_on, 1, 1",
+        "parentbased_always_off, 0, 1",
+        "parentbased_traceidratio, 0.25, 1"
+    })
+    void aSamplerBecomesTwoShares(String sampler, double spanShare, double followShare) throws Exception {
+        TelemetryConfig settings = read("", "OTEL_TRACES_SAMPLER=" + sampler, "OTEL_TRACES_SAMPLER_ARG=0.25")
+                .telemetry();
+        assertEquals(List.of(spanShare, followShare), List.of(settings.spanShare(), settings.followShare()));
+    }
+
+    @Test
+    void aDeclarativeFileReplacesTheOtherVariables() throws Exception {
+        Config config = read("", "OTEL_CONFIG_FILE=otel.yaml", ENDPOINT, "OTEL_TRACES_SAMPLER=always_off");
+        assertEquals(new Destinations("otel.yaml", "", Map.of(), Map.of()), config.destinations());
+        assertEquals(Config.DEFAULT.telemetry(), config.telemetry());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "OTEL_EXPORTER_OTLP_ENDPOINT=user:secret@127.0.0.1:4318",
+                "OTEL_EXPORTER_OTLP_ENDPOINT=http://user:1/secret@127.0.0.1",
+                "OTEL_EXPORTER_OTLP_ENDPOINT=http://127.0.0.1?key=secret",
+                "OTEL_EXPORTER_OTLP_ENDPOINT=http://127.0.0.1:65536",
+                "OTEL_EXPORTER_OTLP_ENDPONT=http://127.0.0.1",
+                "OTEL_EXPORTER_OTLP_HEADERS=Bearer secret",
+                "OTEL_EXPORTER_OTLP_HEADERS=key=secret%",
+                "OTEL_EXPORTER_OTLP_PROTOCOL=http/json",
+                "OTEL_EXPORTER_OTLP_TIMEOUT=-1",
+                "OTEL_TRACES_EXPORTER=zipkin",
+                "OTEL_TRACES_SAMPLER_ARG=1.5",
+                "OTEL_METRIC_EXPORT_INTERVAL=0",
+                "OTEL_RESOURCE_ATTRIBUTES=a=1,b",
+                "OTEL_PROPAGATORS=b3",
+                "OTEL_SDK_DISABLED=yes"
+            })
+    void aWrongVariableIsNamedAndIgnoredButNotRepeated(String variable) throws Exception {
+        Config config = read("", variable, "OTEL_PYTHON_LOG_LEVEL=debug");
+        assertEquals(
+                Set.of(variable.split("=", 2)[0]),
+                config.destinations().ignored().keySet());
+        assertFalse(config.destinations().ignored().toString().contains("secret"));
+        assertEquals(Config.DEFAULT, config);
+    }
+
+    @Test
+    void noTextOfAConfigurationHasItsCredentials() throws Exception {
+        Config config = read(
+                "telemetry: {endpoint: 'http://user:secret@127.0.0.1:2'}",
+                "OTEL_EXPORTER_OTLP_HEADERS=Authorization=Bearer%20secret, a=b");
+        assertTrue(config.destinations().ignored().isEmpty());
+        assertFalse((config + " " + config.destinations()).contains("secret"));
+        ConfigException refusal =
+                assertThrows(ConfigException.class, () -> read("telemetry: {endpoint: 'user:secret@127.0.0.1'}"));
+        assertFalse(String.valueOf(refusal.getMessage()).contains("secret"));
+    }
+
+    @Test
+    void theVariablesAreNotASetting() {
+        assertThrows(ConfigException.class, () -> read("otel: x"));
+    }
+}

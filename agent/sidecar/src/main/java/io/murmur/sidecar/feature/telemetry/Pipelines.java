@@ -1,0 +1,135 @@
+package io.murmur.sidecar.feature.telemetry;
+
+import io.murmur.config.Config;
+import io.murmur.config.Destinations;
+import io.murmur.config.HostPort;
+import io.murmur.schema.MurmurAttributes;
+import io.murmur.sidecar.os.health.Troubles;
+import io.murmur.sidecar.trust.access.TrustedCertificates;
+import io.murmur.telemetry.export.AgentResource;
+import io.murmur.telemetry.export.CollectorNames;
+import io.murmur.telemetry.export.Components;
+import io.murmur.telemetry.export.Pipeline;
+import io.murmur.telemetry.metric.MetricSet;
+import io.opentelemetry.api.incubator.config.DeclarativeConfigException;
+import io.opentelemetry.exporter.prometheus.PrometheusHttpServer;
+import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
+import io.opentelemetry.sdk.metrics.export.MetricReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Builds the pipeline that an agent's settings and {@code OTEL_*} variables describe. */
+public final class Pipelines {
+    /** The resource attributes that become labels of every series, so that queries can filter by them. */
+    static final List<String> RESOURCE_LABELS = List.of(
+            MurmurAttributes.SWARM_NAME.getKey(),
+            MurmurAttributes.AGENT_ZONE.getKey(),
+            MurmurAttributes.AGENT_NAME.getKey());
+
+    /**
+     * These log a stack trace for each failed attempt, and endpoints with their passwords. The references are strong,
+     * because the JDK drops the level of a logger that has been garbage collected.
+     */
+    private static final List<Logger> SDK_LOGGERS = Stream.of(
+                    "exporter",
+                    "sdk.trace.export",
+                    "sdk.metrics.export",
+                    "sdk.logs.export",
+                    "sdk.autoconfigure.AutoConfiguredOpenTelemetrySdkBuilder",
+                    "sdk.autoconfigure.declarativeconfig.DeclarativeConfiguration")
+            .map(part -> Logger.getLogger("io.opentelemetry." + part))
+            .toList();
+
+    private Pipelines() {}
+
+    /**
+     * Starts the pipeline.
+     *
+     * @param readers wraps each metric reader
+     * @throws IllegalArgumentException naming the setting or variable that is wrong
+     */
+    static Pipeline start(Config config, AgentResource agent, Troubles troubles, UnaryOperator<MetricReader> readers) {
+        ExportHealth health =
+                new ExportHealth(troubles, !config.destinations().file().isEmpty(), System::nanoTime);
+        return build(config, agent, new Components(health, readers, TrustedCertificates::addSystemAuthorities));
+    }
+
+    /**
+     * Builds the pipeline and discards it. It neither listens nor sends, so an agent can run beside the check.
+     *
+     * @throws IllegalArgumentException naming the setting or variable that is wrong
+     */
+    public static void check(Config config) {
+        build(config, new AgentResource(1, "check", "check", "0"), Components.dryRun())
+                .close();
+    }
+
+    private static Pipeline build(Config config, AgentResource agent, Components components) {
+        Destinations destinations = config.destinations();
+        MetricSet set = config.telemetry().metrics();
+        SDK_LOGGERS.forEach(logger -> logger.setLevel(Level.OFF));
+        if (!destinations.file().isEmpty()) {
+            String source =
+                    config.telemetry().configuration().isEmpty() ? "OTEL_CONFIG_FILE" : "telemetry.configuration";
+            try {
+                return DeclarativePipeline.pipeline(Path.of(destinations.file()), agent, components);
+            } catch (IOException e) {
+                throw new IllegalArgumentException(source + ": cannot read " + destinations.file(), e);
+            } catch (DeclarativeConfigException | ConfigurationException e) {
+                throw invalid(source + ": " + destinations.file(), e);
+            }
+        }
+        List<MetricReader> readers = destinations.prometheus().isEmpty() || components.isDryRun()
+                ? List.of()
+                : List.of(new CollectorNames(prometheus(config, HostPort.parse(destinations.prometheus())), set));
+        try {
+            return Pipeline.of(destinations.variables(), agent, readers, set, components);
+        } catch (ConfigurationException e) {
+            readers.forEach(MetricReader::shutdown);
+            throw invalid(suspects(config, destinations.variables(), SdkErrors.describe(e)), e);
+        }
+    }
+
+    /** Names the variables behind an error of the SDK. All others have been validated one by one. */
+    private static String suspects(Config config, Map<String, String> variables, String error) {
+        String suffixes = error.contains("header")
+                ? "HEADERS"
+                : error.matches("(?i).*(endpoint|URL).*") ? "ENDPOINT" : "CERTIFICATE|KEY|SIZE";
+        if (suffixes.equals("ENDPOINT") && !config.telemetry().endpoint().isEmpty()) {
+            return "telemetry.endpoint";
+        }
+        return variables.keySet().stream()
+                .filter(name -> name.matches(".*_(" + suffixes + ")"))
+                .sorted()
+                .collect(Collectors.joining(" or "));
+    }
+
+    /** Omits the cause, whose messages can hold credentials. */
+    private static IllegalArgumentException invalid(String source, RuntimeException error) {
+        return new IllegalArgumentException(source + ": " + SdkErrors.describe(error));
+    }
+
+    private static MetricReader prometheus(Config config, HostPort address) {
+        try {
+            return PrometheusHttpServer.builder()
+                    .setHost(address.host())
+                    .setPort(address.port())
+                    .setAllowedResourceAttributesFilter(RESOURCE_LABELS::contains)
+                    .setOtelScopeLabelsEnabled(config.telemetry().metrics() == MetricSet.ALL)
+                    .build();
+        } catch (UncheckedIOException e) {
+            String source = config.telemetry().prometheus().isEmpty()
+                    ? "OTEL_EXPORTER_PROMETHEUS_PORT"
+                    : "telemetry.prometheus";
+            throw new IllegalArgumentException(source + ": cannot listen on " + address, e);
+        }
+    }
+}

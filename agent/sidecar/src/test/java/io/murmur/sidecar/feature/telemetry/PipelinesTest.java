@@ -1,0 +1,132 @@
+package io.murmur.sidecar.feature.telemetry;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.config.Config;
+import io.murmur.config.ConfigReader;
+import io.murmur.sidecar.os.health.Troubles;
+import io.murmur.sidecar.testing.Ports;
+import io.murmur.telemetry.export.AgentResource;
+import io.murmur.telemetry.export.Pipeline;
+import io.opentelemetry.sdk.metrics.export.MetricReader;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PipelinesTest {
+    private static final AgentResource AGENT = new AgentResource(7, "cup", "kitchen", "1");
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    private Config declared(String yaml) throws Exception {
+        Path file = Files.writeString(directory.resolve("otel.yaml"), "file_format: '1.2'\n" + yaml);
+        return ConfigReader.read("test", "", Map.of("OTEL_CONFIG_FILE", file.toString()));
+    }
+
+    private static Pipeline start(Config config) {
+        return Pipelines.start(config, AGENT, new Troubles(), reader -> reader);
+    }
+
+    @Test
+    void theFileOverridesServiceAttributesInEitherForm() throws Exception {
+        try (Pipeline pipeline = start(declared("""
+                resource:
+                  attributes_list: "service.name=listed,k8s.pod.name=cup-0"
+                  attributes: [{name: service.version, value: named}]
+                """))) {
+            String all = pipeline.openTelemetry().toString();
+            assertTrue(all.contains("service.name=\"listed\""), all);
+            assertTrue(all.contains("k8s.pod.name=\"cup-0\""), all);
+            assertTrue(all.contains("service.version=\"named\""), all);
+            assertTrue(all.contains("murmur.agent.id=\"0000000000000007\""), all);
+        }
+    }
+
+    @Test
+    void aDeclaredPrometheusReaderHasTheAgentsLabelsAndCanBeCheckedWhileItRuns() throws Exception {
+        int port = Ports.free(1).getFirst();
+        Config config = declared(
+                "meter_provider: {readers: [{pull: {exporter: {prometheus/development: {host: 127.0.0.1, port: %d}}}}]}"
+                        .formatted(port));
+        try (Pipeline pipeline = start(config)) {
+            pipeline.openTelemetry()
+                    .getMeter("test")
+                    .counterBuilder("cups")
+                    .build()
+                    .add(1);
+            Pipelines.check(config);
+            String series = ObservedSwarm.series(URI.create("http://127.0.0.1:" + port + "/metrics"))
+                    .toString();
+            assertTrue(
+                    series.matches(".*cups_total\\{murmur_agent_name=\"cup\",murmur_agent_zone=[^}]*kitchen.*"),
+                    series);
+        }
+    }
+
+    @Test
+    void everyMetricReaderIsWrapped() throws Exception {
+        Config file = declared("""
+                meter_provider:
+                  readers:
+                    - periodic: {interval: 123456, exporter: {otlp_grpc: {endpoint: "http://127.0.0.1:1"}}}
+                    - pull: {exporter: {prometheus/development: {host: 127.0.0.1, port: 0}}}
+                """);
+        Config variables = ConfigReader.read(
+                "test",
+                "telemetry: {prometheus: '127.0.0.1:0'}",
+                Map.of("OTEL_EXPORTER_OTLP_ENDPOINT", "http://127.0.0.1:1", "OTEL_METRIC_EXPORT_INTERVAL", "123456"));
+        for (Config config : List.of(file, variables)) {
+            List<MetricReader> wrapped = new ArrayList<>();
+            Pipelines.start(config, AGENT, new Troubles(), reader -> {
+                        wrapped.add(reader);
+                        return reader;
+                    })
+                    .close(Duration.ZERO);
+            assertEquals(2, wrapped.size());
+            assertTrue(wrapped.getFirst().toString().contains("intervalNanos=123456000000"), wrapped.toString());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            zipkin: {}                                                | "zipkin"
+            otlp_http: {endpoint: 'user:secret@127.0.0.1'}            | must be a valid URL
+            otlp_http: {endpoint: 'http://user:secret x@127.0.0.1'}   | Invalid endpoint
+            otlp_grpc: {endpoint: 'http://127.0.0.1?secret'}          | must not have a query
+            otlp_http: {headers: [{name: key, value: "secret\\n"}]}   | header
+            otlp_http: {timeout: secret}                              | batch.exporter.otlp_http.timeout
+            otlp_http: {headers_list: 'key=secret' x}                 | line 2
+            """)
+    void theCheckFindsWhatIsWrongWithAFileAndQuotesNoValue(String exporter, String expected) throws Exception {
+        Config config = declared("tracer_provider: {processors: [{batch: {exporter: {" + exporter + "}}}]}");
+        String message = refusal(config);
+        assertTrue(message.startsWith("OTEL_CONFIG_FILE: ") && message.contains(expected), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OTEL_EXPORTER_OTLP_CERTIFICATE, /no/such/file", "OTEL_EXPORTER_OTLP_HEADERS, key=secret%0A"})
+    void theCheckNamesAVariableThatTheSdkRejects(String variable, String value) throws Exception {
+        Map<String, String> variables = Map.of("OTEL_EXPORTER_OTLP_ENDPOINT", "https://127.0.0.1:1", variable, value);
+        String message = refusal(ConfigReader.read("test", "", variables));
+        assertTrue(message.startsWith(variable + ": "), message);
+    }
+
+    private static String refusal(Config config) {
+        String message = String.valueOf(assertThrows(IllegalArgumentException.class, () -> Pipelines.check(config))
+                .getMessage());
+        assertFalse(message.contains("secret") || message.contains("\n"), message);
+        return message;
+    }
+}

@@ -1,0 +1,119 @@
+package io.murmur.telemetry.export;
+
+import io.murmur.telemetry.export.ExportListener.Kind;
+import io.opentelemetry.sdk.common.CompletableResultCode;
+import io.opentelemetry.sdk.common.export.MemoryMode;
+import io.opentelemetry.sdk.logs.data.LogRecordData;
+import io.opentelemetry.sdk.logs.export.LogRecordExporter;
+import io.opentelemetry.sdk.metrics.Aggregation;
+import io.opentelemetry.sdk.metrics.InstrumentType;
+import io.opentelemetry.sdk.metrics.data.AggregationTemporality;
+import io.opentelemetry.sdk.metrics.data.MetricData;
+import io.opentelemetry.sdk.metrics.export.MetricExporter;
+import io.opentelemetry.sdk.trace.data.SpanData;
+import io.opentelemetry.sdk.trace.export.SpanExporter;
+import java.util.Collection;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * What an exporter is sending. Only the exporter knows that, and only its sender sees the response, so the exporter's
+ * wrapper passes it down in a scoped value.
+ *
+ * @param size how many spans or log records are lost if the export fails; 0 for metrics
+ */
+record Batch(Kind kind, int size) {
+    static final ScopedValue<Batch> CURRENT = ScopedValue.newInstance();
+
+    boolean isProbe() {
+        return size == 0 && kind != Kind.METRICS;
+    }
+
+    private CompletableResultCode export(Supplier<CompletableResultCode> export) {
+        return ScopedValue.where(CURRENT, this).call(export::get);
+    }
+
+    record Spans(SpanExporter delegate) implements SpanExporter {
+        @Override
+        public CompletableResultCode export(Collection<SpanData> spans) {
+            return new Batch(Kind.TRACES, spans.size()).export(() -> delegate.export(spans));
+        }
+
+        @Override
+        public CompletableResultCode flush() {
+            return delegate.flush();
+        }
+
+        @Override
+        public CompletableResultCode shutdown() {
+            return delegate.shutdown();
+        }
+    }
+
+    record Logs(LogRecordExporter delegate) implements LogRecordExporter {
+        @Override
+        public CompletableResultCode export(Collection<LogRecordData> logs) {
+            return new Batch(Kind.LOGS, logs.size()).export(() -> delegate.export(logs));
+        }
+
+        @Override
+        public CompletableResultCode flush() {
+            return delegate.flush();
+        }
+
+        @Override
+        public CompletableResultCode shutdown() {
+            return delegate.shutdown();
+        }
+    }
+
+    /** Also reports what the SDK's own metrics count as dropped. */
+    static final class Metrics implements MetricExporter {
+        private final MetricExporter delegate;
+        private final ExportListener listener;
+        private long reported;
+
+        Metrics(MetricExporter delegate, ExportListener listener) {
+            this.delegate = delegate;
+            this.listener = listener;
+        }
+
+        @Override
+        public CompletableResultCode export(Collection<MetricData> metrics) {
+            boolean delta = getAggregationTemporality(InstrumentType.COUNTER) == AggregationTemporality.DELTA;
+            long dropped = Math.max(0, SdkMetrics.dropped(metrics) - (delta ? 0 : reported));
+            reported += dropped;
+            listener.dropped(dropped);
+            // The reader waits only for one interval. Exports to a slow receiver would then pile up, and share the data
+            // that each collection overwrites. The sender has its own deadline.
+            return new Batch(Kind.METRICS, 0)
+                    .export(() -> delegate.export(metrics))
+                    .join(1, TimeUnit.DAYS);
+        }
+
+        @Override
+        public CompletableResultCode flush() {
+            return delegate.flush();
+        }
+
+        @Override
+        public CompletableResultCode shutdown() {
+            return delegate.shutdown();
+        }
+
+        @Override
+        public AggregationTemporality getAggregationTemporality(InstrumentType type) {
+            return delegate.getAggregationTemporality(type);
+        }
+
+        @Override
+        public Aggregation getDefaultAggregation(InstrumentType type) {
+            return delegate.getDefaultAggregation(type);
+        }
+
+        @Override
+        public MemoryMode getMemoryMode() {
+            return delegate.getMemoryMode();
+        }
+    }
+}

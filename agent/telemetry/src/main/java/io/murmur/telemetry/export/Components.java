@@ -1,0 +1,73 @@
+package io.murmur.telemetry.export;
+
+import io.opentelemetry.common.ComponentLoader;
+import io.opentelemetry.sdk.common.export.GrpcSenderProvider;
+import io.opentelemetry.sdk.common.export.HttpSenderProvider;
+import io.opentelemetry.sdk.logs.export.LogRecordExporter;
+import io.opentelemetry.sdk.metrics.export.MetricExporter;
+import io.opentelemetry.sdk.metrics.export.MetricReader;
+import io.opentelemetry.sdk.trace.export.SpanExporter;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.StreamSupport;
+
+/** What a host adds to an SDK, whether variables or a declarative file configure it. */
+public final class Components implements ComponentLoader {
+    /** Reports nothing, and changes no reader. */
+    public static final Components PLAIN = new Components(ExportListener.NONE, UnaryOperator.identity(), () -> {});
+
+    private static final ComponentLoader CLASS_PATH = ComponentLoader.forClassLoader(Components.class.getClassLoader());
+
+    private final Senders senders;
+    private final UnaryOperator<MetricReader> readers;
+
+    /**
+     * @param listener receives the outcome of each export
+     * @param readers wraps each metric reader
+     * @param beforeTls runs before the JVM's default TLS context is read
+     */
+    public Components(ExportListener listener, UnaryOperator<MetricReader> readers, Runnable beforeTls) {
+        this(new Senders(listener, beforeTls, false), readers);
+    }
+
+    private Components(Senders senders, UnaryOperator<MetricReader> readers) {
+        this.senders = senders;
+        this.readers = readers;
+    }
+
+    /** Returns components for checking a configuration. They send nothing. */
+    public static Components dryRun() {
+        return new Components(new Senders(ExportListener.NONE, () -> {}, true), UnaryOperator.identity());
+    }
+
+    public boolean isDryRun() {
+        return senders.dryRun();
+    }
+
+    public MetricReader wrap(MetricReader reader) {
+        return readers.apply(reader);
+    }
+
+    public SpanExporter wrap(SpanExporter exporter) {
+        return new Batch.Spans(exporter);
+    }
+
+    public LogRecordExporter wrap(LogRecordExporter exporter) {
+        return new Batch.Logs(exporter);
+    }
+
+    public MetricExporter wrap(MetricExporter exporter) {
+        return new Batch.Metrics(exporter, senders.listener());
+    }
+
+    /** Loads only the SDK's own services. Those of an application that embeds the agent are meant for its own SDK. */
+    @Override
+    public <T> Iterable<T> load(Class<T> type) {
+        if (type == HttpSenderProvider.class || type == GrpcSenderProvider.class) {
+            return List.of(type.cast(senders));
+        }
+        return StreamSupport.stream(CLASS_PATH.load(type).spliterator(), false)
+                .filter(service -> service.getClass().getName().matches("io\\.opentelemetry\\.(sdk|exporter)\\..*"))
+                .toList();
+    }
+}
