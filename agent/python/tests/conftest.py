@@ -25,7 +25,7 @@ class Swarm:
 
 
 def pytest_configure() -> None:
-    for variable in ("MURMUR_API", "MURMUR_TOKEN", "MURMUR_CA"):
+    for variable in ("MURMUR_API", "MURMUR_TOKEN", "MURMUR_CA", "TRACEPARENT", "TRACESTATE"):
         os.environ.pop(variable, None)
     # Programs that tests start import the checkout's package.
     os.environ["PYTHONPATH"] = str(PROJECT / "src")

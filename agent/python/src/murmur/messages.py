@@ -4,12 +4,13 @@ from dataclasses import dataclass, field
 from typing import Self
 
 from ._clock import now
+from ._trace import Traced
 from ._wire import Document, read_bytes
 from .swarm import Coverage
 
 
 @dataclass(frozen=True, slots=True)
-class Event:
+class Event(Traced):
     """An event. `owner` is the id of the agent that sent it, and `version` is unique among that agent's events."""
 
     name: str
@@ -35,7 +36,7 @@ class Gap:
 
 
 @dataclass(frozen=True, slots=True)
-class Query:
+class Query(Traced):
     """A query to respond to. `timeout` is the number of seconds that were left when the agent passed it on."""
 
     id: str

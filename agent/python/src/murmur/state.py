@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from typing import Generic, Self, TypeAlias, TypeVar
 
+from ._trace import Traced
 from ._wire import Document, read_bytes, read_name
 from .errors import MurmurError
 
@@ -17,14 +18,14 @@ class Snapshot(Generic[T]):
 
 
 @dataclass(frozen=True, slots=True)
-class Put(Generic[T]):
+class Put(Traced, Generic[T]):
     """An item was added or changed."""
 
     item: T
 
 
 @dataclass(frozen=True, slots=True)
-class Delete:
+class Delete(Traced):
     """An item was deleted, or has expired."""
 
     key: str

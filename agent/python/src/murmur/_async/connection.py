@@ -7,6 +7,7 @@ from typing import Literal, TypeAlias
 
 import httpx
 
+from .. import _trace
 from .._clock import Deadline, backoff, now
 from .._endpoint import Endpoint, is_untrusted
 from .._wire import Document, duration, extend, read_document, read_problem
@@ -176,7 +177,7 @@ class AsyncConnection:
         return httpx.Request(
             method,
             endpoint.url,
-            headers=[*endpoint.headers, *length, *headers],
+            headers=[*endpoint.headers, *length, *_trace.headers(), *headers],
             stream=httpx.ByteStream(body),
             extensions={
                 # A raw target is neither parsed nor normalised, so the key ".." arrives as it is.

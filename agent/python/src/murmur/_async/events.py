@@ -60,9 +60,11 @@ class AsyncQueries:
         return AsyncWatch(self._connection, feed)
 
     async def respond(self, query: Query, value: Value) -> bool:
-        """Responds with up to 899 bytes. Returns false if the query has expired."""
+        """Responds with up to 899 bytes, in the query's trace. Returns false if the query has expired."""
         try:
-            await self._connection.send("POST", f"query-responses/{escape(query.id)}", "idempotent", to_bytes(value))
+            with query.trace():
+                target = f"query-responses/{escape(query.id)}"
+                await self._connection.send("POST", target, "idempotent", to_bytes(value))
         except MurmurError as error:
             if error.kind not in ("answered", "query-expired"):
                 raise
@@ -82,8 +84,9 @@ class AsyncQueries:
                     continue
                 started = now()
                 try:
-                    if (value := await handler(received)) is not None:
-                        await self.respond(received, value)
+                    with received.trace():
+                        if (value := await handler(received)) is not None:
+                            await self.respond(received, value)
                 except Exception:
                     _log.exception("could not respond to the query %r", name)
                 finished = now()

@@ -6,6 +6,8 @@ from collections.abc import Awaitable, Callable
 
 import httpx
 
+from .._trace import background
+
 __all__ = ["Background", "Flag", "Semaphore", "finish", "interrupt", "sleep"]
 
 
@@ -21,6 +23,7 @@ class Flag(asyncio.Event):
 class Background:
     def __init__(self, name: str, work: Callable[[], Awaitable[None]]) -> None:
         async def run() -> None:
+            background.set(True)
             await work()
 
         self._task = asyncio.create_task(run(), name=name)

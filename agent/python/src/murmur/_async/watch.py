@@ -4,11 +4,13 @@ import logging
 import os
 from collections import deque
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from typing import Generic, Self, TypeVar
 
 import httpx
 
 from .._clock import Deadline, backoff
+from .._trace import Traced
 from .._wire import Document, EventParser, ServerEvent, extend
 from ..errors import MurmurError, OutcomeUnknown, Unavailable
 from ..state import Change, Snapshot
@@ -20,6 +22,12 @@ T = TypeVar("T")
 
 _log = logging.getLogger("murmur")
 _BUFFERED_ITEMS = 256
+
+
+def _with_context(item: T, event: ServerEvent) -> T:
+    if isinstance(item, Traced) and (traceparent := event.data.get("traceparent")):
+        return replace(item, traceparent=traceparent)
+    return item
 
 
 class AsyncFeed(Generic[T]):
@@ -199,7 +207,7 @@ class AsyncWatch(Generic[T]):
         parser = EventParser()
         async for chunk in response.aiter_raw():
             for event in parser.feed(chunk):
-                self._deliver(await self._feed.handle(event))
+                self._deliver([_with_context(item, event) for item in await self._feed.handle(event)])
                 self._started.set()
                 await self._wait_for_room()
 

@@ -61,9 +61,11 @@ class Queries:
         return Watch(self._connection, feed)
 
     def respond(self, query: Query, value: Value) -> bool:
-        """Responds with up to 899 bytes. Returns false if the query has expired."""
+        """Responds with up to 899 bytes, in the query's trace. Returns false if the query has expired."""
         try:
-            self._connection.send("POST", f"query-responses/{escape(query.id)}", "idempotent", to_bytes(value))
+            with query.trace():
+                target = f"query-responses/{escape(query.id)}"
+                self._connection.send("POST", target, "idempotent", to_bytes(value))
         except MurmurError as error:
             if error.kind not in ("answered", "query-expired"):
                 raise
@@ -83,8 +85,9 @@ class Queries:
                     continue
                 started = now()
                 try:
-                    if (value := handler(received)) is not None:
-                        self.respond(received, value)
+                    with received.trace():
+                        if (value := handler(received)) is not None:
+                            self.respond(received, value)
                 except Exception:
                     _log.exception("could not respond to the query %r", name)
                 finished = now()

@@ -9,6 +9,8 @@ from time import sleep
 
 import httpx
 
+from .._trace import background
+
 __all__ = ["Background", "Flag", "Semaphore", "finish", "interrupt", "sleep"]
 
 
@@ -19,7 +21,11 @@ class Flag(threading.Event):
 
 class Background:
     def __init__(self, name: str, work: Callable[[], None]) -> None:
-        threading.Thread(target=work, name=name, daemon=True).start()
+        def run() -> None:
+            background.set(True)
+            work()
+
+        threading.Thread(target=run, name=name, daemon=True).start()
 
     def stop(self) -> None:
         """Does nothing, because a thread cannot be cancelled. It ends when it sees its owner's flag."""

@@ -9,6 +9,7 @@ import io.murmur.client.common.Coverage;
 import io.murmur.client.common.Watch;
 import io.murmur.client.internal.Connection;
 import io.murmur.client.internal.Request;
+import io.murmur.client.internal.TraceHeaders;
 import io.murmur.client.internal.WatchDecoder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,10 +24,12 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -49,8 +52,16 @@ final class AgentRequests implements Connection {
     private final @Nullable String token;
     private final Retries retries;
     private final Duration idleTimeout;
+    private final Supplier<Map<String, String>> trace;
 
-    private AgentRequests(HttpClient http, String base, @Nullable String token, Retries retries, Duration idleTimeout) {
+    private AgentRequests(
+            HttpClient http,
+            String base,
+            @Nullable String token,
+            Retries retries,
+            Duration idleTimeout,
+            Supplier<Map<String, String>> trace) {
+        this.trace = trace;
         this.retries = retries;
         this.idleTimeout = idleTimeout;
         this.http = http;
@@ -67,7 +78,7 @@ final class AgentRequests implements Connection {
                 || !String.valueOf(uri.getScheme()).matches("https?")) {
             throw new IllegalArgumentException("invalid API address: " + address + ", expected http://host:port");
         }
-        return new AgentRequests(http().build(), uri.toString(), null, Retries.DEFAULT, IDLE_TIMEOUT);
+        return new AgentRequests(http().build(), uri.toString(), null, Retries.DEFAULT, IDLE_TIMEOUT, Map::of);
     }
 
     private static HttpClient.Builder http() {
@@ -78,22 +89,41 @@ final class AgentRequests implements Connection {
     }
 
     AgentRequests with(SSLContext trust) {
-        return new AgentRequests(http().sslContext(trust).build(), base, token, retries, idleTimeout);
+        return new AgentRequests(http().sslContext(trust).build(), base, token, retries, idleTimeout, trace);
     }
 
     AgentRequests with(String bearer) {
-        AgentRequests changed = new AgentRequests(http, base, bearer, retries, idleTimeout);
+        AgentRequests changed = new AgentRequests(http, base, bearer, retries, idleTimeout, trace);
         changed.request("/"); // fails early if the token is not a valid header value
         return changed;
     }
 
     AgentRequests with(Retries changed) {
-        return new AgentRequests(http, base, token, changed, idleTimeout);
+        return new AgentRequests(http, base, token, changed, idleTimeout, trace);
     }
 
     /** @param changed zero for none */
     AgentRequests withIdleTimeout(Duration changed) {
-        return new AgentRequests(http, base, token, retries, changed);
+        return new AgentRequests(http, base, token, retries, changed, trace);
+    }
+
+    /** @param headers returns the trace context of a request that the calling thread is about to send */
+    AgentRequests withTrace(Supplier<Map<String, String>> headers) {
+        return new AgentRequests(http, base, token, retries, idleTimeout, headers);
+    }
+
+    Map<String, String> trace() {
+        return trace.get();
+    }
+
+    @Override
+    public Connection within(String traceparent) {
+        return withTrace(() -> TraceHeaders.within(traceparent, trace()));
+    }
+
+    @Override
+    public AgentRequests untraced() {
+        return withTrace(Map::of);
     }
 
     Duration idleTimeout() {
@@ -147,6 +177,7 @@ final class AgentRequests implements Connection {
 
     HttpRequest.Builder request(String path) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base + path));
+        trace().forEach(request::header);
         return token == null ? request : request.header("Authorization", "Bearer " + token);
     }
 

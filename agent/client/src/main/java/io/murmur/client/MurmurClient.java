@@ -3,6 +3,7 @@ package io.murmur.client;
 import io.murmur.client.aggregate.Aggregates;
 import io.murmur.client.event.Events;
 import io.murmur.client.event.Queries;
+import io.murmur.client.internal.TraceHeaders;
 import io.murmur.client.ledger.Ledger;
 import io.murmur.client.lock.Locks;
 import io.murmur.client.merging.MergingValues;
@@ -12,8 +13,10 @@ import io.murmur.client.service.Tags;
 import io.murmur.client.vote.Votes;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** A client for one agent, usually the local one. It is immutable and thread-safe, and does not need to be closed. */
 public final class MurmurClient {
@@ -28,7 +31,8 @@ public final class MurmurClient {
     /**
      * Creates a client from the same environment variables as the {@code murmur} command. {@code MURMUR_API} is the
      * address, by default {@code http://127.0.0.1:7947}. {@code MURMUR_TOKEN} is an optional token, and
-     * {@code MURMUR_CA} an optional file of CA certificates.
+     * {@code MURMUR_CA} an optional file of CA certificates. Requests continue the trace in {@code TRACEPARENT} and
+     * {@code TRACESTATE}, if there is one.
      *
      * @throws IllegalArgumentException if one of these variables is invalid
      */
@@ -41,6 +45,8 @@ public final class MurmurClient {
         String token = environment.getOrDefault("MURMUR_TOKEN", "");
         String authorities = environment.getOrDefault("MURMUR_CA", "");
         MurmurClient client = at(address.isBlank() ? DEFAULT_ADDRESS : address);
+        Map<String, String> inherited = TraceHeaders.of(environment.get("TRACEPARENT"), environment.get("TRACESTATE"));
+        client = new MurmurClient(client.requests.withTrace(() -> inherited));
         client = token.isBlank() ? client : client.withToken(token);
         return authorities.isBlank() ? client : client.withAuthorities(Path.of(authorities));
     }
@@ -91,6 +97,31 @@ public final class MurmurClient {
             throw new IllegalArgumentException("the timeout must be positive, not " + timeout);
         }
         return new MurmurClient(requests.withIdleTimeout(timeout));
+    }
+
+    /**
+     * Returns a client whose requests carry the caller's W3C trace context.
+     *
+     * @param context runs on the calling thread before each request, and puts {@code traceparent} and perhaps
+     *     {@code tracestate} into the map. Without a valid {@code traceparent}, this client's context applies
+     */
+    public MurmurClient withTraceContext(Consumer<Map<String, String>> context) {
+        return new MurmurClient(requests.withTrace(() -> {
+            Map<String, String> given = new HashMap<>();
+            context.accept(given);
+            Map<String, String> valid = TraceHeaders.of(given.get(TraceHeaders.PARENT), given.get(TraceHeaders.STATE));
+            return valid.isEmpty() ? requests.trace() : valid;
+        }));
+    }
+
+    /**
+     * Returns a client whose requests continue a trace, such as that of {@link SwarmWatch#traceparent}. It is cheap, and
+     * shares this client's connections.
+     *
+     * @param traceparent a W3C {@code traceparent}; an empty or malformed one has no effect
+     */
+    public MurmurClient withTraceparent(String traceparent) {
+        return withTraceContext(headers -> headers.putAll(TraceHeaders.within(traceparent, requests.trace())));
     }
 
     /** Returns the entries that the whole swarm shares. */

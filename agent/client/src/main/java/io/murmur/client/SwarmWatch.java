@@ -43,6 +43,10 @@ public final class SwarmWatch<T> implements Watch<T> {
     private String lastId = "";
     private long backoffMillis = BACKOFF_MILLIS_MIN;
     private @Nullable T next;
+    /** The source of the event that was decoded last, unless the decoder made that up. */
+    private EventReader.@Nullable Frame decoded;
+    /** The source of the event that iteration returned last. */
+    private EventReader.@Nullable Frame returned;
 
     private SwarmWatch(AgentRequests requests, WatchDecoder<T> decoder) {
         this.requests = requests;
@@ -51,7 +55,7 @@ public final class SwarmWatch<T> implements Watch<T> {
 
     /** Connects to the agent. Throws if it is unreachable or rejects the request. */
     static <T> SwarmWatch<T> open(AgentRequests requests, WatchDecoder<T> decoder) {
-        SwarmWatch<T> watch = new SwarmWatch<>(requests, decoder);
+        SwarmWatch<T> watch = new SwarmWatch<>(requests.untraced(), decoder);
         watch.connect();
         if (decoder.awaitsReady() && watch.read(Objects.requireNonNull(watch.events.get())) == null) {
             throw requests.unreachable(new IOException("the stream ended"));
@@ -77,18 +81,26 @@ public final class SwarmWatch<T> implements Watch<T> {
                 if (event == null) {
                     throw new NoSuchElementException("the watch is closed");
                 }
+                returned = decoded;
                 return event;
             }
         };
+    }
+
+    @Override
+    public String traceparent() {
+        return returned == null
+                ? ""
+                : requests.document(returned).path("traceparent").asText();
     }
 
     /** Blocks until the next application event. Returns null once the watch is closed. */
     private @Nullable T await() {
         while (!isClosed()) {
             try {
-                T decoded = advance();
-                if (decoded != null && !isClosed()) {
-                    return decoded;
+                T event = advance();
+                if (event != null && !isClosed()) {
+                    return event;
                 }
             } catch (MurmurException e) {
                 if (e.kind().equals("compacted")) {
@@ -109,7 +121,8 @@ public final class SwarmWatch<T> implements Watch<T> {
             return null;
         }
         T queued = decoder.poll();
-        return queued == null ? decode(read(open)) : queued;
+        decoded = queued == null ? read(open) : null;
+        return queued == null ? decode(decoded) : queued;
     }
 
     private @Nullable T decode(EventReader.@Nullable Frame frame) {

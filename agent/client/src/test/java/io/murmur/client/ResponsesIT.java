@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import io.murmur.client.common.Value;
+import io.murmur.client.event.Query;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -13,8 +15,11 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 class ResponsesIT {
     private final HttpServer server = server();
     private final List<String> tokens = new ArrayList<>();
+    private final List<String> contexts = new CopyOnWriteArrayList<>();
 
     private static HttpServer server() {
         try {
@@ -43,6 +49,8 @@ class ResponsesIT {
     private MurmurClient respondingWith(int status, String type, String body) {
         server.createContext("/", exchange -> {
             tokens.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
+            contexts.add(exchange.getRequestHeaders().getFirst("traceparent") + " "
+                    + exchange.getRequestHeaders().getFirst("tracestate"));
             exchange.getResponseHeaders().set("Content-Type", type);
             byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(status, bytes.length);
@@ -50,6 +58,57 @@ class ResponsesIT {
             exchange.close();
         });
         return MurmurClient.at("http://127.0.0.1:" + server.getAddress().getPort() + "/");
+    }
+
+    private static String parent(int trace, int span) {
+        return "00-%032x-%016x-01".formatted(trace, span);
+    }
+
+    @Test
+    void aRequestCarriesTheCallersContextOrElseThatOfTheEnvironment() {
+        respondingWith(200, "application/json", "{}");
+        Map<String, String> current = new HashMap<>(Map.of("traceparent", parent(2, 2), "tracestate", "c=d"));
+        MurmurClient client = MurmurClient.of(
+                        Map.of("MURMUR_API", "127.0.0.1:" + server.getAddress().getPort(), "TRACEPARENT", parent(1, 1)))
+                .withTraceContext(headers -> headers.putAll(current));
+
+        client.events().send("own", "");
+        client.withTraceparent("").events().send("untraced", "");
+        client.withTraceparent(parent(3, 3)).events().send("continued", "");
+        for (String delivered : List.of(parent(4, 4), parent(2, 5))) {
+            client.queries().respond(new Query("q", "n", Value.of(""), "o", Duration.ZERO, delivered), "");
+        }
+        current.put("traceparent", "malformed");
+        client.events().send("inherited", "");
+
+        String own = parent(2, 2) + " c=d";
+        assertEquals(
+                List.of(own, own, parent(3, 3) + " null", parent(4, 4) + " null", own, parent(1, 1) + " null"),
+                contexts);
+    }
+
+    @Test
+    void aWatchDeliversTheContextOfEachChangeAndIsItselfInNoTrace() {
+        MurmurClient client = respondingWith(200, "text/event-stream", """
+                event: ready
+                data: {}
+
+                event: change
+                data: {"change":"delete","entry":{"key":"k"},"traceparent":"%s"}
+
+                event: change
+                data: {"change":"delete","entry":{"key":"k"}}
+
+                """.formatted(parent(1, 1)));
+        try (SwarmWatch<EntryChange> watch =
+                client.withTraceparent(parent(2, 2)).entries().watch("")) {
+            Iterator<EntryChange> changes = watch.iterator();
+            for (String expected : List.of("", parent(1, 1), "")) {
+                changes.next();
+                assertEquals(expected, watch.traceparent());
+            }
+        }
+        assertEquals(List.of("null null"), contexts);
     }
 
     @Test

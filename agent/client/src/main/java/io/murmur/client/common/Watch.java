@@ -8,6 +8,11 @@ package io.murmur.client.common;
  * @param <T> the type of the events
  */
 public interface Watch<T> extends Iterable<T>, AutoCloseable {
+    /** Returns the W3C trace context of the event that iteration returned last; empty if it is not traced. */
+    default String traceparent() {
+        return "";
+    }
+
     /** Closes the watch, which ends any loop over it. Any thread may call this. */
     @Override
     void close();

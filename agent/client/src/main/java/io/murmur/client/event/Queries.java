@@ -69,11 +69,15 @@ public final class Queries {
         return event.name().equals("query") ? Optional.of(Query.of(event.data())) : Optional.empty();
     }
 
-    /** Responds to a query with up to 899 bytes. Returns false if it has expired, or already has a response. */
+    /**
+     * Responds to a query with up to 899 bytes, in the query's trace. Returns false if it has expired, or already has a
+     * response.
+     */
     public boolean respond(Query query, byte[] value) {
         Request request =
                 Request.post("query-responses", query.id()).withBody(value).tolerating("query-expired", "answered");
-        return !agent.send(request).isMissingNode();
+        Connection traced = query.traceparent().isEmpty() ? agent : agent.within(query.traceparent());
+        return !traced.send(request).isMissingNode();
     }
 
     /** Responds with a string as UTF-8. */

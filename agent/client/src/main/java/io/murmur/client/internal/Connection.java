@@ -17,6 +17,12 @@ public interface Connection {
      */
     JsonNode send(Request request);
 
+    /** Returns a connection whose requests are in a trace, as children of its span or of the caller's span in it. */
+    Connection within(String traceparent);
+
+    /** Returns a connection for background work, which would otherwise extend its creator's trace without end. */
+    Connection untraced();
+
     /** Opens a watch. Throws if the agent is unreachable or rejects it. */
     <T> Watch<T> watch(WatchDecoder<T> decoder);
 

@@ -76,7 +76,7 @@ final class Session {
     private void renew() {
         long sentNanos = System.nanoTime();
         try {
-            if (agent.send(renewal().tolerating("no-session")).isMissingNode()) {
+            if (agent.untraced().send(renewal().tolerating("no-session")).isMissingNode()) {
                 lease.revoked();
             } else {
                 lease.renewed(sentNanos, System.nanoTime());

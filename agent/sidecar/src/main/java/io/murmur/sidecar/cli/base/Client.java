@@ -178,6 +178,7 @@ public final class Client {
     private Response send(
             String method, String path, byte @Nullable [] body, Map<String, String> headers, Duration timeout) {
         Map<String, String> all = new LinkedHashMap<>(headers);
+        all.putAll(TraceVariables.headers(System.getenv()));
         if (!token.isEmpty()) {
             all.put("Authorization", "Bearer " + token);
         }
