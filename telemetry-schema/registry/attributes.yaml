@@ -348,6 +348,11 @@ attributes:
     stability: development
     brief: The ID of the agent that wrote the entry, 64 bits in hexadecimal.
     examples: ["0f3a9c2e11d04b77"]
+  - key: murmur.entry.key
+    type: string
+    stability: development
+    brief: The entry's key without its writers, or the name of its counter, set or map; at most 128 characters.
+    examples: ["config/colour"]
   - key: murmur.entry.version
     type: int
     stability: development
@@ -360,7 +365,7 @@ attributes:
     examples: [0.0123]
   - key: murmur.trace.context.outcome
     stability: development
-    brief: How the agent handled a trace context that arrived with an entry or a write.
+    brief: How the agent handled a trace context that arrived with an entry or a request.
     type:
       members:
         - {id: followed, value: followed, brief: The trace was continued., stability: development}
@@ -458,6 +463,11 @@ attributes:
         - {id: carried, value: carried, brief: It accepted jobs to forward., stability: development}
         - {id: announced, value: announced, brief: It announced entries to some members of its group., stability: development}
         - {id: abandoned, value: abandoned, brief: It abandoned a job that was never acknowledged., stability: development}
+  - key: murmur.gather.child.count
+    type: int
+    stability: development
+    brief: The number of a unit's children that a share of a gather lists.
+    examples: [11]
   - key: murmur.group.id
     type: string
     stability: development

@@ -40,6 +40,13 @@ processors:
       - context: resource
         statements:
           - keep_keys(resource.attributes, ["service.name", "murmur.swarm.name"])
+  # For a pipeline to Jaeger, which labels a span only with its service. Span metrics must not pass through it.
+  transform/agents:
+    error_mode: ignore
+    trace_statements:
+      - context: resource
+        statements:
+          - set(resource.attributes["service.name"], resource.attributes["murmur.agent.name"])
   # The console shows events, warnings and errors. An agent's other log lines duplicate its events.
   filter/console:
     log_conditions:

@@ -137,6 +137,9 @@ public final class MurmurAttributes {
     /** The time from the entry's version timestamp until it was applied, in seconds. */
     public static final AttributeKey<Double> ENTRY_DELAY = AttributeKey.doubleKey("murmur.entry.delay");
 
+    /** The entry's key without its writers, or the name of its counter, set or map; at most 128 characters. */
+    public static final AttributeKey<String> ENTRY_KEY = AttributeKey.stringKey("murmur.entry.key");
+
     /** The ID of the agent that wrote the entry, 64 bits in hexadecimal. */
     public static final AttributeKey<String> ENTRY_OWNER_ID = AttributeKey.stringKey("murmur.entry.owner.id");
 
@@ -160,6 +163,9 @@ public final class MurmurAttributes {
 
     /** The number of facts that were dropped or rewritten. */
     public static final AttributeKey<Long> FACT_COUNT = AttributeKey.longKey("murmur.fact.count");
+
+    /** The number of a unit's children that a share of a gather lists. */
+    public static final AttributeKey<Long> GATHER_CHILD_COUNT = AttributeKey.longKey("murmur.gather.child.count");
 
     /** What a gather asks every group. */
     public static final AttributeKey<String> GATHER_KIND = AttributeKey.stringKey("murmur.gather.kind");
@@ -320,7 +326,7 @@ public final class MurmurAttributes {
     /** The name of the swarm that the agent belongs to. */
     public static final AttributeKey<String> SWARM_NAME = AttributeKey.stringKey("murmur.swarm.name");
 
-    /** How the agent handled a trace context that arrived with an entry or a write. */
+    /** How the agent handled a trace context that arrived with an entry or a request. */
     public static final AttributeKey<String> TRACE_CONTEXT_OUTCOME = AttributeKey.stringKey("murmur.trace.context.outcome");
 
     /** Whether another agent has this agent's identity key. */
@@ -1631,7 +1637,7 @@ public final class MurmurAttributes {
         }
     }
 
-    /** How the agent handled a trace context that arrived with an entry or a write. */
+    /** How the agent handled a trace context that arrived with an entry or a request. */
     public enum TraceContextOutcome {
         /** The trace was continued. */
         FOLLOWED("followed"),
@@ -1933,6 +1939,7 @@ public final class MurmurAttributes {
         static final Attribute ELECTION_STEP = new Attribute(MurmurAttributes.ELECTION_STEP, List.of("asked", "stood", "won", "lease_began", "stepped_down", "handed_over", "followed", "voted", "configured", "removed"), Stability.DEVELOPMENT);
         static final Attribute ELECTION_TERM = new Attribute(MurmurAttributes.ELECTION_TERM, List.of(), Stability.DEVELOPMENT);
         static final Attribute ENTRY_DELAY = new Attribute(MurmurAttributes.ENTRY_DELAY, List.of(), Stability.DEVELOPMENT);
+        static final Attribute ENTRY_KEY = new Attribute(MurmurAttributes.ENTRY_KEY, List.of(), Stability.DEVELOPMENT);
         static final Attribute ENTRY_OWNER_ID = new Attribute(MurmurAttributes.ENTRY_OWNER_ID, List.of(), Stability.DEVELOPMENT);
         static final Attribute ENTRY_VERSION = new Attribute(MurmurAttributes.ENTRY_VERSION, List.of(), Stability.DEVELOPMENT);
         static final Attribute EXCHANGE_AGREEMENT = new Attribute(MurmurAttributes.EXCHANGE_AGREEMENT, List.of("same", "different"), Stability.DEVELOPMENT);
@@ -1941,6 +1948,7 @@ public final class MurmurAttributes {
         static final Attribute EXCHANGE_OUTCOME = new Attribute(MurmurAttributes.EXCHANGE_OUTCOME, List.of("same", "different", "unanswered"), Stability.DEVELOPMENT);
         static final Attribute FACT_ACTION = new Attribute(MurmurAttributes.FACT_ACTION, List.of("dropped", "rewritten"), Stability.DEVELOPMENT);
         static final Attribute FACT_COUNT = new Attribute(MurmurAttributes.FACT_COUNT, List.of(), Stability.DEVELOPMENT);
+        static final Attribute GATHER_CHILD_COUNT = new Attribute(MurmurAttributes.GATHER_CHILD_COUNT, List.of(), Stability.DEVELOPMENT);
         static final Attribute GATHER_KIND = new Attribute(MurmurAttributes.GATHER_KIND, List.of("members", "best", "tally", "holders", "aggregate", "forget", "services", "instances", "other"), Stability.DEVELOPMENT);
         static final Attribute GATHER_OUTCOME = new Attribute(MurmurAttributes.GATHER_OUTCOME, List.of("whole", "partial", "cut_off", "throttled", "too_large"), Stability.DEVELOPMENT);
         static final Attribute GOSSIP_CONTACT_COUNT = new Attribute(MurmurAttributes.GOSSIP_CONTACT_COUNT, List.of(), Stability.DEVELOPMENT);

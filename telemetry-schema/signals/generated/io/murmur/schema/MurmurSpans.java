@@ -17,6 +17,16 @@ public final class MurmurSpans {
             List.of(),
             List.of(new Use(MurmurAttributes.Declared.CLIENT_ADDRESS, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.CLIENT_PORT, Requirement.OPT_IN), new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.HTTP_REQUEST_BODY_SIZE, Requirement.OPT_IN), new Use(MurmurAttributes.Declared.HTTP_REQUEST_METHOD, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.HTTP_REQUEST_METHOD_ORIGINAL, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.HTTP_REQUEST_SIZE, Requirement.OPT_IN), new Use(MurmurAttributes.Declared.HTTP_RESPONSE_BODY_SIZE, Requirement.OPT_IN), new Use(MurmurAttributes.Declared.HTTP_RESPONSE_SIZE, Requirement.OPT_IN), new Use(MurmurAttributes.Declared.HTTP_RESPONSE_STATUS_CODE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.HTTP_ROUTE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.NETWORK_LOCAL_ADDRESS, Requirement.OPT_IN), new Use(MurmurAttributes.Declared.NETWORK_LOCAL_PORT, Requirement.OPT_IN), new Use(MurmurAttributes.Declared.NETWORK_PEER_ADDRESS, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.NETWORK_PEER_PORT, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.NETWORK_PROTOCOL_NAME, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.NETWORK_PROTOCOL_VERSION, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.NETWORK_TRANSPORT, Requirement.OPT_IN), new Use(MurmurAttributes.Declared.SERVER_ADDRESS, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.SERVER_PORT, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.URL_PATH, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.URL_QUERY, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.URL_SCHEME, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.USER_AGENT_ORIGINAL, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.USER_AGENT_SYNTHETIC_TYPE, Requirement.OPT_IN)));
 
+    /** The time from learning of a census until it closes; a child of the span in which the agent learned of it. */
+    public static final Signal.Span CENSUS_INTERNAL = new Signal.Span(
+            "murmur.census.internal",
+            SpanKind.INTERNAL,
+            "census",
+            "The time from learning of a census until it closes; a child of the span in which the agent learned of it.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.CENSUS_OUTCOME, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.QUESTION_ID, Requirement.REQUIRED)));
+
     /** A change in the agent or in its view of the swarm. */
     public static final Signal.Span CHANGE_INTERNAL = new Signal.Span(
             "murmur.change.internal",
@@ -47,6 +57,16 @@ public final class MurmurSpans {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.COUNT_OUTCOME, Requirement.REQUIRED)));
 
+    /** The response to a traced count; a child of the requester's span. */
+    public static final Signal.Span COUNT_SERVER = new Signal.Span(
+            "murmur.count.server",
+            SpanKind.SERVER,
+            "count",
+            "The response to a traced count; a child of the requester's span.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.PEER_ID, Requirement.REQUIRED)));
+
     /** An application's write, which creates an entry. */
     public static final Signal.Span CREATE_PRODUCER = new Signal.Span(
             "murmur.create.producer",
@@ -55,7 +75,7 @@ public final class MurmurSpans {
             "An application's write, which creates an entry.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
-            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.ENTRY_OWNER_ID, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.ENTRY_VERSION, Requirement.CONDITIONALLY_REQUIRED)));
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.ENTRY_KEY, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.ENTRY_OWNER_ID, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.ENTRY_VERSION, Requirement.CONDITIONALLY_REQUIRED)));
 
     /** The time from learning of a question to learning of its result; a child of the span in which the agent learned of the question. */
     public static final Signal.Span DECISION_INTERNAL = new Signal.Span(
@@ -87,12 +107,12 @@ public final class MurmurSpans {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.DNS_NAME, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.DNS_OUTCOME, Requirement.REQUIRED)));
 
-    /** An election that the agent won, from the start of its candidacy. */
+    /** An election that the agent won, from the start of its candidacy. Each member that follows the winner adds a child. */
     public static final Signal.Span ELECTION_INTERNAL = new Signal.Span(
             "murmur.election.internal",
             SpanKind.INTERNAL,
             "election",
-            "An election that the agent won, from the start of its candidacy.",
+            "An election that the agent won, from the start of its candidacy. Each member that follows the winner adds a child.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ELECTION_TERM, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.GROUP_ID, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.GROUP_LEVEL, Requirement.REQUIRED)));
@@ -117,12 +137,12 @@ public final class MurmurSpans {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.EXCHANGE_AGREEMENT, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.EXCHANGE_ID, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.PEER_ID, Requirement.REQUIRED)));
 
-    /** A fetch of a large value from other members. */
+    /** A fetch of a large value from other members; a child of the request that reads it, or else in the trace of its entry. */
     public static final Signal.Span FETCH_CLIENT = new Signal.Span(
             "murmur.fetch.client",
             SpanKind.CLIENT,
             "fetch",
-            "A fetch of a large value from other members.",
+            "A fetch of a large value from other members; a child of the request that reads it, or else in the trace of its entry.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.CONTENT_FETCH_OUTCOME, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.CONTENT_HASH, Requirement.REQUIRED)));
@@ -136,6 +156,26 @@ public final class MurmurSpans {
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.COVERAGE_AGENTS, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.COVERAGE_GROUPS, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.COVERAGE_MISSING_AGENTS, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.COVERAGE_MISSING_GROUPS, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.GATHER_KIND, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.GATHER_OUTCOME, Requirement.REQUIRED)));
+
+    /** The work on a share of a gather, at the agent that covers it; a child of the request for that share. */
+    public static final Signal.Span GATHER_SERVER = new Signal.Span(
+            "murmur.gather.server",
+            SpanKind.SERVER,
+            "gather {murmur.gather.kind}",
+            "The work on a share of a gather, at the agent that covers it; a child of the request for that share.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.COVERAGE_AGENTS, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.COVERAGE_GROUPS, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.COVERAGE_MISSING_GROUPS, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.GATHER_KIND, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.GROUP_ID, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.PEER_ID, Requirement.REQUIRED)));
+
+    /** The request for one group or unit of a gather, or for some children of a unit, with all retries. */
+    public static final Signal.Span GATHER_SHARE_CLIENT = new Signal.Span(
+            "murmur.gather_share.client",
+            SpanKind.CLIENT,
+            "gather share",
+            "The request for one group or unit of a gather, or for some children of a unit, with all retries.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.GATHER_CHILD_COUNT, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.GROUP_ID, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.GROUP_LEVEL, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.PEER_ID, Requirement.CONDITIONALLY_REQUIRED)));
 
     /** The start of a gossip round. */
     public static final Signal.Span GOSSIP_ROUND_INTERNAL = new Signal.Span(
@@ -166,6 +206,16 @@ public final class MurmurSpans {
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.KEYRING_STEP, Requirement.REQUIRED)));
+
+    /** The calls to the ledger's shards for a step of a backup, a restore, an erasure or a snapshot; a child of the request's span. */
+    public static final Signal.Span LEDGER_ADMINISTER_CLIENT = new Signal.Span(
+            "murmur.ledger.administer.client",
+            SpanKind.CLIENT,
+            "administer",
+            "The calls to the ledger's shards for a step of a backup, a restore, an erasure or a snapshot; a child of the request's span.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED)));
 
     /** The application of a request at a replica; a child of the request's span. */
     public static final Signal.Span LEDGER_APPLY_INTERNAL = new Signal.Span(
@@ -207,12 +257,22 @@ public final class MurmurSpans {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.COVERAGE_AGENTS, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.COVERAGE_GROUPS, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.COVERAGE_MISSING_GROUPS, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.LOOKUP_INSTANCE_COUNT, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.LOOKUP_OUTCOME, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.SERVICE_LABEL, Requirement.REQUIRED)));
 
-    /** One agent's step in multicasting updates through the tree: it forwarded, announced or abandoned them. */
+    /** A traced subscription at a leader; a child of the subscriber's span. */
+    public static final Signal.Span LOOKUP_SERVER = new Signal.Span(
+            "murmur.lookup.server",
+            SpanKind.SERVER,
+            "lookup",
+            "A traced subscription at a leader; a child of the subscriber's span.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.PEER_ID, Requirement.REQUIRED)));
+
+    /** One agent's step in multicasting updates through the tree: it forwarded, announced or abandoned them. It is in the trace of one of them. */
     public static final Signal.Span MULTICAST_INTERNAL = new Signal.Span(
             "murmur.multicast.internal",
             SpanKind.INTERNAL,
             "multicast {murmur.multicast.step}",
-            "One agent's step in multicasting updates through the tree: it forwarded, announced or abandoned them.",
+            "One agent's step in multicasting updates through the tree: it forwarded, announced or abandoned them. It is in the trace of one of them.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.GOSSIP_CONTACT_COUNT, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.GOSSIP_ENTRY_COUNT, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.GROUP_LEVEL, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.MULTICAST_STEP, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.PEER_ID, Requirement.CONDITIONALLY_REQUIRED)));
@@ -227,12 +287,12 @@ public final class MurmurSpans {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.PEER_ID, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.PROBE_OUTCOME, Requirement.REQUIRED)));
 
-    /** The validation of a received entry, and its merge if it is new; a child of the span that created the entry, and linked to it. */
+    /** The validation of a received entry, and its merge if it is new; a child of the span that created the entry or passed its context on, and linked to it. */
     public static final Signal.Span PROCESS_CONSUMER = new Signal.Span(
             "murmur.process.consumer",
             SpanKind.CONSUMER,
             "process",
-            "The validation of a received entry, and its merge if it is new; a child of the span that created the entry, and linked to it.",
+            "The validation of a received entry, and its merge if it is new; a child of the span that created the entry or passed its context on, and linked to it.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ENTRY_DELAY, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.ENTRY_OWNER_ID, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.ENTRY_VERSION, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.GOSSIP_HOP_COUNT, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.PEER_ID, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.STATE_MERGE_OUTCOME, Requirement.REQUIRED)));
@@ -287,21 +347,23 @@ public final class MurmurSpans {
             List.of("murmur.agent"),
             List.of());
 
-    /** The agent's vote on a question; a child of the span in which it learned of the question. */
+    /** The agent's vote on a question or census; a child of the traced request that cast it, or else of the span in which the agent learned of the question. */
     public static final Signal.Span VOTE_INTERNAL = new Signal.Span(
             "murmur.vote.internal",
             SpanKind.INTERNAL,
             "vote",
-            "The agent's vote on a question; a child of the span in which it learned of the question.",
+            "The agent's vote on a question or census; a child of the traced request that cast it, or else of the span in which the agent learned of the question.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.QUESTION_ID, Requirement.REQUIRED)));
 
     static final List<Signal.Span> ALL = List.of(
             HTTP_SERVER,
+            CENSUS_INTERNAL,
             CHANGE_INTERNAL,
             CHECK_INTERNAL,
             COUNT_CLIENT,
+            COUNT_SERVER,
             CREATE_PRODUCER,
             DECISION_INTERNAL,
             DELIVER_PRODUCER,
@@ -311,13 +373,17 @@ public final class MurmurSpans {
             EXCHANGE_SERVER,
             FETCH_CLIENT,
             GATHER_CLIENT,
+            GATHER_SERVER,
+            GATHER_SHARE_CLIENT,
             GOSSIP_ROUND_INTERNAL,
             HANDLER_INTERNAL,
             KEYRING_INTERNAL,
+            LEDGER_ADMINISTER_CLIENT,
             LEDGER_APPLY_INTERNAL,
             LEDGER_REPLICATE_INTERNAL,
             LOCK_CLIENT,
             LOOKUP_CLIENT,
+            LOOKUP_SERVER,
             MULTICAST_INTERNAL,
             PROBE_CLIENT,
             PROCESS_CONSUMER,
@@ -337,6 +403,14 @@ public final class MurmurSpans {
                 .setAttribute(MurmurAttributes.HTTP_REQUEST_METHOD, httpRequestMethod)
                 .setAttribute(MurmurAttributes.URL_PATH, urlPath)
                 .setAttribute(MurmurAttributes.URL_SCHEME, urlScheme);
+    }
+
+    /** The time from learning of a census until it closes; a child of the span in which the agent learned of it. Not yet started, so that a parent, links, a time and further attributes can be set. */
+    public static SpanBuilder censusInternal(Tracer tracer, MurmurAttributes.CensusOutcome censusOutcome, String questionId) {
+        return tracer.spanBuilder("census")
+                .setSpanKind(SpanKind.INTERNAL)
+                .setAttribute(MurmurAttributes.CENSUS_OUTCOME, censusOutcome.value())
+                .setAttribute(MurmurAttributes.QUESTION_ID, questionId);
     }
 
     /** A change in the agent or in its view of the swarm. Not yet started, so that a parent, links, a time and further attributes can be set. */
@@ -360,6 +434,13 @@ public final class MurmurSpans {
         return tracer.spanBuilder("count")
                 .setSpanKind(SpanKind.CLIENT)
                 .setAttribute(MurmurAttributes.COUNT_OUTCOME, countOutcome.value());
+    }
+
+    /** The response to a traced count; a child of the requester's span. Not yet started, so that a parent, links, a time and further attributes can be set. */
+    public static SpanBuilder countServer(Tracer tracer, String peerId) {
+        return tracer.spanBuilder("count")
+                .setSpanKind(SpanKind.SERVER)
+                .setAttribute(MurmurAttributes.PEER_ID, peerId);
     }
 
     /** An application's write, which creates an entry. Not yet started, so that a parent, links, a time and further attributes can be set. */
@@ -390,7 +471,7 @@ public final class MurmurSpans {
                 .setAttribute(MurmurAttributes.DNS_OUTCOME, dnsOutcome.value());
     }
 
-    /** An election that the agent won, from the start of its candidacy. Not yet started, so that a parent, links, a time and further attributes can be set. */
+    /** An election that the agent won, from the start of its candidacy. Each member that follows the winner adds a child. Not yet started, so that a parent, links, a time and further attributes can be set. */
     public static SpanBuilder electionInternal(Tracer tracer, long electionTerm, String groupId, long groupLevel) {
         return tracer.spanBuilder("election")
                 .setSpanKind(SpanKind.INTERNAL)
@@ -415,7 +496,7 @@ public final class MurmurSpans {
                 .setAttribute(MurmurAttributes.PEER_ID, peerId);
     }
 
-    /** A fetch of a large value from other members. Not yet started, so that a parent, links, a time and further attributes can be set. */
+    /** A fetch of a large value from other members; a child of the request that reads it, or else in the trace of its entry. Not yet started, so that a parent, links, a time and further attributes can be set. */
     public static SpanBuilder fetchClient(Tracer tracer, MurmurAttributes.ContentFetchOutcome contentFetchOutcome, String contentHash) {
         return tracer.spanBuilder("fetch")
                 .setSpanKind(SpanKind.CLIENT)
@@ -433,6 +514,25 @@ public final class MurmurSpans {
                 .setAttribute(MurmurAttributes.COVERAGE_MISSING_GROUPS, coverageMissingGroups)
                 .setAttribute(MurmurAttributes.GATHER_KIND, gatherKind.value())
                 .setAttribute(MurmurAttributes.GATHER_OUTCOME, gatherOutcome.value());
+    }
+
+    /** The work on a share of a gather, at the agent that covers it; a child of the request for that share. Not yet started, so that a parent, links, a time and further attributes can be set. */
+    public static SpanBuilder gatherServer(Tracer tracer, long coverageAgents, long coverageGroups, long coverageMissingGroups, MurmurAttributes.GatherKind gatherKind, String groupId, String peerId) {
+        return tracer.spanBuilder("gather " + gatherKind.value())
+                .setSpanKind(SpanKind.SERVER)
+                .setAttribute(MurmurAttributes.COVERAGE_AGENTS, coverageAgents)
+                .setAttribute(MurmurAttributes.COVERAGE_GROUPS, coverageGroups)
+                .setAttribute(MurmurAttributes.COVERAGE_MISSING_GROUPS, coverageMissingGroups)
+                .setAttribute(MurmurAttributes.GATHER_KIND, gatherKind.value())
+                .setAttribute(MurmurAttributes.GROUP_ID, groupId)
+                .setAttribute(MurmurAttributes.PEER_ID, peerId);
+    }
+
+    /** The request for one group or unit of a gather, or for some children of a unit, with all retries. Not yet started, so that a parent, links, a time and further attributes can be set. */
+    public static SpanBuilder gatherShareClient(Tracer tracer, long groupLevel) {
+        return tracer.spanBuilder("gather share")
+                .setSpanKind(SpanKind.CLIENT)
+                .setAttribute(MurmurAttributes.GROUP_LEVEL, groupLevel);
     }
 
     /** The start of a gossip round. Not yet started, so that a parent, links, a time and further attributes can be set. */
@@ -456,6 +556,12 @@ public final class MurmurSpans {
         return tracer.spanBuilder("keys " + keyringStep.value())
                 .setSpanKind(SpanKind.INTERNAL)
                 .setAttribute(MurmurAttributes.KEYRING_STEP, keyringStep.value());
+    }
+
+    /** The calls to the ledger's shards for a step of a backup, a restore, an erasure or a snapshot; a child of the request's span. Not yet started, so that a parent, links, a time and further attributes can be set. */
+    public static SpanBuilder ledgerAdministerClient(Tracer tracer) {
+        return tracer.spanBuilder("administer")
+                .setSpanKind(SpanKind.CLIENT);
     }
 
     /** The application of a request at a replica; a child of the request's span. Not yet started, so that a parent, links, a time and further attributes can be set. */
@@ -494,7 +600,14 @@ public final class MurmurSpans {
                 .setAttribute(MurmurAttributes.SERVICE_LABEL, serviceLabel);
     }
 
-    /** One agent's step in multicasting updates through the tree: it forwarded, announced or abandoned them. Not yet started, so that a parent, links, a time and further attributes can be set. */
+    /** A traced subscription at a leader; a child of the subscriber's span. Not yet started, so that a parent, links, a time and further attributes can be set. */
+    public static SpanBuilder lookupServer(Tracer tracer, String peerId) {
+        return tracer.spanBuilder("lookup")
+                .setSpanKind(SpanKind.SERVER)
+                .setAttribute(MurmurAttributes.PEER_ID, peerId);
+    }
+
+    /** One agent's step in multicasting updates through the tree: it forwarded, announced or abandoned them. It is in the trace of one of them. Not yet started, so that a parent, links, a time and further attributes can be set. */
     public static SpanBuilder multicastInternal(Tracer tracer, long gossipEntryCount, MurmurAttributes.MulticastStep multicastStep) {
         return tracer.spanBuilder("multicast " + multicastStep.value())
                 .setSpanKind(SpanKind.INTERNAL)
@@ -510,7 +623,7 @@ public final class MurmurSpans {
                 .setAttribute(MurmurAttributes.PROBE_OUTCOME, probeOutcome.value());
     }
 
-    /** The validation of a received entry, and its merge if it is new; a child of the span that created the entry, and linked to it. Not yet started, so that a parent, links, a time and further attributes can be set. */
+    /** The validation of a received entry, and its merge if it is new; a child of the span that created the entry or passed its context on, and linked to it. Not yet started, so that a parent, links, a time and further attributes can be set. */
     public static SpanBuilder processConsumer(Tracer tracer, String entryOwnerId, long entryVersion, String peerId, MurmurAttributes.StateMergeOutcome stateMergeOutcome) {
         return tracer.spanBuilder("process")
                 .setSpanKind(SpanKind.CONSUMER)
@@ -555,7 +668,7 @@ public final class MurmurSpans {
                 .setSpanKind(SpanKind.INTERNAL);
     }
 
-    /** The agent's vote on a question; a child of the span in which it learned of the question. Not yet started, so that a parent, links, a time and further attributes can be set. */
+    /** The agent's vote on a question or census; a child of the traced request that cast it, or else of the span in which the agent learned of the question. Not yet started, so that a parent, links, a time and further attributes can be set. */
     public static SpanBuilder voteInternal(Tracer tracer, String questionId) {
         return tracer.spanBuilder("vote")
                 .setSpanKind(SpanKind.INTERNAL)

@@ -11,7 +11,6 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.host.TimerKinds;
 import io.murmur.protocol.state.Entry;
-import io.murmur.protocol.wire.CreationContext;
 import org.jspecify.annotations.Nullable;
 
 /** The counters, sets, maps, maxima and minima at one agent. Created when the agent first meets one. */
@@ -46,17 +45,13 @@ public final class MergingValues {
         return parts;
     }
 
-    /**
-     * Changes a set, a map, a maximum or a minimum, or deletes a counter.
-     *
-     * @param context continues a trace at every agent that applies the entries; null if untraced
-     */
-    public ChangeOutcome apply(Agent agent, long nowNanos, ValueChange change, @Nullable CreationContext context) {
+    /** Changes a set, a map, a maximum or a minimum, or deletes a counter. */
+    public ChangeOutcome apply(Agent agent, long nowNanos, ValueChange change) {
         local.now(nowNanos);
         if (change instanceof ValueChange.DeleteCounter) {
             flush(agent, nowNanos);
         }
-        return new ValueWriter(local, agent, parts(), context).apply(change);
+        return new ValueWriter(local, agent, parts()).apply(change);
     }
 
     /** Adds to a counter, as {@link CounterWriter#add} describes. */

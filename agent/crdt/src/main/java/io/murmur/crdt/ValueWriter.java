@@ -13,12 +13,10 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.protocol.wire.CreationContext;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Turns one change into entries, and writes them atomically.
@@ -36,13 +34,11 @@ public final class ValueWriter {
     private final AgentContext local;
     private final Agent agent;
     private final Parts parts;
-    private final @Nullable CreationContext context;
 
-    ValueWriter(AgentContext local, Agent agent, Parts parts, @Nullable CreationContext context) {
+    ValueWriter(AgentContext local, Agent agent, Parts parts) {
         this.local = local;
         this.agent = agent;
         this.parts = parts;
-        this.context = context;
     }
 
     ChangeOutcome apply(ValueChange change) {
@@ -137,7 +133,7 @@ public final class ValueWriter {
     }
 
     private ChangeOutcome write(List<EntryDraft> drafts) {
-        return switch (agent.write(local.nowNanos(), drafts, context)) {
+        return switch (agent.write(local.nowNanos(), drafts)) {
             case BatchOutcome.Written(List<Entry> entries) -> new ChangeOutcome.Written(entries);
             case BatchOutcome.Rejected(WriteRejection reason, int _) -> new ChangeOutcome.Rejected(reason);
         };

@@ -46,7 +46,7 @@ public class TelemetryBench {
     private final Telemetry off = Telemetry.of(sdk, SpanPolicy.off(), 1);
     private final Telemetry all = Telemetry.of(sdk, SpanPolicy.all(), 1);
     private final TraceAdmission admission = new TraceAdmission(FollowSettings.NONE, counts);
-    private final Spans unsampled = new Spans(sdk.getTracer("bench"), SpanPolicy.share(1e-12), 1);
+    private final Spans unsampled = new Spans(sdk.getTracer("bench"), SpanPolicy.share(1e-12), 1, admission);
     private final Event traced = new Event.EntryApplied(
             EventSamples.entry(3, 6), 9, 4, 1_000_000, new CreationContext(1, 2, 3, CreationContext.SAMPLED, 4));
     /** The event types that dominate a run, in roughly their real proportions. */
@@ -88,12 +88,12 @@ public class TelemetryBench {
 
     @Benchmark
     public Object unsampledSpan() {
-        return unsampled.record(7, next, event(), admission);
+        return unsampled.record(7, next, event());
     }
 
     @Benchmark
     public Object contextNotFollowed() {
-        return unsampled.record(7, next++, traced, admission);
+        return unsampled.record(7, next++, traced);
     }
 
     @Benchmark

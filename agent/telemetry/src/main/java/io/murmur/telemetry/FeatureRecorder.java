@@ -125,7 +125,7 @@ public final class FeatureRecorder implements FeatureSignals {
         instruments =
                 new Instruments(Instrumentation.meter(set == MetricSet.ALL ? openTelemetry : OpenTelemetry.noop()));
         tracer = Instrumentation.tracer(openTelemetry);
-        entries = telemetry.entrySpans();
+        entries = telemetry.spans().entries();
         cause = null;
         begun = null;
         sinceNanos = 0;
@@ -223,7 +223,7 @@ public final class FeatureRecorder implements FeatureSignals {
         return run.exitCode() < 0 ? span : span.setAttribute(MurmurAttributes.HANDLER_EXIT_CODE, (long) run.exitCode());
     }
 
-    /** The request and the entry are sampled independently unless the application sent a trace context. */
+    /** The entry may be sampled although its request is not. */
     @Override
     public void queried(QueryOutcome outcome, int responses, long nanos) {
         Context request = ofRequest();
@@ -251,6 +251,11 @@ public final class FeatureRecorder implements FeatureSignals {
         Attributes series = Attributes.of(
                 MurmurAttributes.LOCK_OPERATION, operation.value(), MurmurAttributes.LOCK_OUTCOME, outcome.value());
         instruments.locks.record(nanos / NANOS_PER_SECOND, series, span);
+    }
+
+    @Override
+    public void administered(String error, long nanos) {
+        var _ = trace(ofRequest(), () -> MurmurSpans.ledgerAdministerClient(tracer), error, nanos);
     }
 
     @Override

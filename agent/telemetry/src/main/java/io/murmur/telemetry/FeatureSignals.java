@@ -80,6 +80,9 @@ public interface FeatureSignals {
     /** Records an operation on a lock. Call it on the request's thread. */
     default void locked(LockOperation operation, LockOutcome outcome, String error, long nanos) {}
 
+    /** Records a step of the ledger's administration. Call it on the request's thread. */
+    default void administered(String error, long nanos) {}
+
     /** Records a change of the swarm's keys. Call it on the request's thread. */
     default void keysChanged(KeyringStep step, String error, long nanos) {}
 

@@ -1,15 +1,14 @@
 package io.murmur.telemetry;
 
-import io.murmur.protocol.wire.CreationContext;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.schema.MurmurSpans;
 import io.murmur.telemetry.export.Pipeline;
 import io.murmur.telemetry.metric.EmptyHistograms.Placeholder;
 import io.murmur.telemetry.metric.MetricSet;
-import io.murmur.telemetry.trace.FollowSettings;
+import io.murmur.telemetry.trace.Caller;
+import io.murmur.telemetry.trace.DerivedIds;
 import io.murmur.telemetry.trace.SpanPolicy;
-import io.murmur.telemetry.trace.TokenBucket;
 import io.murmur.telemetry.trace.TraceAdmission;
 import io.murmur.telemetry.vocabulary.Instrumentation;
 import io.opentelemetry.api.OpenTelemetry;
@@ -29,12 +28,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Instruments an agent's API according to OpenTelemetry's HTTP server conventions. Every request is measured. A request
  * without a trace context gets a span if the policy samples it. One with a sampled context gets a span within the
- * limits of {@link FollowSettings}. All requests must start on one thread, but may end on any.
+ * limits of {@link TraceAdmission}. All requests must start on one thread, but may end on any.
  */
 public final class RequestSignals {
     private static final String SCHEME = "http";
@@ -49,7 +49,7 @@ public final class RequestSignals {
 
     private final DoubleHistogram durations;
     private final Tracer tracer;
-    private final Telemetry telemetry;
+    private final TraceAdmission admission;
     private final MetricSet set;
     /**
      * The empty series exported until the first successful request. Null with the full metric set, whose series are not
@@ -57,25 +57,16 @@ public final class RequestSignals {
      */
     private final @Nullable Placeholder placeholder;
 
-    private final long agent;
     private final SpanPolicy policy;
-    private final SpanPolicy followed;
-    private final TokenBucket bucket;
 
     /**
      * Creates the instrumentation.
      *
      * @param set the basic set has no buckets, and distinguishes requests only by error type
-     * @param telemetry the agent's telemetry, which traces the writes that requests cause
+     * @param telemetry the agent's telemetry, which admits the traces of requests
      * @param policy samples the requests that arrive without a trace context
      */
-    public RequestSignals(
-            Pipeline pipeline,
-            MetricSet set,
-            Telemetry telemetry,
-            long agent,
-            SpanPolicy policy,
-            FollowSettings following) {
+    public RequestSignals(Pipeline pipeline, MetricSet set, Telemetry telemetry, SpanPolicy policy) {
         OpenTelemetry openTelemetry = pipeline.openTelemetry();
         this.set = set;
         this.placeholder = set == MetricSet.ALL
@@ -90,11 +81,8 @@ public final class RequestSignals {
                 .setExplicitBucketBoundariesAdvice(set == MetricSet.ALL ? SECONDS : List.of())
                 .build();
         this.tracer = Instrumentation.tracer(openTelemetry);
-        this.telemetry = telemetry;
-        this.agent = agent;
+        this.admission = telemetry.admission();
         this.policy = policy;
-        this.followed = SpanPolicy.share(following.share());
-        this.bucket = new TokenBucket(following.perSecond());
     }
 
     /**
@@ -109,8 +97,22 @@ public final class RequestSignals {
         Context extracted = W3CTraceContextPropagator.getInstance().extract(Context.root(), headers, GETTER);
         SpanContext application = Span.fromContext(extracted).getSpanContext();
         Attributes attributes = attributes(known(method), route);
-        Span span = shouldSample(application) ? startSpan(method, path, query, route, extracted) : null;
-        return new Request(attributes, application, span);
+        boolean writing = !method.equals("GET") && !method.equals("HEAD");
+        if (application.isValid()) {
+            return application.isSampled() && admission.admits(application, writing, nowNanos())
+                    ? new Request(
+                            attributes,
+                            span(method, path, query, route, extracted).startSpan(),
+                            true)
+                    : new Request(attributes, null, false);
+        }
+        long trace = ThreadLocalRandom.current().nextLong();
+        boolean followed = admission.picks(trace);
+        if (!policy.samples(trace) || (followed && writing && !admission.hasRoom(nowNanos()))) {
+            return new Request(attributes, null, false);
+        }
+        SpanBuilder span = span(method, path, query, route, Context.root());
+        return new Request(attributes, DerivedIds.start(span, DerivedIds.root(trace)), followed);
     }
 
     private static String known(String method) {
@@ -138,16 +140,13 @@ public final class RequestSignals {
         return kept.build();
     }
 
-    private boolean shouldSample(SpanContext application) {
-        if (!application.isValid()) {
-            return policy.samples(ThreadLocalRandom.current().nextLong());
-        }
-        return application.isSampled()
-                && followed.samples(TraceAdmission.traceLow(application))
-                && bucket.tryAcquire(System.nanoTime());
+    /** Returns the time by the clock of the agent's events. */
+    private static long nowNanos() {
+        return TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
     }
 
-    private Span startSpan(String method, String path, @Nullable String query, @Nullable String route, Context parent) {
+    private SpanBuilder span(
+            String method, String path, @Nullable String query, @Nullable String route, Context parent) {
         String known = known(method);
         String verb = known.equals(OTHER) ? "HTTP" : known;
         String title = route == null ? verb : verb + " " + route;
@@ -162,36 +161,29 @@ public final class RequestSignals {
         if (query != null) {
             builder.setAttribute(MurmurAttributes.URL_QUERY, query);
         }
-        return builder.startSpan();
+        return builder;
     }
 
     /** A request in progress. */
     public final class Request {
         private final Attributes attributes;
-        private final SpanContext application;
+        private final Context context;
         private final @Nullable Span span;
         private final long startNanos = System.nanoTime();
 
-        private Request(Attributes attributes, SpanContext application, @Nullable Span span) {
+        private Request(Attributes attributes, @Nullable Span span, boolean followed) {
             this.attributes = attributes;
-            this.application = application;
+            this.context = span == null ? Context.root() : Caller.of(span, followed);
             this.span = span;
+        }
+
+        public boolean isSampled() {
+            return span != null;
         }
 
         /** Returns the context in which to handle the request. It contains the request's span, if that is sampled. */
         public Context context() {
-            return span == null ? Context.root() : Context.root().with(span);
-        }
-
-        /**
-         * Returns the creation context for the request's write, or null if the caller's trace is unsampled or over the
-         * limits. Call it on the event loop, immediately before the write.
-         */
-        public @Nullable CreationContext creation(long nowNanos) {
-            if (!application.isValid()) {
-                return null; // traces that the agent samples itself have derived ids
-            }
-            return telemetry.startWrite(span == null ? application : span.getSpanContext(), agent, nowNanos);
+            return context;
         }
 
         /**

@@ -2,7 +2,6 @@ package io.murmur.telemetry;
 
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.pattern.Pattern;
-import io.murmur.protocol.wire.CreationContext;
 import io.murmur.schema.MurmurAttributes.AgentTrouble;
 import io.murmur.schema.MurmurSchema;
 import io.murmur.telemetry.export.Pipeline;
@@ -24,29 +23,25 @@ import io.murmur.telemetry.metric.PassportGauge;
 import io.murmur.telemetry.metric.SdkHistograms;
 import io.murmur.telemetry.metric.SwarmGauges;
 import io.murmur.telemetry.metric.ThreadHistograms;
-import io.murmur.telemetry.trace.EntrySpans;
 import io.murmur.telemetry.trace.FollowSettings;
-import io.murmur.telemetry.trace.QuestionTraces;
 import io.murmur.telemetry.trace.SpanPolicy;
 import io.murmur.telemetry.trace.Spans;
 import io.murmur.telemetry.trace.TraceAdmission;
 import io.murmur.telemetry.vocabulary.Build;
 import io.murmur.telemetry.vocabulary.Instrumentation;
-import io.murmur.voting.chain.DecisionEvent;
 import io.murmur.voting.chain.DecisionView;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.logs.Logger;
 import io.opentelemetry.api.metrics.Meter;
-import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the kernel events of one thread's agents into signals. Counts and measures every event, records a span if the
@@ -59,8 +54,7 @@ import org.jspecify.annotations.Nullable;
 public final class Telemetry implements AutoCloseable {
     private final EventCounts counts;
     private final TraceAdmission admission;
-    private final QuestionTraces questions = new QuestionTraces();
-    private final EntrySpans entries = new EntrySpans();
+    private final Spans spans;
     private final Distributions distributions;
     private final Shared shared;
 
@@ -74,7 +68,7 @@ public final class Telemetry implements AutoCloseable {
             DecisionGauges decisions,
             PassportGauge passport,
             PatternSignals patterns,
-            Spans spans,
+            Function<TraceAdmission, Spans> spans,
             ChangeLogger changeLogger) {
         Shared(OpenTelemetry openTelemetry, MetricSet set, List<EventCounts> perThread, SpanPolicy policy, long seed) {
             Tracer tracer = Instrumentation.tracer(openTelemetry);
@@ -93,7 +87,7 @@ public final class Telemetry implements AutoCloseable {
                     new DecisionGauges(meter),
                     new PassportGauge(meter),
                     new PatternSignals(meter, logger),
-                    new Spans(tracer, policy, seed),
+                    admission -> new Spans(tracer, policy, seed, admission),
                     new ChangeLogger(logger));
         }
     }
@@ -101,6 +95,7 @@ public final class Telemetry implements AutoCloseable {
     private Telemetry(EventCounts counts, TraceAdmission admission, Histograms histograms, Shared shared) {
         this.counts = counts;
         this.admission = admission;
+        this.spans = shared.spans().apply(admission);
         this.distributions = new Distributions(histograms);
         this.shared = shared;
     }
@@ -166,7 +161,7 @@ public final class Telemetry implements AutoCloseable {
         return IntStream.range(0, perThread.size())
                 .mapToObj(thread -> new Telemetry(
                         perThread.get(thread),
-                        new TraceAdmission(FollowSettings.NONE, perThread.get(thread)),
+                        new TraceAdmission(FollowSettings.UNLIMITED, perThread.get(thread)),
                         buckets.get(thread),
                         shared))
                 .toList();
@@ -179,14 +174,7 @@ public final class Telemetry implements AutoCloseable {
      * @param nowNanos the time of the input that caused the event, in nanoseconds since the Unix epoch
      */
     public void record(long agent, long nowNanos, Event event) {
-        Context span = event instanceof DecisionEvent decision
-                ? shared.spans().record(agent, nowNanos, decision, questions)
-                : shared.spans().record(agent, nowNanos, event, admission);
-        if (!span.equals(Context.root())) {
-            questions.recorded(agent, nowNanos, event, span);
-            entries.recorded(event, span);
-        }
-        recordMetricsAndLog(nowNanos, event, span);
+        recordMetricsAndLog(nowNanos, event, spans.record(agent, nowNanos, event));
     }
 
     /** Like {@link #record}, but never records a span, regardless of the policy. */
@@ -209,15 +197,9 @@ public final class Telemetry implements AutoCloseable {
         }
     }
 
-    /**
-     * Returns the creation context for a write that belongs to an application's trace. Call it on the recording thread,
-     * immediately before the write.
-     *
-     * @param parent the parent of the write's span
-     * @return null if the trace is unsampled or over the limits
-     */
-    public @Nullable CreationContext startWrite(SpanContext parent, long agent, long nowNanos) {
-        return admission.startWrite(parent, agent, nowNanos);
+    /** Returns the kernel's tracer. Only the recording thread may use it. */
+    public Spans spans() {
+        return spans;
     }
 
     /** Returns the event counts, to which the host adds its datagrams and bytes. */
@@ -225,8 +207,8 @@ public final class Telemetry implements AutoCloseable {
         return counts;
     }
 
-    EntrySpans entrySpans() {
-        return entries;
+    TraceAdmission admission() {
+        return admission;
     }
 
     /** Dates the log events of all threads this much later, for a host with a simulated clock. */

@@ -10,6 +10,10 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.voting.agreement.QuestionOutcome;
 import io.murmur.voting.agreement.QuestionResult;
+import io.murmur.voting.census.CensusEvent;
+import io.murmur.voting.census.CensusResult;
+import io.murmur.voting.census.proof.CensusQuestion;
+import io.murmur.voting.census.proof.RollHeader;
 import io.murmur.voting.chain.DecisionEvent;
 import io.murmur.voting.chain.DecisionView;
 import io.murmur.voting.chain.DecisionView.Poll;
@@ -53,6 +57,14 @@ final class DecisionSamples {
         return events().stream()
                 .flatMap(event -> Stream.of(questionArrived(), event))
                 .toList();
+    }
+
+    /** Returns the end of a census, after the arrival of an entry with its id. */
+    static List<Event> census() {
+        CensusQuestion asked =
+                new CensusQuestion(new RollHeader(Hash.ZERO, 1, 1, Bytes.NONE), EventSamples.PEER, 1, TEXT);
+        CensusResult result = new CensusResult(CensusResult.Stage.CERTIFIED, 1, List.of(1L, 0L, 0L));
+        return List.of(questionArrived(), new CensusEvent.Closed(QUESTION, asked, result));
     }
 
     static List<Event> events() {

@@ -2,6 +2,7 @@ package io.murmur.telemetry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.state.Entry;
@@ -9,6 +10,7 @@ import io.murmur.schema.MurmurAttributes.AggregateOperation;
 import io.murmur.schema.MurmurAttributes.CensusOutcome;
 import io.murmur.schema.MurmurAttributes.CensusRejection;
 import io.murmur.schema.MurmurAttributes.CheckKind;
+import io.murmur.schema.MurmurAttributes.DnsOutcome;
 import io.murmur.schema.MurmurAttributes.HandlerTrigger;
 import io.murmur.schema.MurmurAttributes.KeyringStep;
 import io.murmur.schema.MurmurAttributes.LockOperation;
@@ -17,6 +19,7 @@ import io.murmur.schema.MurmurAttributes.MergingKind;
 import io.murmur.schema.MurmurAttributes.MergingOutcome;
 import io.murmur.schema.MurmurAttributes.QueryOutcome;
 import io.murmur.schema.MurmurAttributes.QueryResponder;
+import io.murmur.schema.MurmurAttributes.StreamKind;
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.schema.Signal;
 import io.murmur.schema.testing.LiveCheck;
@@ -31,6 +34,7 @@ import io.opentelemetry.api.trace.TraceState;
 import io.opentelemetry.context.Scope;
 import io.opentelemetry.sdk.metrics.data.HistogramPointData;
 import io.opentelemetry.sdk.trace.data.SpanData;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -70,6 +74,8 @@ class FeatureRecorderTest {
                 Stream.of(MergingOutcome.values()).forEach(outcome -> signals.merged(kind, outcome));
             }
             signals.keysChanged(KeyringStep.USE, "cut", NANOS);
+            signals.administered("unavailable", NANOS);
+            signals.begin().resolved(DnsOutcome.FOUND, "web.service.murmur.");
         }
     }
 
@@ -139,6 +145,28 @@ class FeatureRecorderTest {
             named("query")
                     .forEach(span ->
                             assertEquals(create, span.getLinks().getFirst().getSpanContext()));
+        }
+    }
+
+    @Test
+    void aDeliveryAndAHandlerHandOutTheContextOfTheirOwnSpans() {
+        try (Telemetry telemetry = telemetry(SpanPolicy.all())) {
+            Entry entry = EventSamples.entry(1, 99);
+            telemetry.record(1, 1, new Event.EntryWritten(entry));
+            FeatureSignals signals = signals(telemetry, MetricSet.ALL, SpanPolicy.all());
+            String delivered = signals.causedBy(entry).delivered(StreamKind.WATCH);
+            FeatureSignals handler = signals.causedBy(entry).begin();
+            String inherited = handler.traceparent();
+            handler.handled(HandlerTrigger.EVENT, HandlerRun.exited(0), NANOS);
+
+            assertEquals(
+                    Arrays.asList(delivered, inherited),
+                    live.spans().stream()
+                            .skip(1)
+                            .map(span -> "00-" + span.getTraceId() + "-" + span.getSpanId() + "-01")
+                            .toList());
+            assertNull(signals.causedBy(EventSamples.entry(1, 100)).delivered(StreamKind.WATCH));
+            assertNull(signals.causedBy(EventSamples.entry(1, 100)).begin().traceparent());
         }
     }
 

@@ -21,6 +21,7 @@ import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -51,7 +52,7 @@ class FollowingProperties {
     void forgedFlagsCannotExceedTheRateLimit(
             @ForAll long seed,
             @ForAll @DoubleRange(max = 1) double share,
-            @ForAll @DoubleRange(max = 50) double perSecond,
+            @ForAll @DoubleRange(max = 2) double perSecond,
             @ForAll @IntRange(min = 1, max = 20_000) int perSecondForged) {
         SeededRandom random = new SeededRandom(seed);
         EventCounts counts = new EventCounts();
@@ -66,24 +67,27 @@ class FollowingProperties {
                 followed.add(now);
             }
         }
-        double burst = perSecond == 0 ? 0 : Math.max(1, perSecond);
+        double ceiling = TraceAdmission.CEILING * perSecond;
+        double burst = perSecond == 0 ? 0 : Math.max(1, ceiling);
         for (int first = 0; first < followed.size(); first++) {
             for (int last = first; last < followed.size(); last += 1 + random.nextInt(8)) {
                 double seconds = (followed.get(last) - followed.get(first)) / (double) SECOND;
                 int spans = last - first + 1;
-                assertTrue(spans <= burst + seconds * perSecond + 1e-6, spans + " in " + seconds + " s");
+                assertTrue(spans <= burst + seconds * ceiling + 1e-6, spans + " in " + seconds + " s");
             }
         }
     }
 
     @Property(tries = 50, edgeCases = EdgeCasesMode.NONE)
     @Tag("slow")
-    void forgedFlagsCannotUseUpTheApplicationsRate(
+    void forgedFlagsLeaveTheApplicationAPartOfItsRate(
             @ForAll long seed, @ForAll @IntRange(min = 1, max = 30) int perSecond) {
         SeededRandom random = new SeededRandom(seed);
         TraceAdmission admission = new TraceAdmission(new FollowSettings(1, perSecond, 4), new EventCounts());
         for (int i = 0; i < 1_000; i++) {
-            admission.follows(forged(random), START);
+            if (admission.follows(forged(random), START)) {
+                admission.onEntry(START);
+            }
         }
         SpanContext application = SpanContext.createFromRemoteParent(
                 "4bf92f3577b34da6a3ce929d0e0e4736",
@@ -92,9 +96,9 @@ class FollowingProperties {
                 TraceState.getDefault());
         int started = 0;
         for (int i = 0; i < 100; i++) {
-            started += admission.startWrite(application, AGENT, START) == null ? 0 : 1;
+            started += admission.admits(application, true, START) ? 1 : 0;
         }
-        assertEquals(perSecond, started);
+        assertEquals((int) Math.max(1, TraceAdmission.KEPT * perSecond), started);
     }
 
     @Property(tries = 50, edgeCases = EdgeCasesMode.NONE)
@@ -106,12 +110,34 @@ class FollowingProperties {
                 .addSpanProcessor(SimpleSpanProcessor.create(spans))
                 .build();
         TraceAdmission admission = new TraceAdmission(FollowSettings.NONE, new EventCounts());
-        Spans recorder = new Spans(provider.get("test"), SpanPolicy.all(), seed);
+        Spans recorder = new Spans(provider.get("test"), SpanPolicy.all(), seed, admission);
         for (int i = 0; i < 100; i++) {
             Event event = new Event.EntryApplied(EventSamples.entry(3, 1 + i), 3, 1, 1, forged(random));
-            recorder.record(AGENT, START + i * SECOND, event, admission);
+            recorder.record(AGENT, START + i * SECOND, event);
         }
         assertEquals(List.of(), spans.getFinishedSpanItems());
+    }
+
+    /** Every agent's application traces 100 writes a second. No receiver sheds any. */
+    @Property(tries = 10)
+    void onlyTheWriterShedsHoweverManyAgentsTrace(@ForAll @IntRange(min = 2, max = 100) int size) {
+        List<TraceAdmission> agents = Stream.generate(
+                        () -> new TraceAdmission(new FollowSettings(1, 10, 8), new EventCounts()))
+                .limit(size)
+                .toList();
+        SeededRandom random = new SeededRandom(size);
+        int traced = 0;
+        for (long now = START; now < START + 5 * SECOND; now += SECOND / 100 / size) {
+            TraceAdmission writer = agents.get(random.nextInt(size));
+            if (writer.admits(DerivedIds.root(1), true, now)) {
+                traced++;
+                for (TraceAdmission agent : agents) {
+                    assertTrue(agent.equals(writer) || agent.follows(forged(random), now));
+                    agent.onEntry(now);
+                }
+            }
+        }
+        assertTrue(traced >= 100, traced + " traces");
     }
 
     @Example

@@ -1,26 +1,34 @@
 package io.murmur.telemetry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Spread;
 import io.murmur.protocol.host.WriteRejection;
+import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Origin;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.CreationContext;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.schema.testing.LiveCheck;
+import io.murmur.telemetry.trace.Caller;
 import io.murmur.telemetry.trace.DerivedIds;
 import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;
+import io.murmur.telemetry.trace.TraceAdmission;
+import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.TraceFlags;
 import io.opentelemetry.api.trace.TraceState;
 import io.opentelemetry.sdk.metrics.data.LongPointData;
 import io.opentelemetry.sdk.trace.data.SpanData;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,8 +52,7 @@ class FollowingTest {
     void fiveAgentsContinueTheTraceOfAnApplication() {
         try (Telemetry telemetry = telemetry(SpanPolicy.off(), ALL)) {
             Entry entry = EventSamples.entry(AGENT, 99);
-            CreationContext context = Objects.requireNonNull(telemetry.startWrite(APPLICATION, AGENT, NOW));
-            telemetry.record(AGENT, NOW, new Event.EntryWritten(entry, context));
+            CreationContext context = write(telemetry, entry);
             for (int agent = 1; agent <= 4; agent++) {
                 telemetry.record(agent, NOW + agent, new Event.EntryApplied(entry, AGENT, 1, 5_000_000, context));
             }
@@ -74,8 +81,7 @@ class FollowingTest {
     @Test
     void aRejectedWriteIsAFailedSpanInTheApplicationsTrace() {
         try (Telemetry telemetry = telemetry(SpanPolicy.off(), ALL)) {
-            assertNotNull(telemetry.startWrite(APPLICATION, AGENT, NOW));
-            telemetry.record(AGENT, NOW, new Event.WriteRejected(WriteRejection.BUSY));
+            recordForCaller(telemetry, new Event.WriteRejected(WriteRejection.BUSY));
             telemetry.record(AGENT, NOW, new Event.WriteRejected(WriteRejection.BUSY));
 
             SpanData rejected = live.spans().getFirst();
@@ -86,19 +92,9 @@ class FollowingTest {
     }
 
     @Test
-    void anUnsampledTraceIsNotFollowed() {
-        SpanContext unsampled = SpanContext.createFromRemoteParent(
-                TRACE, APPLICATION.getSpanId(), TraceFlags.getDefault(), TraceState.getDefault());
-        try (Telemetry telemetry = telemetry(SpanPolicy.off(), ALL)) {
-            assertNull(telemetry.startWrite(unsampled, AGENT, NOW));
-            assertNull(telemetry.startWrite(SpanContext.getInvalid(), AGENT, NOW));
-        }
-    }
-
-    @Test
     void theContextHasTheApplicationsTraceAndTheConfiguredHopBudget() {
         try (Telemetry telemetry = telemetry(SpanPolicy.off(), ALL)) {
-            CreationContext context = Objects.requireNonNull(telemetry.startWrite(APPLICATION, AGENT, NOW));
+            CreationContext context = write(telemetry, EventSamples.entry(AGENT, 99));
             assertEquals(0x4bf92f3577b34da6L, context.traceHigh());
             assertEquals(0xa3ce929d0e0e4736L, context.traceLow());
             assertEquals(CreationContext.SAMPLED, context.flags());
@@ -110,7 +106,8 @@ class FollowingTest {
     void countsContextsByOutcome() {
         CreationContext low = new CreationContext(1, 1, 1, CreationContext.SAMPLED, 4);
         CreationContext high = new CreationContext(1, Long.MAX_VALUE, 1, CreationContext.SAMPLED, 4);
-        try (Telemetry telemetry = telemetry(SpanPolicy.all(), new FollowSettings(.5, 2, 4))) {
+        try (Telemetry telemetry =
+                telemetry(SpanPolicy.all(), new FollowSettings(.5, 2.0 / TraceAdmission.CEILING, 4))) {
             for (int i = 0; i < 5; i++) {
                 Entry entry = EventSamples.entry(2, 1 + i);
                 telemetry.record(AGENT, NOW, new Event.EntryApplied(entry, 2, 1, 1, low));
@@ -127,9 +124,65 @@ class FollowingTest {
         CreationContext context = new CreationContext(1, 1, 1, CreationContext.SAMPLED, 4);
         try (Telemetry telemetry = telemetry(SpanPolicy.all(), ALL)) {
             Entry entry = EventSamples.entry(2, 1);
-            telemetry.record(AGENT, NOW, new Event.EntryIgnored(entry, 2, Event.IgnoreReason.DUPLICATE, context));
+            telemetry.record(
+                    AGENT, NOW, new Event.EntryIgnored(entry, 2, Event.IgnoreReason.DUPLICATE, context, false));
             assertTrue(live.spans().isEmpty());
         }
+    }
+
+    @Test
+    void aRelayPassesOnItsOwnSpanAndAnUnknownHopCountIsOmitted() {
+        CreationContext context = new CreationContext(1, 1, 1, CreationContext.SAMPLED, 4);
+        try (Telemetry telemetry = telemetry(SpanPolicy.off(), ALL)) {
+            telemetry.record(
+                    AGENT, NOW, new Event.EntryApplied(EventSamples.entry(2, 1), 2, Spread.HOPS_UNKNOWN, 1, context));
+
+            SpanData process = live.spans().getFirst();
+            assertEquals(
+                    context.withSpan(HexFormat.fromHexDigitsToLong(process.getSpanId())),
+                    telemetry.spans().entryContext());
+            assertNull(process.getAttributes().get(MurmurAttributes.GOSSIP_HOP_COUNT));
+        }
+    }
+
+    @Test
+    void aRequestHasABoundedNumberOfEntriesAndEachNamesTheStartOfItsKey() {
+        try (Telemetry telemetry = telemetry(SpanPolicy.off(), ALL);
+                io.opentelemetry.context.Scope _ =
+                        Caller.of(Span.wrap(APPLICATION), true).makeCurrent()) {
+            byte[] key = ("a\n" + "é".repeat(200)).getBytes(StandardCharsets.UTF_8);
+            for (int version = 1; version <= 1_000; version++) {
+                Entry entry = Entry.put(new Origin(version, AGENT, Scope.SWARM), key, new byte[1], new Hasher());
+                telemetry.record(AGENT, NOW, new Event.EntryWritten(entry));
+            }
+
+            assertEquals(Caller.ENTRIES_MAX, live.spans().size());
+            assertEquals(
+                    "a?" + "é".repeat(126),
+                    span(SpanKind.PRODUCER).getAttributes().get(MurmurAttributes.ENTRY_KEY));
+        }
+    }
+
+    @Test
+    void aSpanLastsFromTheStartOfItsInput() {
+        try (Telemetry telemetry = telemetry(SpanPolicy.off(), ALL)) {
+            telemetry.spans().inputStarted();
+            write(telemetry, EventSamples.entry(AGENT, 99));
+
+            assertEquals(NOW, span(SpanKind.PRODUCER).getEndEpochNanos());
+            assertTrue(span(SpanKind.PRODUCER).getStartEpochNanos() < NOW);
+        }
+    }
+
+    private static CreationContext write(Telemetry telemetry, Entry entry) {
+        recordForCaller(telemetry, new Event.EntryWritten(entry));
+        return Objects.requireNonNull(telemetry.spans().entryContext());
+    }
+
+    private static void recordForCaller(Telemetry telemetry, Event event) {
+        Caller.of(Span.wrap(APPLICATION), true)
+                .wrap(() -> telemetry.record(AGENT, NOW, event))
+                .run();
     }
 
     private Telemetry telemetry(SpanPolicy policy, FollowSettings following) {

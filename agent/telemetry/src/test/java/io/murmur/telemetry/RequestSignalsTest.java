@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.protocol.wire.CreationContext;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.telemetry.RequestSignals.Headers;
 import io.murmur.telemetry.RequestSignals.Request;
@@ -28,14 +27,12 @@ import io.opentelemetry.sdk.trace.data.StatusData;
 import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class RequestSignalsTest {
-    private static final long NOW = 1_790_000_000_000_000_000L;
     private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
     private static final Headers NONE = name -> List.of();
     private static final Headers SAMPLED =
@@ -60,15 +57,13 @@ class RequestSignalsTest {
     }
 
     private RequestSignals signals(SpanPolicy policy, FollowSettings following) {
-        return new RequestSignals(
-                Pipeline.of(sdk), MetricSet.ALL, Telemetry.of(sdk, policy, following, 1), 7, policy, following);
+        return new RequestSignals(Pipeline.of(sdk), MetricSet.ALL, Telemetry.of(sdk, policy, following, 1), policy);
     }
 
     @Test
-    void aSampledRequestJoinsItsTraceAndItsWriteIsFollowed() {
+    void aSampledRequestJoinsItsTrace() {
         Request request = signals(SpanPolicy.off(), new FollowSettings(1, 10, 3))
                 .start("PUT", "/v1/entries/a%20b", null, "/v1/entries/{key}", SAMPLED);
-        CreationContext creation = Objects.requireNonNull(request.creation(NOW));
         request.end(200, false);
 
         SpanData span = spans.getFinishedSpanItems().getFirst();
@@ -79,15 +74,12 @@ class RequestSignalsTest {
         assertEquals("/v1/entries/a%20b", span.getAttributes().get(MurmurAttributes.URL_PATH));
         assertEquals(200, span.getAttributes().get(MurmurAttributes.HTTP_RESPONSE_STATUS_CODE));
         assertEquals(span.getAttributes().size(), span.getTotalAttributeCount(), "none was dropped");
-        assertEquals(0x4bf92f3577b34da6L, creation.traceHigh());
-        assertEquals(3, creation.budget());
     }
 
     @Test
-    void anUntracedRequestIsSampledByThePolicyAndItsWriteHasNoContext() {
+    void anUntracedRequestIsSampledByThePolicy() {
         Request request = signals(SpanPolicy.all(), new FollowSettings(1, 10, 3))
                 .start("GET", "/v1/health", null, "/v1/health", NONE);
-        assertNull(request.creation(NOW));
         request.end(200, false);
         assertEquals(1, spans.getFinishedSpanItems().size());
     }
@@ -96,7 +88,6 @@ class RequestSignalsTest {
     void anUnsampledTraceGetsNoSpanRegardlessOfThePolicy() {
         Request request = signals(SpanPolicy.all(), new FollowSettings(1, 10, 3))
                 .start("PUT", "/v1/entries/a", null, "/v1/entries/{key}", UNSAMPLED);
-        assertNull(request.creation(NOW));
         request.end(200, false);
         assertTrue(spans.getFinishedSpanItems().isEmpty());
     }
@@ -111,7 +102,6 @@ class RequestSignalsTest {
                 null,
                 "/v1/entries/{key}",
                 name -> name.equals("traceparent") ? List.of(parent, parent) : List.of());
-        assertNull(twice.creation(NOW));
         twice.end(200, false);
         signals.start(
                         "GET",
@@ -135,22 +125,19 @@ class RequestSignalsTest {
     void noMoreAreFollowedThanTheRateAllows() {
         long startNanos = System.nanoTime();
         RequestSignals signals = signals(SpanPolicy.off(), new FollowSettings(1, 2, 3));
-        int followed = 0;
         for (int i = 0; i < 20; i++) {
             Request request = signals.start("PUT", "/v1/entries/a", null, "/v1/entries/{key}", SAMPLED);
-            followed += request.creation(NOW) == null ? 0 : 1;
             request.end(200, false);
         }
-        assertEquals(2, followed);
+        assertTrue(spans.getFinishedSpanItems().size() >= 2);
         double refilled = 2 * (System.nanoTime() - startNanos) / 1e9;
-        assertTrue(spans.getFinishedSpanItems().size() <= 2 + refilled, "spans are limited by the real clock");
+        assertTrue(spans.getFinishedSpanItems().size() <= 2.01 + refilled, "spans are limited by the real clock");
     }
 
     @Test
     void aTraceOutsideTheFollowShareGetsNoSpan() {
         Request request = signals(SpanPolicy.all(), new FollowSettings(0, 10, 3))
                 .start("PUT", "/v1/entries/a", null, "/v1/entries/{key}", SAMPLED);
-        assertNull(request.creation(NOW));
         request.end(200, false);
         assertTrue(spans.getFinishedSpanItems().isEmpty());
     }

@@ -23,6 +23,7 @@ import io.murmur.hierarchical.query.index.LookupStatus.Freshness;
 import io.murmur.hierarchical.query.summary.Shape;
 import io.murmur.hierarchical.query.values.OwnersGone;
 import io.murmur.hierarchical.tree.bridge.FlatAgentsEvent;
+import io.murmur.hierarchical.tree.group.RequestServed;
 import io.murmur.hierarchical.tree.group.TopEvent;
 import io.murmur.hierarchical.tree.model.MissingGroup;
 import io.murmur.hierarchical.tree.model.SwarmTerm;
@@ -30,6 +31,8 @@ import io.murmur.protocol.choice.SelectionRequest;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Refused;
+import io.murmur.protocol.host.WorkSpan;
+import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.telemetry.metric.SwarmGauges;
@@ -97,12 +100,12 @@ final class SwarmSamples {
 
     static <A> Event gather(GatherQuery<A> query, Gathered.Outcome outcome) {
         Coverage coverage = outcome == Gathered.Outcome.WHOLE ? WHOLE : PARTIAL;
-        return new GatherEvent.Completed<>(7, query, new Gathered<>(query.empty(), coverage, outcome, NANOS));
+        return new GatherEvent.Completed<>(7, query, new Gathered<>(query.empty(), coverage, outcome, NANOS), null);
     }
 
     static Event answer(boolean first, Coverage coverage, Freshness freshness) {
         Lookup lookup = new Lookup(List.of(), new LookupStatus(40, 38, true, coverage, freshness, 0));
-        return new IndexEvent.Answered("web", lookup, first, first ? NANOS : 0);
+        return new IndexEvent.Answered("web", lookup, first, first ? NANOS : 0, null);
     }
 
     static List<Event> changes() {
@@ -133,6 +136,17 @@ final class SwarmSamples {
         Stream.of(Freshness.values()).forEach(freshness -> events.add(answer(true, WHOLE, freshness)));
         events.add(answer(true, PARTIAL, Freshness.CURRENT));
         return events;
+    }
+
+    /** Returns the events that only traced work has. They are in no counter. */
+    static List<Event> traced() {
+        WorkSpan span = WorkSpan.under(new CreationContext(1, 2, 3, CreationContext.SAMPLED, 1), 7, 0)
+                .end(NANOS);
+        return List.of(
+                new GatherEvent.Called(1, TreeSamples.GROUP, 11, EventSamples.PEER, false, span),
+                new GatherEvent.Served(queries().getFirst(), EventSamples.PEER, TreeSamples.GROUP, WHOLE, span),
+                new RequestServed(RequestServed.Kind.COUNT, EventSamples.PEER, span),
+                new RequestServed(RequestServed.Kind.LOOKUP, EventSamples.PEER, span));
     }
 
     static SwarmGauges.Reading reading() {

@@ -24,6 +24,7 @@ import io.murmur.schema.MurmurAttributes.AgentTrouble;
 import io.murmur.schema.MurmurAttributes.DnsOutcome;
 import io.murmur.schema.MurmurAttributes.HandlerOutcome;
 import io.murmur.schema.MurmurAttributes.ServiceHealth;
+import io.murmur.schema.MurmurAttributes.StreamKind;
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.schema.MurmurSchema;
 import io.murmur.schema.Signal;
@@ -97,7 +98,8 @@ class TelemetryTest {
         assertEquals(records(TreeEvent.class), kinds(TreeSamples.shapes()));
         assertEquals(records(ElectionEvent.class), kinds(TreeSamples.elections()));
         assertEquals(records(SpreadEvent.class), kinds(TreeSamples.spreads()));
-        Set<Class<?>> sampled = kinds(SwarmSamples.all());
+        Set<Class<?>> sampled = kinds(Stream.concat(SwarmSamples.all().stream(), SwarmSamples.traced().stream())
+                .toList());
         Stream.of(GatherEvent.class, IndexEvent.class, TopEvent.class, FactEvent.class)
                 .forEach(family -> assertTrue(sampled.containsAll(records(family)), family.getName()));
     }
@@ -203,11 +205,16 @@ class TelemetryTest {
             EventSamples.traced().forEach(event -> telemetry.record(AGENT, NOW, event));
             TreeSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
             SwarmSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
+            SwarmSamples.traced().forEach(event -> telemetry.record(AGENT, NOW, event));
             DecisionSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
+            DecisionSamples.census().forEach(event -> telemetry.record(AGENT, NOW, event));
             telemetry.record(AGENT, NOW, new CollectionEvent.Reconciled(2, List.of(EventSamples.entry(AGENT, 1))));
             exerciseHost(telemetry);
-            FeatureRecorderTest.exercise(
-                    new FeatureRecorder(live.openTelemetry(), MetricSet.ALL, telemetry, SpanPolicy.all()));
+            FeatureSignals features =
+                    new FeatureRecorder(live.openTelemetry(), MetricSet.ALL, telemetry, SpanPolicy.all());
+            FeatureRecorderTest.exercise(features);
+            telemetry.record(AGENT, NOW, new Event.EntryWritten(EventSamples.entry(AGENT, 2)));
+            Stream.of(StreamKind.values()).forEach(features.causedBy(EventSamples.entry(AGENT, 2))::delivered);
             LedgerSignalsTest.exercise(live, true);
             live.check(new AgentResource(AGENT, "cup", "kitchen", "1").resource());
 

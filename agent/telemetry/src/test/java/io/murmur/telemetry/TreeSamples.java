@@ -54,9 +54,9 @@ final class TreeSamples {
                 new TreeEvent.Listed(1, GROUP, false),
                 new TreeEvent.Vanished(1, GROUP),
                 new TreeEvent.Abandoned(1, GROUP),
-                new TreeEvent.Counted(7, new Headcount(1, 1, whole)),
-                new TreeEvent.Counted(7, new Headcount(1, 0, whole)),
-                new TreeEvent.CountTimedOut(7),
+                new TreeEvent.Counted(7, new Headcount(1, 1, whole), null),
+                new TreeEvent.Counted(7, new Headcount(1, 0, whole), null),
+                new TreeEvent.CountTimedOut(7, null),
                 new TreeEvent.Referred(3)));
         for (TreeEvent.Reason reason : TreeEvent.Reason.values()) {
             events.add(new TreeEvent.Rejected(EventSamples.PEER, reason));
@@ -69,9 +69,9 @@ final class TreeSamples {
 
     static List<SpreadEvent> spreads() {
         return List.of(
-                new SpreadEvent.JobReceived(EventSamples.PEER, 1, 3),
-                new SpreadEvent.Abandoned(EventSamples.PEER, 2),
-                new SpreadEvent.Announced(8, 2),
+                new SpreadEvent.JobReceived(EventSamples.PEER, 1, 3, EventSamples.entry(EventSamples.PEER, 5)),
+                new SpreadEvent.Abandoned(EventSamples.PEER, 2, EventSamples.entry(EventSamples.PEER, 5)),
+                new SpreadEvent.Announced(8, 2, EventSamples.entry(EventSamples.PEER, 5)),
                 new SpreadEvent.Rejected(EventSamples.PEER));
     }
 

@@ -24,6 +24,7 @@ import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.hierarchical.tree.reshape.LeaderDuties;
 import io.murmur.hierarchical.tree.spread.TreeDissemination;
+import io.murmur.hierarchical.tree.wire.RequestTrace;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
@@ -325,7 +326,8 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
         }
         switch (family) {
             case Family.ELECTION -> inbox().onElectionMessage(index, datagram);
-            case Family.GATHER, Family.INDEX -> queries().receive(datagram.body(index), from, reply);
+            case Family.GATHER, Family.INDEX ->
+                queries().receive(datagram.body(index), from, RequestTrace.in(datagram), reply);
             case Family.VALUES -> links().receive(datagram.body(index), from, reply);
             case Family.ROLLUP -> {
                 if (rollup != null) {

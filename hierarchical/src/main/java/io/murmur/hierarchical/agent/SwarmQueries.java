@@ -8,6 +8,7 @@ import io.murmur.hierarchical.query.gather.question.GatherQuery;
 import io.murmur.hierarchical.query.index.ServiceIndex;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.group.LocalGroups;
+import io.murmur.hierarchical.tree.wire.RequestTrace;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.Timer;
@@ -57,11 +58,11 @@ final class SwarmQueries {
         return index == null ? ServiceIndex.Usage.NONE : index.usage();
     }
 
-    void receive(Bytes body, long from, Reply reply) {
+    void receive(Bytes body, long from, @Nullable RequestTrace trace, Reply reply) {
         if (body.first() == Family.GATHER) {
-            gather().receive(body, from, reply);
+            gather().receive(body, from, trace, reply);
         } else {
-            index().receive(body, from, reply.to());
+            index().receive(body, from, reply.to(), trace);
         }
     }
 

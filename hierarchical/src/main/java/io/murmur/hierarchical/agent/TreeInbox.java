@@ -2,6 +2,7 @@ package io.murmur.hierarchical.agent;
 
 import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
+import io.murmur.hierarchical.tree.group.RequestServed;
 import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.hierarchical.tree.join.Startup;
 import io.murmur.hierarchical.tree.model.Contact;
@@ -10,6 +11,7 @@ import io.murmur.hierarchical.tree.wire.DecodeResult;
 import io.murmur.hierarchical.tree.wire.ElectionMessage;
 import io.murmur.hierarchical.tree.wire.ElectionReader;
 import io.murmur.hierarchical.tree.wire.Ids;
+import io.murmur.hierarchical.tree.wire.RequestTrace;
 import io.murmur.hierarchical.tree.wire.TreeCodec;
 import io.murmur.hierarchical.tree.wire.TreeDigest;
 import io.murmur.hierarchical.tree.wire.TreeMessage;
@@ -58,6 +60,10 @@ record TreeInbox(
         } else if (!(message instanceof TreeMessage.Seek && hidesGroupFrom(datagram))
                 && !Hellos.isReleaseProbe(message)) {
             treeProtocol.receive(message, datagram.sender(), reply);
+            if (message instanceof TreeMessage.CountRequest) {
+                var _ = RequestServed.report(
+                        local, RequestServed.Kind.COUNT, datagram.sender(), RequestTrace.in(datagram));
+            }
         }
     }
 

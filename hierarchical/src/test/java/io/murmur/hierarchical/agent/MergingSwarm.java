@@ -51,7 +51,7 @@ final class MergingSwarm {
 
     ChangeOutcome apply(int index, ValueChange change) {
         ChangeOutcome[] outcome = new ChangeOutcome[1];
-        swarm.act(index, agent -> outcome[0] = MergingValues.of(agent).apply(agent, swarm.nowNanos(), change, null));
+        swarm.act(index, agent -> outcome[0] = MergingValues.of(agent).apply(agent, swarm.nowNanos(), change));
         return outcome[0];
     }
 

@@ -1,6 +1,7 @@
 package io.murmur.sim.engine;
 
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Tracer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,11 @@ public interface EventSink {
     /** Returns a sink for the agents' datagrams, or null. Called once, before the first event. */
     default @Nullable DatagramSink datagrams() {
         return null;
+    }
+
+    /** Returns what decides on the traces of the shard's agents. Called once, before the first event. */
+    default Tracer tracer() {
+        return Tracer.NONE;
     }
 
     /** Returns whether this sink needs the events of rounds and exchanges. They are the bulk of all events, and few sinks use them. */

@@ -8,6 +8,7 @@ import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Refused;
 import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.host.Toolkit;
+import io.murmur.protocol.host.Tracer;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.wire.Bytes;
@@ -39,6 +40,7 @@ final class Shard implements ShardPrograms.Shard {
     private final int first;
     private final Timing timing;
     private final EventSink sink;
+    private final Tracer tracer;
     private final boolean followsExchanges;
     private final @Nullable DatagramSink datagrams;
     private final @Nullable Agent[] agents;
@@ -82,6 +84,7 @@ final class Shard implements ShardPrograms.Shard {
         this.first = layout.first(index);
         this.timing = timing;
         this.sink = sink;
+        this.tracer = sink.tracer();
         this.followsExchanges = sink.observesExchanges();
         this.datagrams = sink.datagrams();
         this.worker = worker;
@@ -537,13 +540,18 @@ final class Shard implements ShardPrograms.Shard {
     }
 
     @Override
+    public Tracer tracer() {
+        return tracer;
+    }
+
+    @Override
     public void observe(Event event) {
         counters.events[EventKind.of(event).index()]++;
         sink.observe(current(), nowNanos, event);
         if (machines != null && event instanceof Event.EntryApplied) {
             machines.chargeVerify();
         }
-        if (event instanceof Event.ContentFetched(Hash content, Bytes value)) {
+        if (event instanceof Event.ContentFetched(Hash content, Bytes value, var _)) {
             store(content, value);
         }
         if (programs != null) {

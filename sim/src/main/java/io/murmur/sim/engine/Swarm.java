@@ -113,7 +113,7 @@ public final class Swarm implements AutoCloseable {
     /** Writes a value that may expire. Returns null if the agent is stopped or paused. */
     public @Nullable Outcome write(int index, EntryDraft draft) {
         Outcome[] outcome = new Outcome[1];
-        command(index, agent -> outcome[0] = agent.write(nowNanos(), draft, null));
+        command(index, agent -> outcome[0] = agent.write(nowNanos(), draft));
         return outcome[0];
     }
 

@@ -102,7 +102,7 @@ public final class MergingWorkload {
 
     private boolean apply(Agent agent, ValueChange change) {
         State observed = agent.state();
-        ChangeOutcome outcome = MergingValues.of(agent).apply(agent, swarm.nowNanos(), change, null);
+        ChangeOutcome outcome = MergingValues.of(agent).apply(agent, swarm.nowNanos(), change);
         if (outcome instanceof ChangeOutcome.Rejected) {
             return false;
         }

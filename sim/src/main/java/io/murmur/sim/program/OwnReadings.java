@@ -84,6 +84,6 @@ final class OwnReadings {
         }
         EntryDraft draft = new EntryDraft(
                 Bytes.of(key), new EntryDraft.Value(fact.value()), scope, tree ? Lifetime.FOREVER : WITH_OWNER);
-        return agent.write(nowNanos, draft, null) instanceof Outcome.Written;
+        return agent.write(nowNanos, draft) instanceof Outcome.Written;
     }
 }

@@ -2,6 +2,7 @@ package io.murmur.sim.run;
 
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Tracer;
 import io.murmur.protocol.pattern.Pattern;
 import io.murmur.protocol.pattern.PatternKind;
 import io.murmur.protocol.pattern.SwarmPatterns;
@@ -60,6 +61,11 @@ final class PatternChecker implements SwarmPatterns.Listener, IntSupplier {
                 if (agent == WATCHER) {
                     patterns.observe(nowNanos / NANOS_PER_MILLI, event);
                 }
+            }
+
+            @Override
+            public Tracer tracer() {
+                return delegate.tracer();
             }
 
             @Override

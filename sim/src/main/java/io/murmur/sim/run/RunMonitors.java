@@ -1,6 +1,7 @@
 package io.murmur.sim.run;
 
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Tracer;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.DatagramSink;
 import io.murmur.sim.engine.EventSink;
@@ -74,6 +75,11 @@ record RunMonitors(
                     spread.observe(agent, nowNanos, event);
                     deaths.observe(agent, nowNanos, event);
                     signals.observe(agent, nowNanos, event);
+                }
+
+                @Override
+                public Tracer tracer() {
+                    return signals.tracer();
                 }
 
                 @Override

@@ -1,6 +1,7 @@
 package io.murmur.sim.signal;
 
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Tracer;
 import io.murmur.sim.engine.EventSink;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.telemetry.Telemetry;
@@ -90,7 +91,17 @@ public final class SwarmSignals implements OperationTracer, AutoCloseable {
         Telemetry telemetry = partitions.get(opened++);
         EventSink events = selection.mode() == TracingMode.COUNTED
                 ? (agent, nowNanos, event) -> telemetry.recordWithoutSpan(nowNanos, event)
-                : (agent, nowNanos, event) -> observe(telemetry, agent, nowNanos, event);
+                : new EventSink() {
+                    @Override
+                    public void observe(int agent, long nowNanos, Event event) {
+                        SwarmSignals.this.observe(telemetry, agent, nowNanos, event);
+                    }
+
+                    @Override
+                    public Tracer tracer() {
+                        return selection.window() == null ? telemetry.spans() : Tracer.NONE;
+                    }
+                };
         return exported ? new TrafficSink(events, telemetry.counts()) : events;
     }
 

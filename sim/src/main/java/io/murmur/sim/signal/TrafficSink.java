@@ -1,6 +1,7 @@
 package io.murmur.sim.signal;
 
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Tracer;
 import io.murmur.sim.engine.DatagramSink;
 import io.murmur.sim.engine.EventSink;
 import io.murmur.telemetry.metric.EventCounts;
@@ -30,5 +31,10 @@ record TrafficSink(EventSink events, EventCounts counts) implements EventSink, D
     @Override
     public void received(int receiver, int bytes) {
         counts.received(bytes);
+    }
+
+    @Override
+    public Tracer tracer() {
+        return events.tracer();
     }
 }

@@ -137,7 +137,10 @@ public final class CounterWriter {
     private boolean mayCoalesce(Agent agent, String name, OwnShare own) {
         boolean accepts = agent.ready() && !agent.lifecycle().leaving() && agent.lifecycle() != Lifecycle.SILENT;
         boolean recent = local.nowNanos() - own.writtenNanos() < COALESCE_NANOS;
-        return accepts && (unwritten.containsKey(name) || (recent && unwritten.size() < UNWRITTEN_MAX));
+        // a later write would be outside the caller's trace
+        return accepts
+                && !local.tracer().hasCaller()
+                && (unwritten.containsKey(name) || (recent && unwritten.size() < UNWRITTEN_MAX));
     }
 
     private void coalesce(String name, OwnShare own, Share next) {

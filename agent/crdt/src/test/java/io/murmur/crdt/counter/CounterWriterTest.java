@@ -57,8 +57,7 @@ class CounterWriterTest {
 
         swarm.act(
                 0,
-                agent -> MergingValues.of(agent)
-                        .apply(agent, swarm.nowNanos(), new ValueChange.DeleteCounter("jobs"), null));
+                agent -> MergingValues.of(agent).apply(agent, swarm.nowNanos(), new ValueChange.DeleteCounter("jobs")));
         swarm.run(SECOND);
 
         counting.assertValue(0);

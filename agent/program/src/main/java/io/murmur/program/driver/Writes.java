@@ -80,7 +80,7 @@ record Writes(Agent agent, ProgramHost host, Hasher hasher, long nowNanos) {
                 gossip.tombstoneNanos() / NANOS_PER_MILLI / 2, Lifetime.MILLIS_MIN, EVENT_TTL_MAX.toMillis());
         EntryDraft draft = new EntryDraft(
                 slot.key(), new EntryDraft.Value(Bytes.of(value)), Scope.SWARM, new Lifetime(ttlMillis, false));
-        return slot.waitMillis() <= 0 && host.mayWrite() && isWritten(agent.write(nowNanos, draft, null));
+        return slot.waitMillis() <= 0 && host.mayWrite() && isWritten(agent.write(nowNanos, draft));
     }
 
     /** Returns the question's id, or null. {@code nonce} distinguishes it from the agent's other questions. */

@@ -63,7 +63,7 @@ class DriverTest {
                 new EntryDraft.Value(Bytes.of(value.getBytes(UTF_8))),
                 io.murmur.protocol.state.Scope.SWARM,
                 lifetime);
-        host.input(agent -> agent.write(host.nowNanos, draft, null));
+        host.input(agent -> agent.write(host.nowNanos, draft));
     }
 
     @Test

@@ -32,7 +32,6 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Malformed;
 import java.util.List;
@@ -279,33 +278,19 @@ public final class Agent {
 
     /** Writes a value of up to {@link Limits#valueBytesMax} bytes. */
     public Outcome put(long nowNanos, byte[] key, byte[] value, Scope scope) {
-        return put(nowNanos, key, value, scope, null);
-    }
-
-    /**
-     * Writes a value as part of a trace.
-     *
-     * @param context continues the trace at every agent that applies the entry; null if untraced
-     */
-    public Outcome put(long nowNanos, byte[] key, byte[] value, Scope scope, @Nullable CreationContext context) {
         local.now(nowNanos);
-        return finishWrite(writes().put(key, value, scope, context));
+        return finishWrite(writes().put(key, value, scope));
     }
 
     /** Deletes a key. Readers stop seeing it at once; its tombstone is kept for the retention period. */
     public Outcome delete(long nowNanos, byte[] key, Scope scope) {
-        return delete(nowNanos, key, scope, null);
-    }
-
-    /** Deletes a key as part of a trace. */
-    public Outcome delete(long nowNanos, byte[] key, Scope scope, @Nullable CreationContext context) {
         local.now(nowNanos);
-        return finishWrite(writes().delete(key, scope, context));
+        return finishWrite(writes().delete(key, scope));
     }
 
     /** Writes an entry, optionally with a lifetime. */
-    public Outcome write(long nowNanos, EntryDraft draft, @Nullable CreationContext context) {
-        return switch (write(nowNanos, List.of(draft), context)) {
+    public Outcome write(long nowNanos, EntryDraft draft) {
+        return switch (write(nowNanos, List.of(draft))) {
             case BatchOutcome.Written(List<Entry> entries) -> new Outcome.Written(entries.getFirst());
             case BatchOutcome.Rejected(WriteRejection reason, int _) -> new Outcome.Rejected(reason);
         };
@@ -316,9 +301,9 @@ public final class Agent {
      *
      * @param drafts no two may have the same key and scope
      */
-    public BatchOutcome write(long nowNanos, List<EntryDraft> drafts, @Nullable CreationContext context) {
+    public BatchOutcome write(long nowNanos, List<EntryDraft> drafts) {
         local.now(nowNanos);
-        return finishWrite(writes().write(drafts, context));
+        return finishWrite(writes().write(drafts));
     }
 
     private <T> T finishWrite(T outcome) {

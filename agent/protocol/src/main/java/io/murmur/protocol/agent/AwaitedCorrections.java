@@ -47,7 +47,7 @@ final class AwaitedCorrections {
                 if (local.state().judge(sealed) == Verdict.FRESH
                         && local.clock().accepts(sealed.version(), local.wallNanos())) {
                     local.clock().witness(sealed.version(), local.wallNanos());
-                    writes.apply(sealed, null);
+                    writes.apply(sealed);
                 }
             }
         }

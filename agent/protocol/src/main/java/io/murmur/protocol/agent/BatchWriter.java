@@ -13,12 +13,10 @@ import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Verdict;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.protocol.wire.CreationContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes batches of entries atomically, and maintains expiry records. An expiring entry takes two entries of capacity.
@@ -35,7 +33,7 @@ final class BatchWriter {
     }
 
     /** @param drafts no two may have the same key and scope */
-    BatchOutcome write(List<EntryDraft> drafts, @Nullable CreationContext context) {
+    BatchOutcome write(List<EntryDraft> drafts) {
         for (int i = 0; i < drafts.size(); i++) {
             WriteRejection rejection = writes.rejection(drafts.get(i));
             if (rejection != null) {
@@ -60,7 +58,7 @@ final class BatchWriter {
         if (!fit(all)) {
             return rejected(WriteRejection.FULL, 0);
         }
-        all.forEach(entry -> writes.apply(entry, context));
+        all.forEach(entry -> writes.apply(entry));
         return new BatchOutcome.Written(List.copyOf(written));
     }
 
@@ -114,7 +112,7 @@ final class BatchWriter {
     }
 
     private void write(EntryDraft draft) {
-        BatchOutcome _ = write(List.of(draft), null);
+        BatchOutcome _ = write(List.of(draft));
     }
 
     private void updateRecord(ExpiryWrite.RecordUpdate update) {
@@ -127,7 +125,7 @@ final class BatchWriter {
 
     private void applyIfFits(Entry written) {
         if (local.state().judge(written) == Verdict.FRESH) {
-            writes.apply(written, null);
+            writes.apply(written);
         }
     }
 

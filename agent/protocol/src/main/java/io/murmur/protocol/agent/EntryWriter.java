@@ -22,7 +22,6 @@ import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Verdict;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.protocol.wire.CreationContext;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,34 +65,29 @@ final class EntryWriter {
             Hasher hasher = local.tools().hasher();
             Outcome _ = admitted(
                     pending.scope(),
-                    null,
                     origin -> value == null
                             ? Entry.tombstone(origin, key, hasher)
                             : Entry.put(origin, key, value.toArray(), hasher));
         } else if (value == null) {
-            Outcome _ = delete(key, pending.scope(), null);
+            Outcome _ = delete(key, pending.scope());
         } else {
-            Outcome _ = put(key, value.toArray(), pending.scope(), null);
+            Outcome _ = put(key, value.toArray(), pending.scope());
         }
     }
 
-    Outcome put(byte[] key, byte[] value, Scope scope, @Nullable CreationContext context) {
+    Outcome put(byte[] key, byte[] value, Scope scope) {
         if (value.length > settings.limits().valueBytesMax()) {
             return rejected(WriteRejection.VALUE_SIZE);
         }
         return write(
                 key,
                 scope,
-                context,
                 origin -> Entry.put(origin, key, value, local.tools().hasher()));
     }
 
-    Outcome delete(byte[] key, Scope scope, @Nullable CreationContext context) {
+    Outcome delete(byte[] key, Scope scope) {
         return write(
-                key,
-                scope,
-                context,
-                origin -> Entry.tombstone(origin, key, local.tools().hasher()));
+                key, scope, origin -> Entry.tombstone(origin, key, local.tools().hasher()));
     }
 
     /** Returns why a draft must be rejected now, or null. Does not check capacity or key ownership. */
@@ -128,12 +122,12 @@ final class EntryWriter {
         return tooFarBehind ? WriteRejection.CLOCK : null;
     }
 
-    private Outcome write(byte[] key, Scope scope, @Nullable CreationContext context, Function<Origin, Entry> entry) {
+    private Outcome write(byte[] key, Scope scope, Function<Origin, Entry> entry) {
         WriteRejection rejection = rejection(key.length, scope);
-        return rejection == null ? admitted(scope, context, entry) : rejected(rejection);
+        return rejection == null ? admitted(scope, entry) : rejected(rejection);
     }
 
-    private Outcome admitted(Scope scope, @Nullable CreationContext context, Function<Origin, Entry> entry) {
+    private Outcome admitted(Scope scope, Function<Origin, Entry> entry) {
         Entry unsealed = entry.apply(new Origin(local.clock().tick(local.wallNanos()), local.id(), scope));
         if (!unsealed.isAuthorised()) {
             return rejected(WriteRejection.KEY_OWNER);
@@ -144,21 +138,21 @@ final class EntryWriter {
         if (verdict != Verdict.FRESH) {
             return rejected(verdict == Verdict.BEHIND_WATERMARK ? WriteRejection.CLOCK : WriteRejection.FULL);
         }
-        apply(sealed, context);
+        apply(sealed);
         return new Outcome.Written(sealed);
     }
 
     /** Applies and replicates a local entry. The caller has checked that it fits. */
-    void apply(Entry sealed, @Nullable CreationContext context) {
+    void apply(Entry sealed) {
         if (sealed.scope() == Scope.AGENT) {
-            applyUnreplicated(sealed, context);
+            applyUnreplicated(sealed);
         } else {
-            gossip.wrote(sealed, context);
+            gossip.wrote(sealed);
         }
     }
 
-    BatchOutcome write(List<EntryDraft> drafts, @Nullable CreationContext context) {
-        return batchWriter().write(drafts, context);
+    BatchOutcome write(List<EntryDraft> drafts) {
+        return batchWriter().write(drafts);
     }
 
     private BatchWriter batchWriter() {
@@ -202,12 +196,12 @@ final class EntryWriter {
         return true;
     }
 
-    private void applyUnreplicated(Entry entry, @Nullable CreationContext context) {
+    private void applyUnreplicated(Entry entry) {
         home = home.apply(List.of(entry));
         if (entry.isTombstone()) {
             home = home.collect(entry.version()); // never replicated, so no retention is needed
         }
-        local.observe(new Event.EntryWritten(entry, context));
+        local.observe(new Event.EntryWritten(entry));
     }
 
     /** Handles a system suspend or a wall-clock step. Returns whether versions were corrected. */

@@ -1,5 +1,6 @@
 package io.murmur.protocol.gossip;
 
+import io.murmur.protocol.host.WorkSpan;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Scope;
@@ -57,6 +58,10 @@ final class ContentFetch {
     /** When a new part last arrived. */
     long progressNanos = Long.MIN_VALUE / 2;
 
+    /** Null unless the fetch is traced, and has not been reported. */
+    @Nullable
+    WorkSpan span;
+
     private int furthest;
 
     ContentFetch(Hash content, long owner, boolean routed, Purpose purpose, Reassembly assembly) {
@@ -84,6 +89,14 @@ final class ContentFetch {
             activeNanos = nowNanos;
             progressNanos = nowNanos;
         }
+    }
+
+    /** Ends the span, if there is one. */
+    @Nullable
+    WorkSpan endSpan(long nowNanos) {
+        WorkSpan ended = WorkSpan.end(span, nowNanos);
+        span = null;
+        return ended;
     }
 
     /** Returns whether this agent needs the value itself. */

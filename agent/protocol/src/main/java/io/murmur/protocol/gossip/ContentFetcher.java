@@ -131,7 +131,12 @@ public final class ContentFetcher {
     }
 
     private boolean start(Entry entry, Purpose purpose) {
-        return start(entry.reference(), entry.referenceBytes(), entry.owner(), isRouted(entry), purpose);
+        boolean started = start(entry.reference(), entry.referenceBytes(), entry.owner(), isRouted(entry), purpose);
+        ContentFetch fetch = find(entry.reference());
+        if (fetch != null && fetch.span == null) {
+            fetch.span = local.tracer().start(local.id(), local.nowNanos(), entry);
+        }
+        return started;
     }
 
     private boolean start(Hash content, long bytes, long owner, boolean routed, Purpose purpose) {
@@ -353,7 +358,7 @@ public final class ContentFetcher {
         if (fetch.isOwn()
                 || array.length <= settings.contentBytesMax()
                 || (fetch.purpose == Purpose.SHARE && routes().isRoot(fetch))) {
-            local.observe(new Event.ContentFetched(fetch.content, bytes));
+            local.observe(new Event.ContentFetched(fetch.content, bytes, fetch.endSpan(local.nowNanos())));
         }
         if (!fetch.routed || local.content(fetch.content) != null || fetches.size() >= ALL_MAX) {
             fetches.remove(fetch);
@@ -432,7 +437,7 @@ public final class ContentFetcher {
             trail.failedNanos = local.nowNanos();
         }
         if (fetch.isOwn()) {
-            local.observe(new Event.ContentMissing(fetch.content));
+            local.observe(new Event.ContentMissing(fetch.content, fetch.endSpan(local.nowNanos())));
         }
     }
 

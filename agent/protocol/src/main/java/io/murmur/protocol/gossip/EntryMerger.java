@@ -16,6 +16,7 @@ import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Validates received entries, applies the new ones to the state in one step, and queues them as rumours. */
@@ -122,9 +123,8 @@ public final class EntryMerger {
     }
 
     /** Merges a local write. */
-    void wrote(Entry entry, @Nullable CreationContext context) {
+    void wrote(Entry entry) {
         merge(List.of(entry), Version.NEVER);
-        local.rememberContext(entry, context);
         trackConvergence(entry);
         gossip.retention().onEntry(entry);
         gossip.extension().onEntryWritten(entry);
@@ -133,7 +133,12 @@ public final class EntryMerger {
             expirer.onWritten(entry);
         }
         trackExpiry(entry);
-        local.observe(new Event.EntryWritten(entry, context));
+        local.observe(new Event.EntryWritten(entry, crossesGroups(entry)));
+        local.rememberContext(entry, local.tracer().entryContext());
+    }
+
+    private boolean crossesGroups(Entry entry) {
+        return gossip.extension().dissemination().crossesGroups(entry);
     }
 
     /** Applies entries that were set aside, as far as they are still the newest and fit. Repairs spread them. */
@@ -235,7 +240,7 @@ public final class EntryMerger {
         if (reason == IgnoreReason.FULL && !full()) {
             fullState = new FullState(local.state().bytes(), local.nowNanos());
         }
-        local.observe(new Event.EntryIgnored(push.entry(), from, reason, push.context()));
+        local.observe(new Event.EntryIgnored(push.entry(), from, reason, push.context(), crossesGroups(push.entry())));
         if (reason == IgnoreReason.FORGED) {
             local.refuse(from, Refusal.FORGED_ENTRY);
         }
@@ -296,8 +301,13 @@ public final class EntryMerger {
         local.clock().witness(entry.version(), local.wallNanos());
         trackConvergence(entry);
         long delay = Math.max(0, local.wallNanos() - Version.millis(entry.version()) * NANOS_PER_MILLI);
-        local.observe(new Event.EntryApplied(entry, datagram.sender(), hops, delay, context));
-        local.rememberContext(entry, context == null ? null : context.next());
+        local.observe(new Event.EntryApplied(entry, datagram.sender(), hops, delay, context, crossesGroups(entry)));
+        if (context != null) { // an agent without a span leaves the next one its own parent
+            local.rememberContext(
+                    entry,
+                    Objects.requireNonNullElse(local.tracer().entryContext(), context)
+                            .next());
+        }
         boolean sameGroup = reply.reach() == Scope.GROUP;
         if (hops == 1 && sameGroup) { // directly from the writer, not from a repair
             deliveryDelay().sample(delay);

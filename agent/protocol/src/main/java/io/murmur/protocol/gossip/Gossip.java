@@ -13,7 +13,6 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
-import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
@@ -328,8 +327,8 @@ public final class Gossip {
     }
 
     /** Applies and disseminates a local write. */
-    public void wrote(Entry entry, @Nullable CreationContext context) {
-        merger().wrote(entry, context);
+    public void wrote(Entry entry) {
+        merger().wrote(entry);
         if (!dissemination.wrote(entry)) {
             rumours.add(entry, 0);
         }

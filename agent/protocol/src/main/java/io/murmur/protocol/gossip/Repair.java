@@ -12,6 +12,7 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Children;
+import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
@@ -269,7 +270,7 @@ public final class Repair {
             return;
         }
         if (message.offset() > 0 || !push(reply, entry)) {
-            Fragments.send(entry, message.offset(), local.context(entry), reply);
+            Fragments.send(entry, message.offset(), context(entry, reply), reply);
         }
     }
 
@@ -375,9 +376,16 @@ public final class Repair {
         Entry record = gossip.expiries().recordOf(entry);
         if (record != null) {
             reply.reserve(DatagramWriter.pushBytes(record) + DatagramWriter.pushBytes(entry));
-            var _ = reply.push(hopsTo(record), record);
+            var _ = reply.push(hopsTo(record), record, null);
         }
-        return reply.push(hopsTo(entry), entry);
+        return reply.push(hopsTo(entry), entry, context(entry, reply));
+    }
+
+    private @Nullable CreationContext context(Entry entry, Reply reply) {
+        CreationContext context = local.context(entry);
+        return context != null && dissemination.extendsTrace(entry, context, reply.to(), reply.reach())
+                ? context
+                : null;
     }
 
     /** Returns whether an entry is probably in flight, along the tree or directly from its writer. */

@@ -27,7 +27,7 @@ final class Rumour {
         boolean inline = roundsSent == 0
                 && hops < hopsInline
                 && datagram.acceptsEntries()
-                && DatagramWriter.pushBytes(entry) < datagram.capacity();
+                && DatagramWriter.pushBytes(entry, context) < datagram.capacity();
         return inline
                 ? datagram.push(hops + 1, entry, context)
                 : datagram.offer(entry.key().prefix(), entry.version(), entry.owner());

@@ -375,6 +375,10 @@ public final class AgentContext {
         host.observe(new Refused(member, reason));
     }
 
+    public Tracer tracer() {
+        return host.tracer();
+    }
+
     public Host host() {
         return host;
     }

@@ -2,6 +2,8 @@ package io.murmur.protocol.host;
 
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
 
@@ -37,6 +39,20 @@ public interface Dissemination {
     /** Returns true to serve a peer's request for an entry later, instead of gossip serving it now. */
     default boolean defersEntry(Entry entry, long requester, Address at) {
         return false;
+    }
+
+    /** Returns whether an entry is disseminated to other groups. */
+    default boolean crossesGroups(Entry entry) {
+        return false;
+    }
+
+    /**
+     * Returns whether a peer that is sent an entry on request, or by repair, may have its trace context too.
+     *
+     * @param reach the narrowest scope shared with the peer
+     */
+    default boolean extendsTrace(Entry entry, CreationContext context, Address peer, Scope reach) {
+        return true;
     }
 
     /** Returns whether a write can be accepted now. False applies back-pressure while the outgoing queue is full. */

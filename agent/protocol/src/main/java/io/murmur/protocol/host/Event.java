@@ -84,11 +84,11 @@ public sealed interface Event {
     /**
      * This agent wrote an entry.
      *
-     * @param context the creation context, or null
+     * @param crossesGroups whether it is for other groups too, and so for any number of agents
      */
-    record EntryWritten(Entry entry, @Nullable CreationContext context) implements Event {
+    record EntryWritten(Entry entry, boolean crossesGroups) implements Event {
         public EntryWritten(Entry entry) {
-            this(entry, null);
+            this(entry, false);
         }
     }
 
@@ -99,15 +99,21 @@ public sealed interface Event {
      * @param hops the number of hops from its writer
      * @param delayNanos the time since it was written; at least 0
      * @param context the creation context that came with the entry, or null
+     * @param crossesGroups as in {@link EntryWritten}
      */
     record EntryApplied(
             Entry entry,
             long from,
             int hops,
             long delayNanos,
-            @Nullable CreationContext context) implements Event {
+            @Nullable CreationContext context,
+            boolean crossesGroups) implements Event {
         public EntryApplied(Entry entry, long from, int hops, long delayNanos) {
             this(entry, from, hops, delayNanos, null);
+        }
+
+        public EntryApplied(Entry entry, long from, int hops, long delayNanos, @Nullable CreationContext context) {
+            this(entry, from, hops, delayNanos, context, false);
         }
     }
 
@@ -115,14 +121,16 @@ public sealed interface Event {
      * A received entry was not applied.
      *
      * @param context the creation context that came with the entry, or null
+     * @param crossesGroups as in {@link EntryWritten}
      */
     record EntryIgnored(
             Entry entry,
             long from,
             IgnoreReason reason,
-            @Nullable CreationContext context) implements Event {
+            @Nullable CreationContext context,
+            boolean crossesGroups) implements Event {
         public EntryIgnored(Entry entry, long from, IgnoreReason reason) {
-            this(entry, from, reason, null);
+            this(entry, from, reason, null, false);
         }
     }
 
@@ -159,10 +167,19 @@ public sealed interface Event {
     record TombstonesCollected(int count, long watermark) implements Event {}
 
     /** The agent fetched and verified a large value or public key. The host stores it. */
-    record ContentFetched(Hash content, Bytes bytes) implements Event {}
+    record ContentFetched(
+            Hash content, Bytes bytes, @Nullable WorkSpan span) implements Event, Traced {
+        public ContentFetched(Hash content, Bytes bytes) {
+            this(content, bytes, null);
+        }
+    }
 
     /** A fetch failed after trying several members. */
-    record ContentMissing(Hash content) implements Event {}
+    record ContentMissing(Hash content, @Nullable WorkSpan span) implements Event, Traced {
+        public ContentMissing(Hash content) {
+            this(content, null);
+        }
+    }
 
     /** A probe completed. */
     record ProbeCompleted(long target, ProbeOutcome outcome, long durationNanos) implements Event {}

@@ -60,6 +60,10 @@ public interface Host {
         return fallback;
     }
 
+    default Tracer tracer() {
+        return Tracer.NONE;
+    }
+
     /** Reports an event. The observer must not call back into the agent. */
     void observe(Event event);
 

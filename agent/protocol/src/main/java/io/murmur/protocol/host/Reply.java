@@ -121,12 +121,12 @@ public final class Reply {
         urgent = true;
     }
 
-    /** Adds an entry. Returns false if it does not fit in a datagram, or if the payload budget is exhausted. */
-    public boolean push(int hops, Entry entry) {
-        if (!acceptsEntries() || DatagramWriter.pushBytes(entry) >= datagram().capacity()) {
+    /** Adds an entry. Returns false if it does not fit in a datagram with its context, or if the payload budget is exhausted. */
+    public boolean push(int hops, Entry entry, @Nullable CreationContext context) {
+        if (!acceptsEntries()
+                || DatagramWriter.pushBytes(entry, context) >= datagram().capacity()) {
             return false;
         }
-        CreationContext context = local().context(entry);
         if (datagram().push(hops, entry, context)) {
             return true;
         }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param traceHigh the upper half of the trace id
  * @param traceLow the lower half of the trace id
- * @param span the id of the span that created the entry
+ * @param span the id of the latest span on the entry's path
  * @param flags the W3C Trace Context flags
  * @param budget the number of hops left
  */
@@ -35,6 +35,27 @@ public record CreationContext(long traceHigh, long traceLow, long span, int flag
     /** Returns the context to forward, or null if the hop budget is used up. */
     public @Nullable CreationContext next() {
         return budget == 1 ? null : new CreationContext(traceHigh, traceLow, span, flags, budget - 1);
+    }
+
+    /** Returns this context with another span as the parent of what follows. */
+    public CreationContext withSpan(long next) {
+        return new CreationContext(traceHigh, traceLow, next, flags, budget);
+    }
+
+    public RecordWriter write(RecordWriter to) {
+        return to.u64(traceHigh).u64(traceLow).u64(span).u8(flags).u8(budget);
+    }
+
+    /** Reads a context from a record. Returns null if it is invalid. */
+    public static @Nullable CreationContext read(RecordReader from) {
+        long traceHigh = from.u64();
+        long traceLow = from.u64();
+        long span = from.u64();
+        int flags = from.u8();
+        int budget = from.u8();
+        return isValid(traceHigh, traceLow, span, flags, budget)
+                ? new CreationContext(traceHigh, traceLow, span, flags, budget)
+                : null;
     }
 
     private static boolean isValid(long traceHigh, long traceLow, long span, int flags, int budget) {

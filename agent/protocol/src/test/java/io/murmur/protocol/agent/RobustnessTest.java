@@ -87,7 +87,7 @@ class RobustnessTest {
             case 4 -> {
                 Hash content = Hash.of(random.nextLong(), 1, 2, 3);
                 EntryDraft.LargeValue value = new EntryDraft.LargeValue(content, 1 + random.nextInt(5_000));
-                if (agent.write(rig.nowNanos(), new EntryDraft(Bytes.of(key), value, scope), null)
+                if (agent.write(rig.nowNanos(), new EntryDraft(Bytes.of(key), value, scope))
                         instanceof Outcome.Written(Entry entry)) {
                     agent.fetch(rig.nowNanos(), entry);
                 }

@@ -30,7 +30,7 @@ record ExpirySwarm(Swarm swarm) {
         EntryDraft draft = new EntryDraft(
                 Bytes.of(Swarm.bytes(key)), new EntryDraft.Value(Bytes.of(Swarm.bytes(value))), Scope.SWARM, lifetime);
         Outcome[] outcome = new Outcome[1];
-        swarm.act(writer, agent -> outcome[0] = agent.write(swarm.nowNanos(), draft, null));
+        swarm.act(writer, agent -> outcome[0] = agent.write(swarm.nowNanos(), draft));
         return assertInstanceOf(Outcome.Written.class, outcome[0]).entry();
     }
 

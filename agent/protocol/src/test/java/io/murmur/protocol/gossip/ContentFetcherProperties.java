@@ -41,7 +41,7 @@ class ContentFetcherProperties {
         swarm.host(0).store(hash, content);
         EntryDraft draft = new EntryDraft(
                 Bytes.of(Swarm.bytes("key")), new EntryDraft.LargeValue(hash, content.length()), Scope.SWARM);
-        swarm.act(0, agent -> agent.write(swarm.nowNanos(), draft, null));
+        swarm.act(0, agent -> agent.write(swarm.nowNanos(), draft));
         return hash;
     }
 

@@ -38,30 +38,39 @@ class CreationContextsTest {
     @Example
     void everyAgentThatAppliesAnEntryGetsItsContext() {
         Swarm swarm = Swarm.of(5, settings, 1);
-        swarm.act(2, agent -> agent.put(swarm.nowNanos(), Swarm.bytes("key"), new byte[] {1}, Scope.SWARM, CONTEXT));
+        swarm.host(2).traceWrites(CONTEXT);
+        swarm.act(2, agent -> agent.put(swarm.nowNanos(), Swarm.bytes("key"), new byte[] {1}, Scope.SWARM));
         swarm.run(Swarm.SECOND);
-        assertEquals(
-                List.of(CONTEXT),
-                swarm.history()
-                        .events(Event.EntryWritten.class)
-                        .flatMap(written -> Stream.ofNullable(written.context()))
-                        .toList());
         assertEquals(List.of(CONTEXT, CONTEXT, CONTEXT, CONTEXT), applied(swarm), "one hop, as it was written");
     }
 
     @Example
     void aFragmentedEntryCarriesItsContext() {
         Swarm swarm = Swarm.of(3, settings, 2);
-        swarm.act(0, agent -> agent.put(swarm.nowNanos(), Swarm.bytes("long"), new byte[9_000], Scope.SWARM, CONTEXT));
+        swarm.host(0).traceWrites(CONTEXT);
+        swarm.act(0, agent -> agent.put(swarm.nowNanos(), Swarm.bytes("long"), new byte[9_000], Scope.SWARM));
         swarm.run(5 * Swarm.SECOND);
         assertEquals(List.of(CONTEXT, CONTEXT), applied(swarm));
+    }
+
+    @Example
+    void anEntryThatFitsOnlyWithoutItsContextKeepsIt() {
+        for (int bytes = 900; bytes < 1_200; bytes += 20) {
+            byte[] value = new byte[bytes];
+            Swarm swarm = Swarm.of(3, settings, 2);
+            swarm.host(0).traceWrites(CONTEXT);
+            swarm.act(0, agent -> agent.put(swarm.nowNanos(), Swarm.bytes("key"), value, Scope.SWARM));
+            swarm.run(2 * Swarm.SECOND);
+            assertEquals(2, applied(swarm).size(), bytes + " bytes");
+        }
     }
 
     @Example
     void aRepairedEntryCarriesItsContext() {
         Swarm swarm = Swarm.of(4, settings, 3);
         swarm.network().only((from, to) -> from != 3 && to != 3);
-        swarm.act(0, agent -> agent.put(swarm.nowNanos(), Swarm.bytes("key"), new byte[] {1}, Scope.SWARM, CONTEXT));
+        swarm.host(0).traceWrites(CONTEXT);
+        swarm.act(0, agent -> agent.put(swarm.nowNanos(), Swarm.bytes("key"), new byte[] {1}, Scope.SWARM));
         swarm.run(Swarm.SECOND);
         swarm.network().heal();
         swarm.run(20 * Swarm.SECOND);

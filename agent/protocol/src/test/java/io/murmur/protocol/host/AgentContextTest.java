@@ -118,7 +118,7 @@ class AgentContextTest {
             local.now(interval * 1_000L);
             Reply reply = new Reply().reset(local, PEER, Scope.GROUP);
             for (int i = 0; i < 4; i++) {
-                assertEquals(i < 2, reply.push(0, entry(900)), "one to a datagram");
+                assertEquals(i < 2, reply.push(0, entry(900), null), "one to a datagram");
                 reply.add(new Message.Same(i));
             }
             reply.flush();
@@ -311,9 +311,9 @@ class AgentContextTest {
     @Test
     void aReplyRejectsAnEntryThatIsLongerThanADatagram() {
         Reply reply = new Reply().reset(local(100), PEER, Scope.GROUP);
-        assertFalse(reply.push(0, entry(2_000)));
-        assertTrue(reply.push(0, entry(1_000)));
-        assertTrue(reply.push(0, entry(900)));
+        assertFalse(reply.push(0, entry(2_000), null));
+        assertTrue(reply.push(0, entry(1_000), null));
+        assertTrue(reply.push(0, entry(900), null));
         reply.flush();
         assertEquals(2, host.takeSent().size());
     }

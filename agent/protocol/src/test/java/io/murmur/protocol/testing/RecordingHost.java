@@ -2,11 +2,13 @@ package io.murmur.protocol.testing;
 
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Host;
+import io.murmur.protocol.host.Tracer;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Malformed;
@@ -30,6 +32,7 @@ public final class RecordingHost implements Host {
     private final List<Alarm> alarms = new ArrayList<>();
     private final List<Event> events = new ArrayList<>();
     private final Map<Hash, Bytes> contents = new HashMap<>();
+    private Tracer tracer = Tracer.NONE;
     private boolean lent;
     private boolean provesSenders;
     private long id;
@@ -56,6 +59,21 @@ public final class RecordingHost implements Host {
     /** Sets how long each further input has waited. */
     public void lagNanos(long nanos) {
         lagNanos = nanos;
+    }
+
+    /** Makes the agent send a context with each entry that it writes from now on. */
+    public void traceWrites(CreationContext context) {
+        tracer = new Tracer() {
+            @Override
+            public @Nullable CreationContext entryContext() {
+                return events.getLast() instanceof Event.EntryWritten ? context : null;
+            }
+        };
+    }
+
+    @Override
+    public Tracer tracer() {
+        return tracer;
     }
 
     @Override
@@ -131,7 +149,7 @@ public final class RecordingHost implements Host {
         if (event instanceof Event.Throttled) {
             lent = false;
         }
-        if (event instanceof Event.ContentFetched(Hash content, Bytes bytes)) {
+        if (event instanceof Event.ContentFetched(Hash content, Bytes bytes, var _)) {
             store(content, bytes);
         }
         events.add(event);

@@ -22,6 +22,7 @@ import io.murmur.sidecar.feature.telemetry.AgentTelemetry;
 import io.murmur.sidecar.feature.voting.Voting;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
+import io.murmur.sidecar.host.node.Traces;
 import io.murmur.sidecar.host.store.DiskStore;
 import io.murmur.sidecar.host.store.EphemeralStore;
 import io.murmur.sidecar.host.store.Store;
@@ -117,7 +118,9 @@ public final class Sidecar implements AutoCloseable {
                 telemetry = new AgentTelemetry(config, store.owner().id(), version, troubles);
                 all.addFirst(telemetry); // an event's span must exist before its handlers look for it
             }
-            node = Node.start(config, keyring, store, threads.loop(), all, troubles, admission, features.protocols());
+            Traces traces = telemetry == null ? Traces.NONE : telemetry.traces();
+            node = Node.start(
+                    config, keyring, store, threads.loop(), all, troubles, admission, features.protocols(), traces);
             Features.Handles handles = features.start(node, store, keyring, source, version, telemetry);
             Servers servers = serve(node, features, telemetry);
             if (telemetry != null) {

@@ -24,7 +24,7 @@ public final class DerivedIds implements IdGenerator {
     }
 
     /** Sets the ids of the next span that this thread starts. */
-    static void next(long traceLow, long span) {
+    private static void next(long traceLow, long span) {
         Pending pending = PENDING.get();
         pending.traceLow = traceLow;
         pending.span = span;
@@ -87,7 +87,7 @@ public final class DerivedIds implements IdGenerator {
     }
 
     /** Discards unused ids. */
-    static void clear() {
+    private static void clear() {
         next(0, 0);
     }
 

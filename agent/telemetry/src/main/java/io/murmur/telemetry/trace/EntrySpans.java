@@ -1,12 +1,10 @@
 package io.murmur.telemetry.trace;
 
-import io.murmur.protocol.host.Event;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.state.Entry;
-import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
-import io.opentelemetry.context.Context;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers the spans in which an agent recently wrote or applied entries, so that the work that an entry causes can
@@ -17,19 +15,19 @@ public final class EntrySpans {
 
     private final AtomicReferenceArray<EntrySpan> slots = new AtomicReferenceArray<>(SLOTS);
 
-    private record EntrySpan(long owner, long version, SpanContext span) {}
+    private record EntrySpan(long agent, long owner, long version, SpanContext span) {}
 
-    /** Remembers the span if the event wrote or applied an entry. */
-    public void recorded(Event event, Context span) {
-        Entry entry = switch (event) {
-            case Event.EntryApplied e -> e.entry();
-            case Event.EntryWritten e -> e.entry();
-            default -> null;
-        };
-        if (entry != null) {
-            SpanContext context = Span.fromContext(span).getSpanContext();
-            slots.set(slot(entry), new EntrySpan(entry.owner(), entry.version(), context));
-        }
+    void recorded(long agent, Entry entry, SpanContext span) {
+        slots.set(slot(entry), new EntrySpan(agent, entry.owner(), entry.version(), span));
+    }
+
+    /** Returns an entry's span at one of the agents that share this cache, or null if it has none. */
+    @Nullable
+    SpanContext find(long agent, Entry entry) {
+        EntrySpan found = slots.get(slot(entry));
+        return found != null && found.agent == agent && found.owner == entry.owner() && found.version == entry.version()
+                ? found.span
+                : null;
     }
 
     /** Returns an entry's span, or an invalid context if it has none. */

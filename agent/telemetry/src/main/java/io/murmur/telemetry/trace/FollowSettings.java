@@ -7,13 +7,16 @@ import io.murmur.protocol.wire.CreationContext;
  * datagram is only a request and cannot override these limits.
  *
  * @param share the sampling ratio, 0 to 1; agents with the same share follow the same traces
- * @param perSecond the rate limit and burst size, applied separately to local writes and to entries from peers; 0
- *     follows nothing
+ * @param perSecond the rate limit and burst size of the application's reads, and separately of its writes.
+ *     {@link TraceAdmission} derives the other limits from it; 0 follows nothing
  * @param hops the hop budget of a trace that starts at this agent, 1 to {@value CreationContext#BUDGET_MAX}
  */
 public record FollowSettings(double share, double perSecond, int hops) {
     /** Follows no trace. */
     public static final FollowSettings NONE = new FollowSettings(0, 0, 1);
+
+    /** For a simulation, whose contexts are all honest, and whose traces must not depend on its threads. */
+    public static final FollowSettings UNLIMITED = new FollowSettings(1, 1e12, CreationContext.BUDGET_MAX);
 
     public FollowSettings {
         if (!(share >= 0 && share <= 1)) {

@@ -2,6 +2,8 @@ package io.murmur.telemetry.trace;
 
 import static io.murmur.protocol.random.SplitMix64.mix;
 
+import io.murmur.hierarchical.tree.election.ElectionEvent;
+import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.state.Entry;
@@ -14,6 +16,7 @@ import io.murmur.telemetry.vocabulary.TreeChange;
  * <ul>
  * <li>for an exchange, its initiator and its number;
  * <li>for an entry, its owner and its version;
+ * <li>for an election, the group and the term;
  * <li>for any other operation, the agent, the time and the subject.
  * </ul>
  *
@@ -22,6 +25,8 @@ import io.murmur.telemetry.vocabulary.TreeChange;
 final class Operation {
     private static final long EXCHANGE = 0x45584348L;
     private static final long ENTRY = 0x454E5452L;
+
+    private static final long ELECTION = 0x454C4543L;
 
     private Operation() {}
 
@@ -56,12 +61,19 @@ final class Operation {
             case Event.LifecycleChanged _ -> other(seed, agent, nowNanos, 15);
             case Event.ClockChanged e -> other(seed, agent, nowNanos, mix(e.nanos()) + 17);
             case Event.DuplicateDetected _, Event.DuplicateGone _ -> other(seed, agent, nowNanos, 18);
+            case TreeEvent.Elected(int _, long group, ElectionEvent.BecameLeader won) ->
+                election(seed, group, won.term());
+            case TreeEvent.Elected(int _, long group, ElectionEvent.Followed led) -> election(seed, group, led.term());
             case Event.Extended e -> other(seed, agent, nowNanos, mix(TreeChange.discriminator(e)) + 16);
         };
     }
 
     static long exchange(long seed, long initiator, int exchange) {
         return id(seed, initiator, exchange + (EXCHANGE << 32));
+    }
+
+    private static long election(long seed, long group, long term) {
+        return id(seed, group, term + (ELECTION << 32));
     }
 
     static long entry(long seed, Entry entry) {
@@ -88,7 +100,7 @@ final class Operation {
         return orOne(mix(id(traceLow, agent, nowNanos) + mix(peer)));
     }
 
-    private static long other(long seed, long agent, long nowNanos, long subject) {
+    static long other(long seed, long agent, long nowNanos, long subject) {
         return id(seed + mix(subject), agent, nowNanos);
     }
 

@@ -1,15 +1,13 @@
 package io.murmur.telemetry.trace;
 
-import io.murmur.protocol.host.Event;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedKey;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.voting.census.Censuses;
 import io.murmur.voting.proof.Question;
-import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
-import io.opentelemetry.context.Context;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Remembers the span in which an agent wrote or received a question, so that the votes and the result join that trace.
  * Unsampled questions are not tracked. Not thread-safe.
  */
-public final class QuestionTraces {
+final class QuestionTraces {
     /** The capacity. Beyond it, the oldest question is evicted. */
     private static final int MAX = 1_000;
 
@@ -34,20 +32,16 @@ public final class QuestionTraces {
      */
     record QuestionSpan(SpanContext span, long nanos) {}
 
-    /** Remembers the span if the event wrote or applied a question. */
-    public void recorded(long agent, long nowNanos, Event event, Context span) {
-        Entry entry = switch (event) {
-            case Event.EntryApplied e -> e.entry();
-            case Event.EntryWritten e -> e.entry();
-            default -> null;
-        };
-        if (entry == null || !OwnedKey.isOwned(entry.keyBytes())) {
+    /** Remembers the span in which an agent wrote or applied an entry, if that asks a question or opens a census. */
+    void recorded(long agent, long nowNanos, Entry entry, SpanContext span) {
+        if (!OwnedKey.isOwned(entry.keyBytes())) {
             return;
         }
         Bytes text = Bytes.of(entry.value());
-        if (Question.read(text) != null) {
-            Key key = new Key(agent, Question.id(entry.keyBytes(), text, hasher));
-            spans.put(key, new QuestionSpan(Span.fromContext(span).getSpanContext(), nowNanos));
+        Hash id = Question.read(text) == null ? Censuses.idOf(entry) : Question.id(entry.keyBytes(), text, hasher);
+        if (id != null) {
+            spans.putIfAbsent(
+                    new Key(agent, id), new QuestionSpan(span, nowNanos)); // a census's result is a new version
             if (spans.size() > MAX) {
                 spans.remove(spans.keySet().iterator().next());
             }

@@ -19,7 +19,7 @@ public final class SpanPolicy {
         return OFF;
     }
 
-    /** Samples every trace. */
+    /** Samples every operation of every agent, whatever the size of the swarm. */
     public static SpanPolicy all() {
         return ALL;
     }
@@ -33,12 +33,18 @@ public final class SpanPolicy {
         if (!(share >= 0 && share <= 1)) {
             throw new IllegalArgumentException("share " + share + " is not in 0..1");
         }
-        return share == 0 ? OFF : share == 1 ? ALL : new SpanPolicy((long) (share * Long.MAX_VALUE));
+        return share == 0 ? OFF : new SpanPolicy((long) (share * Long.MAX_VALUE));
     }
 
     /** Returns whether any trace can be sampled. */
     boolean active() {
         return threshold >= 0;
+    }
+
+    /** Returns whether this is {@link #all}, which needs no contexts and so leaves all datagrams unchanged. */
+    @SuppressWarnings("ReferenceEquality") // a share of 1 has the same threshold
+    boolean isExhaustive() {
+        return this == ALL;
     }
 
     public boolean samples(long traceLow) {

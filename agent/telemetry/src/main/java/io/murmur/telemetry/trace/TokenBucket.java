@@ -22,15 +22,25 @@ public final class TokenBucket {
 
     /** Takes a token, or returns false if none is available. */
     public boolean tryAcquire(long nowNanos) {
-        if (filledNanos == Long.MIN_VALUE) {
+        boolean available = hasToken(nowNanos);
+        tokens -= available ? 1 : 0;
+        return available;
+    }
+
+    /** Takes a token even if there is none. The debt is at most the capacity. */
+    void charge(long nowNanos) {
+        var _ = hasToken(nowNanos);
+        tokens = Math.max(-capacity, tokens - 1);
+    }
+
+    boolean hasToken(long nowNanos) {
+        if (filledNanos == Long.MIN_VALUE || filledNanos - nowNanos > NANOS_PER_SECOND) { // or the clock was set back
             filledNanos = nowNanos;
         }
         if (nowNanos > filledNanos) {
             tokens = Math.min(capacity, tokens + (nowNanos - filledNanos) / NANOS_PER_SECOND * perSecond);
             filledNanos = nowNanos;
         }
-        boolean available = tokens >= 1;
-        tokens -= available ? 1 : 0;
-        return available;
+        return tokens >= 1;
     }
 }

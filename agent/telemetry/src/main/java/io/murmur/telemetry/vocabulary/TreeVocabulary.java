@@ -3,11 +3,13 @@ package io.murmur.telemetry.vocabulary;
 import io.murmur.hierarchical.tree.election.ElectionEvent;
 import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.schema.MurmurAttributes;
+import io.murmur.schema.MurmurAttributes.CensusOutcome;
 import io.murmur.schema.MurmurAttributes.CountOutcome;
 import io.murmur.schema.MurmurAttributes.ElectionStep;
 import io.murmur.schema.MurmurAttributes.HierarchyChange;
 import io.murmur.schema.MurmurAttributes.LeaderResignationReason;
 import io.murmur.voting.agreement.QuestionOutcome;
+import io.murmur.voting.census.CensusResult;
 import org.jspecify.annotations.Nullable;
 
 /** Maps the enums and events of the hierarchical kernel to the registry's attribute values. */
@@ -76,6 +78,16 @@ public final class TreeVocabulary {
                     TreeEvent.Abandoned _,
                     TreeEvent.Referred _,
                     TreeEvent.Rejected _ -> null;
+        };
+    }
+
+    public static CensusOutcome of(CensusResult result) {
+        return switch (result.stage()) {
+            case CERTIFIED -> CensusOutcome.DECIDED;
+            case SPLIT -> CensusOutcome.SPLIT;
+            case EXPIRED -> CensusOutcome.EXPIRED;
+            case CANCELLED -> CensusOutcome.CANCELLED;
+            case OPEN -> throw new IllegalArgumentException("the census is open");
         };
     }
 }

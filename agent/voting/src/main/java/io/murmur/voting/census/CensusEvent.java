@@ -12,6 +12,9 @@ public sealed interface CensusEvent extends Event.Extended {
     /** A census that was open at this agent has closed. If the asker is overdue, a later event may correct this one. */
     record Closed(Hash census, CensusQuestion question, CensusResult result) implements CensusEvent {}
 
+    /** The agent has cast its ballot for a traced caller. */
+    record Voted(Hash census) implements CensusEvent {}
+
     /** A message or an entry was rejected. */
     record Rejected(long sender, Reason reason) implements CensusEvent {}
 

@@ -113,6 +113,9 @@ public final class Censuses {
         local.now(nowNanos);
         Census found = find(census);
         VoteOutcome outcome = found == null ? VoteOutcome.NO_SUCH_QUESTION : found.vote(choice);
+        if (outcome == VoteOutcome.CAST && local.tracer().hasCaller()) {
+            local.observe(new CensusEvent.Voted(census));
+        }
         schedule();
         return outcome;
     }
@@ -196,5 +199,10 @@ public final class Censuses {
             dueNanos = next;
             local.schedule(next - local.nowNanos(), Timer.token(TimerKinds.CENSUS, ++turn));
         }
+    }
+
+    /** Returns the id of the census that an entry publishes, or null if it publishes none. */
+    public static @Nullable Hash idOf(Entry entry) {
+        return isCensus(entry) ? CensusEntry.idOf(entry) : null;
     }
 }

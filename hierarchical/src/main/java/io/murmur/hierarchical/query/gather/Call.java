@@ -2,6 +2,8 @@ package io.murmur.hierarchical.query.gather;
 
 import io.murmur.hierarchical.query.gather.question.GatherQuery;
 import io.murmur.hierarchical.tree.model.Contact;
+import io.murmur.hierarchical.tree.wire.RequestTrace;
+import io.murmur.protocol.host.WorkSpan;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordWriter;
 import java.util.List;
@@ -43,6 +45,15 @@ final class Call {
     private final SortedMap<Integer, Bytes> parts = new TreeMap<>();
     private int partCount;
 
+    /** The agent that was asked last, or 0. */
+    private long asked;
+
+    /** Null unless the call is traced. */
+    private @Nullable WorkSpan span;
+
+    /** The spans that the receiver may record. */
+    private int spans;
+
     /**
      * Prepares a call.
      *
@@ -62,6 +73,35 @@ final class Call {
 
     Subtree share() {
         return share;
+    }
+
+    long number() {
+        return number;
+    }
+
+    /** Returns whether the call is neither sent nor traced yet. */
+    boolean isNew() {
+        return attempts == 0 && span == null;
+    }
+
+    void trace(WorkSpan own, int receiverSpans) {
+        span = own;
+        spans = receiverSpans;
+    }
+
+    /** Reports the end of the call, if it is traced. */
+    void end(boolean answered) {
+        if (span != null) {
+            long peer = worker == null ? asked : worker.id();
+            context.local()
+                    .observe(new GatherEvent.Called(
+                            share.level(),
+                            share.unit(),
+                            share.children().size(),
+                            peer,
+                            answered,
+                            span.end(context.local().nowNanos())));
+        }
     }
 
     int bytes() {
@@ -109,11 +149,13 @@ final class Call {
         long remaining = deadlineNanos - now;
         int withinMillis = (int) ((remaining - remaining / MARGIN_DIVISOR) / NANOS_PER_MILLI);
         long received = parts.keySet().stream().mapToLong(index -> 1L << index).sum();
+        RequestTrace trace = span == null || spans == 0 ? null : new RequestTrace(span.context(), spans);
         if (!context.send(
-                to.address(), new GatherMessage.Request(number, share, withinMillis, bytes, received, query))) {
+                to.address(), new GatherMessage.Request(number, share, withinMillis, bytes, received, query), trace)) {
             dueNanos = context.nextIntervalNanos();
             return;
         }
+        asked = to.id();
         attempts += worker == null ? 1 : 0;
         polls += worker == null ? 0 : 1;
         dueNanos = now + timeoutNanos() * Math.max(1, polls);

@@ -5,9 +5,12 @@ import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.Quota;
 import io.murmur.hierarchical.tree.group.Roles;
 import io.murmur.hierarchical.tree.group.TreeEvent;
+import io.murmur.hierarchical.tree.wire.RequestTrace;
+import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.host.TimerKinds;
+import io.murmur.protocol.host.WorkSpan;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
@@ -75,14 +78,14 @@ public final class Gather {
     }
 
     /** Handles a message of the gather family. */
-    public void receive(Bytes body, long from, Reply reply) {
+    public void receive(Bytes body, long from, @Nullable RequestTrace trace, Reply reply) {
         changed = true;
         switch (GatherCodec.read(body)) {
             case null -> context.local().observe(new TreeEvent.Rejected(from, TreeEvent.Reason.MALFORMED));
             case GatherMessage.Request request -> {
                 if (context.local().lagNanos()
                         <= request.withinMillis() * NANOS_PER_MILLI) { // or its sender has given up
-                    serve(request, from, reply);
+                    serve(request, from, trace, reply);
                 }
             }
             case GatherMessage response -> {
@@ -93,7 +96,7 @@ public final class Gather {
         }
     }
 
-    private void serve(GatherMessage.Request request, long from, Reply reply) {
+    private void serve(GatherMessage.Request request, long from, @Nullable RequestTrace trace, Reply reply) {
         long deadlineNanos = context.local().nowNanos() + request.withinMillis() * NANOS_PER_MILLI;
         if (services.stream().anyMatch(service -> service.poll(request, from))
                 || services.stream().anyMatch(service -> service.join(request, deadlineNanos, from, reply.to()))) {
@@ -117,10 +120,16 @@ public final class Gather {
                                 from))) {
             decline(request, GatherMessage.Stage.BUSY, reply);
         } else {
-            ServedRequest service = new ServedRequest(context, request, deadlineNanos, parts, admits);
+            ServedRequest service = new ServedRequest(context, request, deadlineNanos, parts, admits, follow(trace));
             var _ = service.join(request, deadlineNanos, from, reply.to());
             services.add(service);
         }
+    }
+
+    private @Nullable TaskTrace follow(@Nullable RequestTrace trace) {
+        AgentContext local = context.local();
+        WorkSpan span = trace == null ? null : local.tracer().follow(local.id(), local.nowNanos(), trace.context());
+        return trace == null || span == null ? null : new TaskTrace(context, span, trace.spans());
     }
 
     private static void decline(GatherMessage.Request request, GatherMessage.Stage stage, Reply reply) {

@@ -7,10 +7,12 @@ import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
 import io.murmur.hierarchical.tree.report.DirectorySync;
 import io.murmur.hierarchical.tree.report.Summaries;
+import io.murmur.hierarchical.tree.wire.RequestTrace;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Scope;
-import io.murmur.protocol.wire.Message;
+import io.murmur.protocol.wire.DatagramWriter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The agent in which a gather runs.
@@ -68,8 +70,20 @@ public record GatherContext(
 
     /** Sends a message, unless the send limit is reached. */
     boolean send(Address to, GatherMessage message) {
-        return local.limiter().hasBudget()
-                && local.send(to, new Message.Extension(GatherCodec.write(message)), Scope.SWARM);
+        return send(to, message, null);
+    }
+
+    /** Sends a message with its trace context, unless the send limit is reached. */
+    boolean send(Address to, GatherMessage message, @Nullable RequestTrace trace) {
+        if (!local.limiter().hasBudget()) {
+            return false;
+        }
+        DatagramWriter datagram = local.open(to, Scope.SWARM);
+        boolean written = datagram.extension(GatherCodec.write(message));
+        if (trace != null) {
+            trace.appendTo(datagram);
+        }
+        return written && local.send(to, datagram);
     }
 
     /** Returns when the send limit is next renewed. */

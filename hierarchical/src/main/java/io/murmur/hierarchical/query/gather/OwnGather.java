@@ -4,6 +4,8 @@ import io.murmur.hierarchical.query.gather.question.GatherQuery;
 import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.model.KnownTree;
+import io.murmur.hierarchical.tree.wire.RequestTrace;
+import io.murmur.protocol.host.WorkSpan;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,8 @@ final class OwnGather<A> implements Gather.Pending<A> {
     private final GatherContext context;
     private final long number;
     private final long startNanos;
+
+    private final @Nullable TaskTrace trace;
 
     private Task<A> task;
     /** The level of the unit that was asked. There is nothing below 0 to fall back to. */
@@ -27,7 +31,9 @@ final class OwnGather<A> implements Gather.Pending<A> {
         this.context = context;
         this.number = number;
         this.startNanos = context.local().nowNanos();
-        this.task = new Task<>(context, query, startNanos + withinNanos);
+        WorkSpan span = context.local().tracer().start(context.local().id(), startNanos, number);
+        this.trace = span == null ? null : new TaskTrace(context, span, RequestTrace.SPANS_MAX);
+        this.task = new Task<>(context, query, startNanos + withinNanos, trace);
         this.level = context.groups().tree().top();
     }
 
@@ -53,7 +59,7 @@ final class OwnGather<A> implements Gather.Pending<A> {
     /** Answers for the agent's own group instead of the swarm. */
     void abandon(Gathered.Outcome reason) {
         failure = reason;
-        task = new Task<>(context, task.query(), task.deadlineNanos());
+        task = new Task<>(context, task.query(), task.deadlineNanos(), trace);
         task.coverOwnGroup();
     }
 
@@ -90,13 +96,13 @@ final class OwnGather<A> implements Gather.Pending<A> {
         } else if (level <= 0 || context.local().nowNanos() >= task.deadlineNanos()) {
             abandon(Gathered.Outcome.CUT_OFF);
         } else if (failure == null && Task.canCover(context, Subtree.SWARM)) {
-            task = new Task<>(context, task.query(), task.deadlineNanos());
+            task = new Task<>(context, task.query(), task.deadlineNanos(), trace);
             task.cover(Subtree.SWARM, Gather.ANSWER_BYTES);
             level = 0; // this agent covers its own group, so the task cannot fail
         } else {
             failure = Gathered.Outcome.CUT_OFF;
             level = Math.min(level - 1, tree.top());
-            task = new Task<>(context, task.query(), task.deadlineNanos());
+            task = new Task<>(context, task.query(), task.deadlineNanos(), trace);
             Descriptor unit = tree.unit(level);
             ask(unit == null ? Subtree.SWARM : Subtree.all(unit));
         }
@@ -109,6 +115,7 @@ final class OwnGather<A> implements Gather.Pending<A> {
                 failure != null ? failure : coverage.partial() ? Gathered.Outcome.PARTIAL : Gathered.Outcome.WHOLE;
         result = new Gathered<>(
                 task.answer(coverage), coverage, outcome, context.local().nowNanos() - startNanos);
-        context.local().observe(new GatherEvent.Completed<>(number, task.query(), result));
+        context.local()
+                .observe(new GatherEvent.Completed<>(number, task.query(), result, trace == null ? null : trace.end()));
     }
 }

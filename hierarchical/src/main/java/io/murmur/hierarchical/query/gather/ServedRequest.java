@@ -22,6 +22,7 @@ final class ServedRequest {
     private final Task<?> task;
     private final Quota<Long> quota;
     private final boolean admitted;
+    private final @Nullable TaskTrace trace;
     private final List<Requester> requesters = new ArrayList<>(1);
 
     private @Nullable Bytes answer;
@@ -57,13 +58,15 @@ final class ServedRequest {
             GatherMessage.Request request,
             long deadlineNanos,
             Quota<Long> quota,
-            boolean admitted) {
+            boolean admitted,
+            @Nullable TaskTrace trace) {
+        this.trace = trace;
         this.quota = quota;
         this.admitted = admitted;
         this.context = context;
         this.share = request.share();
         this.bytes = request.bytes();
-        this.task = new Task<>(context, request.query(), deadlineNanos);
+        this.task = new Task<>(context, request.query(), deadlineNanos, trace);
         task.cover(share, bytes);
     }
 
@@ -112,6 +115,11 @@ final class ServedRequest {
         long dueNanos = task.advance();
         if (answer == null && task.isDone()) {
             answer = task.encode(bytes);
+            if (trace != null) {
+                context.local()
+                        .observe(new GatherEvent.Served(
+                                task.query(), initiator(), context.local().group(), task.coverage(), trace.end()));
+            }
             expiryNanos = context.local().nowNanos()
                     + RETAINED_INTERVALS
                             * context.local().timeoutNanos(context.settings().intervalNanos());

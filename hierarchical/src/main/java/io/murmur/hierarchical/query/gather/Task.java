@@ -36,6 +36,7 @@ final class Task<A> {
     private final GatherContext context;
     private final GatherQuery<A> query;
     private final long deadlineNanos;
+    private final @Nullable TaskTrace trace;
     private final List<Call> calls = new ArrayList<>(0);
 
     private A answer;
@@ -45,7 +46,8 @@ final class Task<A> {
     /** A group of a unit, or a member of a group, and the agents that can answer for it. */
     private record Child(long id, List<Contact> nodes) {}
 
-    Task(GatherContext context, GatherQuery<A> query, long deadlineNanos) {
+    Task(GatherContext context, GatherQuery<A> query, long deadlineNanos, @Nullable TaskTrace trace) {
+        this.trace = trace;
         this.context = context;
         this.query = query;
         this.deadlineNanos = deadlineNanos;
@@ -210,6 +212,7 @@ final class Task<A> {
                 Bytes encoded = call.answer();
                 if (encoded != null) {
                     open.remove();
+                    call.end(true);
                     merge(call, encoded, from);
                 }
                 return true;
@@ -252,11 +255,15 @@ final class Task<A> {
         long dueNanos = deadlineNanos;
         for (int i = 0; i < calls.size(); i++) {
             Call call = calls.get(i);
+            if (trace != null && call.isNew()) {
+                trace.divide(calls);
+            }
             if (!late) {
                 call.send(query, deadlineNanos);
             }
             if (late || call.hasFailed()) {
                 calls.remove(i--);
+                call.end(false);
                 throttled |= call.isBusy();
                 onFailure(call, late);
             } else {

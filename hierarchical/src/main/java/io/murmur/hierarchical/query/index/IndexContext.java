@@ -7,8 +7,10 @@ import io.murmur.hierarchical.tree.group.Roles;
 import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.model.KnownTree;
+import io.murmur.hierarchical.tree.wire.RequestTrace;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.SendLimiter;
+import io.murmur.protocol.host.WorkSpan;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
@@ -36,11 +38,14 @@ final class IndexContext {
     private final Map<Address, Batch> open = new LinkedHashMap<>(0);
     private final Quota<Address> datagrams;
     private boolean retry;
+    /** The trace of the current input, which its subscriptions continue. */
+    private @Nullable RequestTrace trace;
 
     private static final class Batch {
         final Address to;
         final List<Bytes> messages = new ArrayList<>(1);
         int bytes;
+        boolean subscribes;
 
         Batch(Address to) {
             this.to = to;
@@ -146,7 +151,17 @@ final class IndexContext {
         }
         batch.messages.add(encoded);
         batch.bytes += bytes;
+        batch.subscribes |= message instanceof IndexMessage.Subscribe;
         return true;
+    }
+
+    /** Traces the subscriptions of the current input under a span, which counts as one of {@code spans}. */
+    void trace(@Nullable WorkSpan span, int spans) {
+        trace = span == null ? null : new RequestTrace(span.context(), spans - 1);
+    }
+
+    boolean isTraced() {
+        return trace != null;
     }
 
     /** Requests a refresh within one interval. */
@@ -156,11 +171,18 @@ final class IndexContext {
 
     /** Sends the queued messages. Returns whether a refresh was requested since the last call. */
     boolean flush() {
+        int left = trace == null ? 0 : trace.spans();
+        int share = left == 0 ? 0 : Math.ceilDiv(left, Math.max(1, batches.size()));
         for (Batch batch : batches) {
             DatagramWriter datagram = local().open(batch.to, Scope.SWARM);
             batch.messages.forEach(message -> datagram.write(new Message.Extension(message)));
+            if (trace != null && batch.subscribes && left >= share && share > 0) {
+                new RequestTrace(trace.context(), share).appendTo(datagram);
+                left -= share;
+            }
             local().send(batch.to, datagram);
         }
+        trace = null;
         batches.clear();
         open.clear();
         boolean requested = retry;

@@ -1,6 +1,9 @@
 package io.murmur.hierarchical.query.index;
 
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Traced;
+import io.murmur.protocol.host.WorkSpan;
+import org.jspecify.annotations.Nullable;
 
 /** An observable event of the service index. */
 public sealed interface IndexEvent extends Event.Extended {
@@ -9,7 +12,12 @@ public sealed interface IndexEvent extends Event.Extended {
      *
      * @param waitedNanos the time that the first answer took; 0 for later ones
      */
-    record Answered(String service, Lookup lookup, boolean first, long waitedNanos) implements IndexEvent {}
+    record Answered(
+            String service,
+            Lookup lookup,
+            boolean first,
+            long waitedNanos,
+            @Nullable WorkSpan span) implements IndexEvent, Traced {}
 
     /**
      * A lookup of this agent has ended, and its last answer is not kept current.

@@ -2,6 +2,7 @@ package io.murmur.hierarchical.query.index;
 
 import io.murmur.hierarchical.query.gather.question.InstanceRow;
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.WorkSpan;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,12 +10,14 @@ import org.jspecify.annotations.Nullable;
 final class OwnLookup {
     private final String service;
     private final long startNanos;
+    private final @Nullable WorkSpan span;
     private long expiryNanos;
 
     private @Nullable Listing last;
     private List<InstanceRow> rows = List.of();
 
-    OwnLookup(String service, long nowNanos) {
+    OwnLookup(String service, long nowNanos, @Nullable WorkSpan span) {
+        this.span = span;
         this.service = service;
         this.startNanos = nowNanos;
     }
@@ -50,6 +53,10 @@ final class OwnLookup {
         boolean first = last == null;
         last = listing;
         local.observe(new IndexEvent.Answered(
-                service, new Lookup(rows, listing.status()), first, first ? local.nowNanos() - startNanos : 0));
+                service,
+                new Lookup(rows, listing.status()),
+                first,
+                first ? local.nowNanos() - startNanos : 0,
+                first ? WorkSpan.end(span, local.nowNanos()) : null));
     }
 }

@@ -4,11 +4,14 @@ import io.murmur.hierarchical.query.facts.Facts;
 import io.murmur.hierarchical.query.gather.GatherContext;
 import io.murmur.hierarchical.query.gather.question.GroupState;
 import io.murmur.hierarchical.query.gather.question.InstanceRow;
+import io.murmur.hierarchical.tree.group.RequestServed;
 import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.KnownTree;
+import io.murmur.hierarchical.tree.wire.RequestTrace;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.host.TimerKinds;
+import io.murmur.protocol.host.WorkSpan;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.wire.Bytes;
@@ -93,7 +96,7 @@ public final class ServiceIndex {
         if (!lookups.containsKey(service) && lookups.size() >= LOOKUPS_MAX) {
             evictLookup();
         }
-        OwnLookup lookup = lookups.computeIfAbsent(service, _ -> new OwnLookup(service, context.nowNanos()));
+        OwnLookup lookup = lookups.computeIfAbsent(service, this::startLookup);
         lookup.extend(context.nowNanos() + keepNanos);
         if (!lookup.isAnswered()) {
             refresh(
@@ -103,6 +106,12 @@ public final class ServiceIndex {
                             _ -> new Resolver(
                                     context, names, service, context.local().id())));
         }
+    }
+
+    private OwnLookup startLookup(String service) {
+        WorkSpan span = context.local().tracer().start(context.local().id(), context.nowNanos(), service.hashCode());
+        context.trace(span, RequestTrace.SPANS_MAX);
+        return new OwnLookup(service, context.nowNanos(), span);
     }
 
     /** Unknown names go first, so that a stream of them cannot displace the services in use. */
@@ -117,11 +126,16 @@ public final class ServiceIndex {
     }
 
     /** Handles a message of the index family. */
-    public void receive(Bytes body, long from, Address address) {
+    public void receive(Bytes body, long from, Address address, @Nullable RequestTrace trace) {
         switch (IndexCodec.read(body)) {
             case null -> context.local().observe(new TreeEvent.Rejected(from, TreeEvent.Reason.MALFORMED));
             case IndexMessage.Subscribe request -> {
                 if (context.publishes(request.topic())) {
+                    if (trace != null && !context.isTraced()) {
+                        context.trace(
+                                RequestServed.report(context.local(), RequestServed.Kind.LOOKUP, from, trace),
+                                trace.spans());
+                    }
                     onSubscribe(request, from, address);
                 }
             }

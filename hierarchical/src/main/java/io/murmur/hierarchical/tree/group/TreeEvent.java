@@ -2,6 +2,9 @@ package io.murmur.hierarchical.tree.group;
 
 import io.murmur.hierarchical.tree.election.ElectionEvent;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Traced;
+import io.murmur.protocol.host.WorkSpan;
+import org.jspecify.annotations.Nullable;
 
 /** An observable event in the maintenance of the tree. */
 public sealed interface TreeEvent extends Event.Extended {
@@ -27,10 +30,11 @@ public sealed interface TreeEvent extends Event.Extended {
     record Abandoned(int level, long group) implements TreeEvent {}
 
     /** A count request completed, with a full or partial result. */
-    record Counted(int number, Headcount headcount) implements TreeEvent {}
+    record Counted(
+            int number, Headcount headcount, @Nullable WorkSpan span) implements TreeEvent, Traced {}
 
     /** A count request received no response. */
-    record CountTimedOut(int number) implements TreeEvent {}
+    record CountTimedOut(int number, @Nullable WorkSpan span) implements TreeEvent, Traced {}
 
     /** A joining agent was referred to other groups. */
     record Referred(int contacts) implements TreeEvent {}

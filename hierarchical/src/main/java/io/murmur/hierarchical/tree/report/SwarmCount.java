@@ -10,13 +10,16 @@ import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.model.Summary;
+import io.murmur.hierarchical.tree.wire.RequestTrace;
 import io.murmur.hierarchical.tree.wire.TreeCodec;
 import io.murmur.hierarchical.tree.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.host.TimerKinds;
+import io.murmur.protocol.host.WorkSpan;
 import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.wire.DatagramWriter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -52,6 +55,7 @@ public final class SwarmCount {
     /** A count in progress. */
     private static final class PendingCount {
         private final List<Long> queried = new ArrayList<>(ATTEMPTS);
+        private @Nullable WorkSpan span;
         private int attempts;
         private @Nullable Headcount best;
 
@@ -84,7 +88,9 @@ public final class SwarmCount {
         do {
             number = (int) (local.nonce() >>> Integer.SIZE);
         } while (number == 0 || open.containsKey(number));
-        open.put(number, new PendingCount());
+        PendingCount pending = new PendingCount();
+        pending.span = local.tracer().start(local.id(), local.nowNanos(), number);
+        open.put(number, pending);
         plan(number, 0);
         return number;
     }
@@ -107,7 +113,7 @@ public final class SwarmCount {
         int top = groups.tree().top();
         int level = Math.min(top, top + ATTEMPTS - 1 - pending.attempts);
         if (level < 0 || (pending.best != null && pending.best.reach() > level)) {
-            close(number, pending.best);
+            close(number, pending, pending.best);
             return;
         }
         Contact node = node(level, pending.attempts++ % 2 == 0 || level < top);
@@ -119,7 +125,12 @@ public final class SwarmCount {
 
     private void send(int number, PendingCount pending, Contact node) {
         pending.queried.add(node.id());
-        local.send(node.address(), TreeCodec.wrap(new TreeMessage.CountRequest(number)));
+        DatagramWriter datagram = local.open(node.address());
+        datagram.write(TreeCodec.wrap(new TreeMessage.CountRequest(number)));
+        if (pending.span != null) {
+            new RequestTrace(pending.span.context(), 1).appendTo(datagram);
+        }
+        local.send(node.address(), datagram);
     }
 
     /** Returns the unit's leader or a random node at a level, or null if there is no other agent. */
@@ -143,15 +154,18 @@ public final class SwarmCount {
     private boolean accept(int number, PendingCount pending, Headcount headcount) {
         pending.retainBest(headcount);
         if (!headcount.partial()) {
-            close(number, headcount);
+            close(number, pending, headcount);
         }
         return !headcount.partial();
     }
 
-    private void close(int number, @Nullable Headcount headcount) {
+    private void close(int number, PendingCount pending, @Nullable Headcount headcount) {
         open.remove(number);
+        WorkSpan span = WorkSpan.end(pending.span, local.nowNanos());
         local.observe(
-                headcount == null ? new TreeEvent.CountTimedOut(number) : new TreeEvent.Counted(number, headcount));
+                headcount == null
+                        ? new TreeEvent.CountTimedOut(number, span)
+                        : new TreeEvent.Counted(number, headcount, span));
     }
 
     /** Handles a response. */

@@ -224,7 +224,7 @@ final class Announcements {
         if (!others.isEmpty() || !peers.isEmpty()) {
             boolean needed = anyMissed || rate.isStreaming();
             int contacts = others.send(local, budget::maySend) + peers.send(local, () -> budget.mayOffer(needed));
-            local.observe(new SpreadEvent.Announced(contacts, size));
+            local.observe(new SpreadEvent.Announced(contacts, size, others.isEmpty() ? null : open[0].entry));
         }
     }
 

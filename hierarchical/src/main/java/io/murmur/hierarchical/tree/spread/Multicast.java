@@ -5,6 +5,7 @@ import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.model.Directory;
 import io.murmur.hierarchical.tree.model.Job;
 import io.murmur.hierarchical.tree.model.KnownTree;
+import io.murmur.hierarchical.tree.spread.OutgoingBatch.Load;
 import io.murmur.hierarchical.tree.wire.SpreadMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
@@ -14,6 +15,7 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
@@ -91,11 +93,12 @@ final class Multicast {
 
     /** Multicasts an entry that this agent wrote. */
     void spread(Entry entry) {
+        Load load = load(entry, 0);
         int top = tree.get().top();
         if (top == 0) {
-            run(entry, 0, new Job(0, 0, 1));
+            run(load, new Job(0, 0, 1));
         } else {
-            climb(entry, 0, top);
+            climb(load, top);
         }
         schedule();
     }
@@ -105,11 +108,12 @@ final class Multicast {
      * or its entire unit if the sender is in another.
      */
     void found(Entry entry, int hops, long sender, long group) {
+        Load load = load(entry, hops);
         Directory unit = tree.get().directory(1);
         if (unit == null ? tree.get().member(1, sender) != null : unit.find(group) != null) {
-            sendToGroup(entry, hops, 0);
+            sendToGroup(load, 0);
         } else if (tree.get().top() > 0) {
-            climb(entry, hops, 1);
+            climb(load, 1);
         }
         schedule();
     }
@@ -118,45 +122,44 @@ final class Multicast {
      * Sends an entry to the nodes of the parent unit. If there is only one unit, this group's nodes have its directory
      * and share the work instead.
      */
-    private void climb(Entry entry, int hops, int level) {
+    private void climb(Load load, int level) {
         if (tree.get().top() == 1) {
-            sendToGroup(entry, hops, 1);
+            sendToGroup(load, 1);
             return;
         }
         Descriptor unit = tree.get().unit(1);
         int starters =
                 unit == null ? 0 : Math.min(settings.starters(), unit.nodes().size());
         for (int i = 0; i < starters; i++) {
-            sendToNode(entry, hops, unit, i, new SpreadMessage.Carry(0, new Job(level, i, starters), 0, 0));
+            sendToNode(load, unit, i, new SpreadMessage.Carry(0, new Job(level, i, starters), 0, 0));
         }
-        sendToGroup(entry, hops, 0);
+        sendToGroup(load, 0);
     }
 
     /** Sends an entry to this group's nodes, each with its share of the group and, at level 1, of the unit. */
-    private void sendToGroup(Entry entry, int hops, int level) {
+    private void sendToGroup(Load load, int level) {
         Descriptor group = tree.get().unit(0);
         int copies =
                 group == null ? 0 : Math.min(settings.copies(), group.nodes().size());
         for (int i = 0; i < copies; i++) {
             int share = level == 0 ? 0 : i;
             sendToNode(
-                    entry,
-                    hops,
+                    load,
                     group,
                     i,
                     new SpreadMessage.Carry(0, new Job(level, i, copies), share, level == 0 ? 0 : copies));
         }
     }
 
-    private void sendToNode(Entry entry, int hops, @Nullable Descriptor group, int node, SpreadMessage.Carry carry) {
+    private void sendToNode(Load load, @Nullable Descriptor group, int node, SpreadMessage.Carry carry) {
         Contact to = group == null ? null : group.node(node);
         if (to == null) {
             return;
         }
         if (to.id() == local.id()) {
-            runWithGroupShare(entry, hops, carry);
+            runWithGroupShare(load, carry);
         } else {
-            queue().add(new OutgoingBatch.Target(to, group, carry), entry, hops);
+            send(new OutgoingBatch.Target(to, group, carry), load);
         }
     }
 
@@ -164,20 +167,22 @@ final class Multicast {
     void receive(SpreadMessage.Carry carry, DatagramReader datagram, Reply reply) {
         queue().acknowledge(new SpreadMessage.CarryAck(carry.number()), reply);
         int entries = 0;
+        Entry traced = null;
         for (int i = 0; i < datagram.size(); i++) {
             Message message = datagram.kind(i) == DatagramLayout.EXTENSION ? null : datagram.message(i);
             if (message instanceof Message.Push push) {
                 entries++;
+                traced = traced == null || push.context() != null ? push.entry() : traced;
                 Entry held = local.state().get(push.entry().key());
                 if (held != null && held.equals(push.entry()) && admits(held, carry, datagram.sender())) {
-                    runWithGroupShare(held, push.hops(), carry);
+                    runWithGroupShare(load(held, push), carry);
                 }
             } else if (message instanceof Message.Offer offer) {
                 entries++;
                 await(offer, carry, datagram.sender());
             }
         }
-        local.observe(new SpreadEvent.JobReceived(datagram.sender(), carry.job().level(), entries));
+        local.observe(new SpreadEvent.JobReceived(datagram.sender(), carry.job().level(), entries, traced));
         schedule();
     }
 
@@ -217,8 +222,10 @@ final class Multicast {
     }
 
     /** Queues an entry that a peer requested while the budget was exhausted. */
-    void postpone(Entry entry, long requester, Address at) {
-        queue().add(new OutgoingBatch.Target(new Contact(requester, at), null, null), entry, HOPS_UNKNOWN);
+    void postpone(Entry entry, long requester, Address at, @Nullable CreationContext context) {
+        queue().add(
+                        new OutgoingBatch.Target(new Contact(requester, at), null, null),
+                        new Load(entry, HOPS_UNKNOWN, context));
         schedule();
     }
 
@@ -227,7 +234,7 @@ final class Multicast {
         if (held == null || held.version() != offer.version()) {
             awaited.add(new Awaited(offer.key(), offer.version(), carry, sender));
         } else if (admits(held, carry, sender)) {
-            runWithGroupShare(held, HOPS_UNKNOWN, carry);
+            runWithGroupShare(load(held, HOPS_UNKNOWN), carry);
         }
         if (awaited.size() > AWAITED_MAX) {
             Eviction.evictFromHeaviest(awaited, Awaited::sender);
@@ -254,7 +261,7 @@ final class Multicast {
             Awaited each = all.next();
             if (each.key() == entry.key().prefix() && each.version() == entry.version()) {
                 all.remove();
-                runWithGroupShare(entry, hops, each.carry());
+                runWithGroupShare(load(entry, hops), each.carry());
                 started = true;
             }
         }
@@ -262,41 +269,81 @@ final class Multicast {
         return started;
     }
 
-    private void runWithGroupShare(Entry entry, int hops, SpreadMessage.Carry carry) {
+    private void runWithGroupShare(Load load, SpreadMessage.Carry carry) {
         Job job = carry.job();
-        run(entry, hops, job);
+        run(load, job);
         if (carry.copies() > 0 && job.level() > 0) {
-            run(entry, hops, new Job(job.level() - 1, carry.copy(), carry.copies()));
+            runOwnShare(load, carry);
         }
     }
 
-    private void run(Entry entry, int hops, Job job) {
-        if (!isFirst(fingerprint(entry, job))) {
+    /** Covers this agent's share of its own child of the job's unit. */
+    private void runOwnShare(Load load, SpreadMessage.Carry carry) {
+        int level = carry.job().level();
+        CreationContext context = load.context();
+        boolean traced = context != null && paths(context).picksOwn(level);
+        run(traced ? load : load.untraced(), new Job(level - 1, carry.copy(), carry.copies()));
+    }
+
+    private Load load(Entry entry, int hops) {
+        return new Load(entry, hops, local.context(entry));
+    }
+
+    /** A job is traced only if its own copy of the entry is. An earlier copy may have come on another path. */
+    private Load load(Entry held, Message.Push push) {
+        CreationContext sent = push.context();
+        CreationContext own = sent == null ? null : local.context(held);
+        return new Load(held, push.hops(), sent == null || own != null ? own : sent.next());
+    }
+
+    private TracedPaths paths(CreationContext context) {
+        return new TracedPaths(tree.get(), local.roster().live(), context);
+    }
+
+    /** Queues a load. If the entry is too large for it, the context follows when the recipient requests the entry. */
+    private void send(OutgoingBatch.Target target, Load load) {
+        if (load.context() != null && !OutgoingBatch.fits(load.entry())) {
+            var _ = isFirst(fingerprint(load.entry(), target.to().address()));
+        }
+        queue().add(target, load);
+    }
+
+    /** Returns whether an entry was offered to a peer on a traced path. */
+    boolean owesContext(Entry entry, Address peer) {
+        return done.contains(fingerprint(entry, peer));
+    }
+
+    private static long fingerprint(Entry entry, Address peer) {
+        return SplitMix64.mix(entry.hash().prefix(), peer.high() ^ peer.low(), peer.port());
+    }
+
+    private void run(Load load, Job job) {
+        if (!isFirst(fingerprint(load.entry(), job))) {
             return;
         }
 
         if (job.level() == 0) {
-            members(entry, hops, job);
+            members(load, job);
             return;
         }
         Directory directory = tree.get().directory(job.level());
         if (directory != null && directory.size() > 0) {
-            groups(entry, hops, job, new Positions(directory, settings, entry));
+            groups(load, job, new Positions(directory, settings, load.entry()));
         } else {
-            delegate(entry, hops, job);
+            delegate(load, job);
         }
     }
 
     /** Forwards a job whose directory this agent lacks to a node of the highest unit whose directory it has. */
-    private void delegate(Entry entry, int hops, Job job) {
+    private void delegate(Load load, Job job) {
         Descriptor above = tree.get().unit(tree.get().directories().size());
         if (above != null && above.level() > 1 && !above.nodes().isEmpty() && above.numberOf(local.id()) < 0) {
             int node = job.base() % above.nodes().size();
-            sendToNode(entry, hops, above, node, new SpreadMessage.Carry(0, job, 0, 0));
+            sendToNode(load, above, node, new SpreadMessage.Carry(0, job, 0, 0));
         }
     }
 
-    private void groups(Entry entry, int hops, Job job, Positions positions) {
+    private void groups(Load load, Job job, Positions positions) {
         int children = fanout(job.level());
         for (int child = 0; child < children; child++) {
             int position = job.position(child);
@@ -306,14 +353,20 @@ final class Multicast {
             Job share = job.share(child, children);
             Contact at = positions.at(position);
             if (at == null) {
-                groups(entry, hops, share, positions);
+                groups(load, share, positions);
             } else {
                 int copy = positions.copy(position);
                 SpreadMessage.Carry carry = new SpreadMessage.Carry(0, share, copy, positions.copies(position));
                 if (at.id() == local.id()) {
-                    share(entry, hops, carry, positions.group(position), share.base() < positions.count());
+                    share(load, carry, positions.group(position), share.base() < positions.count());
                 } else {
-                    sendToNode(entry, hops, positions.group(position), positions.node(position), carry);
+                    CreationContext context = load.context();
+                    boolean traced = context != null && paths(context).leadsThrough(positions, position, share);
+                    sendToNode(
+                            traced ? load : load.untraced(),
+                            positions.group(position),
+                            positions.node(position),
+                            carry);
                 }
             }
         }
@@ -331,25 +384,25 @@ final class Multicast {
      * Handles a position that maps to this agent. It covers its own group, and delegates the rest of the job to another
      * node to balance the load.
      */
-    private void share(Entry entry, int hops, SpreadMessage.Carry carry, Descriptor group, boolean more) {
-        run(entry, hops, new Job(carry.job().level() - 1, carry.copy(), carry.copies()));
+    private void share(Load load, SpreadMessage.Carry carry, Descriptor group, boolean more) {
+        runOwnShare(load, carry);
         int nodes = group.nodes().size();
         if (more && nodes > 1) {
             int own = group.numberOf(local.id());
             int other = (own + Math.max(1, carry.copies())) % nodes;
             int node = other == own ? (other + 1) % nodes : other;
-            sendToNode(entry, hops, group, node, new SpreadMessage.Carry(0, carry.job(), 0, 0));
+            sendToNode(load, group, node, new SpreadMessage.Carry(0, carry.job(), 0, 0));
         } else if (more) {
-            run(entry, hops, carry.job());
+            run(load, carry.job());
         }
     }
 
-    private void members(Entry entry, int hops, Job job) {
-        members(entry, hops, job, local.roster().withoutDeparted());
+    private void members(Load load, Job job) {
+        members(load, job, local.roster().withoutDeparted());
     }
 
     /** Positions count live members, because agents that joined at different times know different departed ones. */
-    private void members(Entry entry, int hops, Job job, Roster roster) {
+    private void members(Load load, Job job, Roster roster) {
         Descriptor group = tree.get().top() > 0 ? tree.get().unit(0) : null;
         int children = queue().isBehind() ? OVERLOAD_FANOUT : settings.fanout();
         for (int child = 0; child < children; child++) {
@@ -360,12 +413,12 @@ final class Multicast {
             Job share = job.share(child, children);
             Member member = roster.at(position);
             if (member == null || !needs(member, group)) {
-                members(entry, hops, share, roster);
+                members(load, share, roster);
             } else {
                 boolean last = share.position(0) >= roster.slots();
                 SpreadMessage.Carry carry = last ? null : new SpreadMessage.Carry(0, share, 0, 0);
                 Contact to = new Contact(member.id(), member.address());
-                queue().add(new OutgoingBatch.Target(to, null, carry), entry, hops);
+                send(new OutgoingBatch.Target(to, null, carry), load);
             }
         }
     }

@@ -104,8 +104,7 @@ final class MulticastQueue {
     }
 
     /** Adds an entry to a batch for the target. */
-    void add(OutgoingBatch.Target target, Entry entry, int hops) {
-        OutgoingBatch.Load load = OutgoingBatch.Load.of(entry, hops, local.context(entry));
+    void add(OutgoingBatch.Target target, OutgoingBatch.Load load) {
         OutgoingBatch batch = open.get(target);
         if (batch == null || !batch.add(load)) {
             if (batch != null) {
@@ -121,7 +120,7 @@ final class MulticastQueue {
     /** Starts a batch, or returns null if the queue is full. */
     private @Nullable OutgoingBatch start(OutgoingBatch.Target target, OutgoingBatch.Load load) {
         if (waiting.size() + lingering.size() >= Math.max(WAITING_MAX, WAITING_INTERVALS * payloadCapacity())) {
-            local.observe(new SpreadEvent.Abandoned(target.to().id(), 1));
+            local.observe(new SpreadEvent.Abandoned(target.to().id(), 1, load.entry()));
             return null;
         }
         OutgoingBatch batch = new OutgoingBatch(target, ++sequence);
@@ -219,7 +218,7 @@ final class MulticastQueue {
             Entry entry = load.entry();
             if (carry == null && !OutgoingBatch.fits(entry)) {
                 // an offer would only trigger another request that exceeds the budget
-                datagram.write(Fragments.first(entry, null));
+                datagram.write(Fragments.first(entry, load.context()));
             } else if (!OutgoingBatch.fits(entry) || !datagram.push(load.hops() + 1, entry, load.context())) {
                 datagram.offer(entry.key().prefix(), entry.version(), entry.owner());
             }
@@ -250,7 +249,7 @@ final class MulticastQueue {
                 enqueue(batch);
             } else {
                 local.observe(new SpreadEvent.Abandoned(
-                        batch.target.to().id(), batch.loads().size()));
+                        batch.target.to().id(), batch.loads().size(), batch.tracedEntry()));
             }
         }
     }

@@ -73,10 +73,9 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
 
     /** An entry with its hop count and trace context. */
     record Load(Entry entry, int hops, @Nullable CreationContext context) {
-        /** Omits the context if it would not fit. */
-        static Load of(Entry entry, int hops, @Nullable CreationContext context) {
-            boolean fits = DatagramWriter.pushBytes(entry, context) <= CAPACITY_BYTES;
-            return new Load(entry, hops, fits ? context : null);
+        /** Returns this load without its context. */
+        Load untraced() {
+            return context == null ? this : new Load(entry, hops, null);
         }
     }
 
@@ -121,6 +120,15 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
 
     List<Load> loads() {
         return loads;
+    }
+
+    /** Returns the first entry with a context, or else the first. */
+    Entry tracedEntry() {
+        return loads.stream()
+                .filter(load -> load.context() != null)
+                .findFirst()
+                .orElse(loads.getFirst())
+                .entry();
     }
 
     /** Adds an entry if it fits. The first one always does. */

@@ -44,7 +44,16 @@ final class Positions {
     }
 
     Descriptor group(int position) {
-        return directory.at(index(shifted(position)));
+        return directory.at(child(position));
+    }
+
+    Directory directory() {
+        return directory;
+    }
+
+    /** Returns the index of a position's group in the directory. */
+    int child(int position) {
+        return index(shifted(position));
     }
 
     /** Returns which of its group's copies a position is, from 0. */

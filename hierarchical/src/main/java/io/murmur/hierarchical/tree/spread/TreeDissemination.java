@@ -13,6 +13,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Family;
@@ -208,8 +209,30 @@ public final class TreeDissemination implements Dissemination {
         if (local.group() == 0 || Budget.mayServeEntry(local.limiter())) {
             return false;
         }
-        multicast().postpone(entry, requester, at);
+        CreationContext context = local.context(entry);
+        Scope reach = local.roster().find(requester) == null ? Scope.SWARM : Scope.GROUP;
+        multicast()
+                .postpone(
+                        entry,
+                        requester,
+                        at,
+                        context != null && extendsTrace(entry, context, at, reach) ? context : null);
         return true;
+    }
+
+    @Override
+    public boolean crossesGroups(Entry entry) {
+        return entry.scope() == Scope.SWARM && tree.get().top() > 0;
+    }
+
+    /** A context stays on the {@link TracedPaths}. From one agent beside them, it could reach the whole swarm. */
+    @Override
+    public boolean extendsTrace(Entry entry, CreationContext context, Address peer, Scope reach) {
+        if (!crossesGroups(entry) || (multicast != null && multicast.owesContext(entry, peer))) {
+            return true;
+        }
+        TracedPaths paths = new TracedPaths(tree.get(), local.roster().live(), context);
+        return reach == Scope.GROUP ? paths.picksOwnGroup() : paths.picksAll();
     }
 
     /**

@@ -23,8 +23,7 @@ class MixedValuesScenarioTest {
                 Scope.SWARM,
                 new Lifetime(0, true));
         mixed.swarm.act(
-                owner,
-                agent -> assertInstanceOf(Outcome.Written.class, agent.write(mixed.swarm.nowNanos(), draft, null)));
+                owner, agent -> assertInstanceOf(Outcome.Written.class, agent.write(mixed.swarm.nowNanos(), draft)));
         mixed.awaitAll("all see the key", 10, agent -> mixed.has(agent, "key-" + owner));
     }
 

@@ -26,7 +26,7 @@ record ValueTree(GrownTree tree, Swarm swarm) {
     Entry write(int writer, String key, EntryDraft.Content content, Scope scope, Lifetime lifetime) {
         EntryDraft draft = new EntryDraft(Bytes.of(Swarm.bytes(key)), content, scope, lifetime);
         Outcome[] outcome = new Outcome[1];
-        swarm.act(writer, agent -> outcome[0] = agent.write(swarm.nowNanos(), draft, null));
+        swarm.act(writer, agent -> outcome[0] = agent.write(swarm.nowNanos(), draft));
         return assertInstanceOf(Outcome.Written.class, outcome[0]).entry();
     }
 

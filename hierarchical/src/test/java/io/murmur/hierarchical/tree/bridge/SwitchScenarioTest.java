@@ -53,8 +53,7 @@ class SwitchScenarioTest {
         EntryDraft draft = new EntryDraft(
                 Bytes.of(Swarm.bytes(key)), new EntryDraft.Value(Bytes.NONE), Scope.SWARM, new Lifetime(0, true));
         mixed.swarm.act(
-                index,
-                agent -> assertInstanceOf(Outcome.Written.class, agent.write(mixed.swarm.nowNanos(), draft, null)));
+                index, agent -> assertInstanceOf(Outcome.Written.class, agent.write(mixed.swarm.nowNanos(), draft)));
     }
 
     @ParameterizedTest

@@ -221,7 +221,7 @@ class MulticastTest {
     void aFullBatchDoesNotWait() {
         stream();
         for (int i = 0; i < 30; i++) {
-            multicast.postpone(stage.hold(stage.entry("key-" + i, 0)), 1, Swarm.address(1));
+            multicast.postpone(stage.hold(stage.entry("key-" + i, 0)), 1, Swarm.address(1), null);
         }
         long full = pushes(run(1));
         assertTrue(full > 20 && full < 30, full + " entries");

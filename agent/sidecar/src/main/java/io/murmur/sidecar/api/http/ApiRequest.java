@@ -1,7 +1,6 @@
 package io.murmur.sidecar.api.http;
 
 import io.murmur.protocol.state.Scope;
-import io.murmur.sidecar.host.write.Creation;
 import io.murmur.sidecar.trust.access.AccessRole;
 import io.murmur.sidecar.trust.access.Caller;
 import io.netty.buffer.ByteBufUtil;
@@ -27,7 +26,6 @@ public final class ApiRequest {
     private final Map<String, List<String>> parameters;
     private final HttpHeaders headers;
     private final byte[] body;
-    private final Creation creation;
     private final @Nullable Route route;
 
     private ApiRequest(
@@ -37,7 +35,6 @@ public final class ApiRequest {
             Map<String, List<String>> parameters,
             HttpHeaders headers,
             byte[] body,
-            Creation creation,
             @Nullable Route route) {
         this.caller = caller;
         this.method = method;
@@ -45,11 +42,10 @@ public final class ApiRequest {
         this.parameters = parameters;
         this.headers = headers;
         this.body = body;
-        this.creation = creation;
         this.route = route;
     }
 
-    static ApiRequest of(Caller caller, FullHttpRequest request, Target target, Creation creation) throws ApiException {
+    static ApiRequest of(Caller caller, FullHttpRequest request, Target target) throws ApiException {
         byte[] body = ByteBufUtil.getBytes(request.content());
         return new ApiRequest(
                 caller,
@@ -58,7 +54,6 @@ public final class ApiRequest {
                 parameters(target.query()),
                 request.headers(),
                 body,
-                creation,
                 null);
     }
 
@@ -75,7 +70,7 @@ public final class ApiRequest {
 
     /** Binds this request to its route, which locates the key in the path. */
     ApiRequest withRoute(Route route) {
-        return new ApiRequest(caller, method, path, parameters, headers, body, creation, route);
+        return new ApiRequest(caller, method, path, parameters, headers, body, route);
     }
 
     public Caller caller() {
@@ -109,11 +104,6 @@ public final class ApiRequest {
         assert route == null || route.requestBody() != null
                 : route.path() + " must declare its body with reads or readsBytes";
         return body;
-    }
-
-    /** Returns the trace context for an entry that this request writes. */
-    public Creation creation() {
-        return creation;
     }
 
     /** Returns a header, or null. Repeated headers are joined with commas (RFC 9110, section 5.3). */

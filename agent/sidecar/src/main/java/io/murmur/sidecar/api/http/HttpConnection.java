@@ -79,7 +79,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             server.guard().check(http, target);
             requireTls(context);
             Caller caller = server.access().caller(http.headers());
-            ApiRequest request = ApiRequest.of(caller, http, target, tracing.creation());
+            ApiRequest request = ApiRequest.of(caller, http, target);
             start(context, request, exchange);
         } catch (ApiException e) {
             write(context, ApiResponse.problem(e.problem()), exchange);
@@ -101,7 +101,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     private void start(ChannelHandlerContext context, ApiRequest request, Exchange exchange) {
         // the audit log blocks, so it needs a thread
         PendingResponse pending =
-                server.access().auditLog() == null ? server.routes().start(request) : null;
+                server.access().auditLog() == null ? exchange.tracing.start(server.routes(), request) : null;
         if (pending == null) {
             server.threads()
                     .execute(

@@ -1,6 +1,5 @@
 package io.murmur.sidecar.api.http;
 
-import io.murmur.sidecar.host.write.Creation;
 import io.murmur.telemetry.RequestSignals;
 import io.murmur.telemetry.RequestSignals.Request;
 import io.netty.handler.codec.http.HttpRequest;
@@ -28,19 +27,20 @@ record Tracing(@Nullable Request request) {
                         name -> request.headers().getAll(name)));
     }
 
-    /** Returns the trace context for an entry that the request writes. */
-    Creation creation() {
-        return request == null ? Creation.UNTRACED : request::creation;
-    }
-
-    /** Runs the handler inside the request's span, so that its log lines are correlated. */
-    ApiResponse within(Supplier<ApiResponse> handler) {
-        if (request == null) {
+    /** Runs the handler inside the request's span, so that its log lines and its commands to the agent belong to it. */
+    <T extends @Nullable Object> T within(Supplier<T> handler) {
+        if (request == null || !request.isSampled()) {
             return handler.get();
         }
         try (Scope _ = request.context().makeCurrent()) {
             return handler.get();
         }
+    }
+
+    /** Starts a request that needs no thread, as {@link RouteTable#start} does. */
+    @Nullable
+    PendingResponse start(RouteTable routes, ApiRequest started) {
+        return request == null || !request.isSampled() ? routes.start(started) : within(() -> routes.start(started));
     }
 
     void end(ApiResponse response) {

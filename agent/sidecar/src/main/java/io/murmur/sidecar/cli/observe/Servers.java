@@ -99,7 +99,12 @@ final class Servers {
         if (traces != null) {
             configurations.add(write("traces.yaml", """
                     exporters: {otlp_http/traces: {endpoint: "%s"}}
-                    service: {pipelines: {traces: {exporters: [span_metrics, otlp_http/traces]}}}
+                    service:
+                      pipelines:
+                        traces/jaeger:
+                          receivers: [otlp]
+                          processors: [memory_limiter, transform/agents, batch]
+                          exporters: [otlp_http/traces]
                     """.formatted(traces)));
         }
         List<String> arguments =

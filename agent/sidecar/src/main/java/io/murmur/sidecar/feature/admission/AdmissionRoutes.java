@@ -113,7 +113,7 @@ public record AdmissionRoutes(
         Revocation published = Revocation.read(value(key));
         // An earlier revocation must not overwrite a later one, which covers more passports.
         if (published == null || published.fromMillis() < revocation.fromMillis()) {
-            var _ = entries.put(key, revocation.encode().toArray(), Scope.SWARM, Condition.NONE, request.creation());
+            var _ = entries.put(key, revocation.encode().toArray(), Scope.SWARM, Condition.NONE);
         }
         return document(revocation);
     }

@@ -132,21 +132,15 @@ public final class AggregateRoutes implements Feature {
                                 + "; delete it first, or use another name"));
             }
             ApiResponse response = ApiResponse.json(200, AggregateDefinitionDocument.of(next));
-            return response.wrote(requests.entries()
-                    .put(
-                            next.key().toArray(),
-                            next.value().toArray(),
-                            Scope.SWARM,
-                            Condition.NONE,
-                            request.creation()));
+            return response.wrote(
+                    requests.entries().put(next.key().toArray(), next.value().toArray(), Scope.SWARM, Condition.NONE));
         }
     }
 
     private ApiResponse delete(ApiRequest request) throws ApiException {
         Definition definition = requests.definition(request);
         return ApiResponse.json(200, AggregateDefinitionDocument.of(definition))
-                .wrote(requests.entries()
-                        .delete(definition.key().toArray(), Scope.SWARM, Condition.NONE, request.creation()));
+                .wrote(requests.entries().delete(definition.key().toArray(), Scope.SWARM, Condition.NONE));
     }
 
     private ApiResponse get(ApiRequest request) throws ApiException {

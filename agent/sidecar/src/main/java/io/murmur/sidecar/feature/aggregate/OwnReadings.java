@@ -78,7 +78,7 @@ public final class OwnReadings {
                 scheduled = true;
                 CompletableFuture.delayedExecutor(
                                 reporter.dueNanos() - now, TimeUnit.NANOSECONDS, Thread::startVirtualThread)
-                        .execute(this::publishDeferred);
+                        .execute(node.inTrace(this::publishDeferred));
             }
         }
         return published == null || published.isEmpty()

@@ -2,12 +2,12 @@ package io.murmur.sidecar.feature.census;
 
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.merkle.Hash;
-import io.murmur.schema.MurmurAttributes.CensusOutcome;
 import io.murmur.schema.MurmurAttributes.CensusRejection;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.feature.log.DecisionLines;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.telemetry.FeatureSignals;
+import io.murmur.telemetry.vocabulary.TreeVocabulary;
 import io.murmur.voting.census.CensusEvent;
 import io.murmur.voting.census.CensusResult;
 import io.murmur.voting.census.proof.CensusQuestion;
@@ -41,7 +41,7 @@ public final class CensusLog implements Observer {
                         Encodings.hex(question.asker()),
                         text(id, question));
             case CensusEvent.Closed(Hash id, CensusQuestion question, CensusResult result) -> {
-                signals.censusClosed(outcome(result));
+                signals.censusClosed(TreeVocabulary.of(result));
                 String choice = result.stage() == CensusResult.Stage.CERTIFIED
                         ? "the asker reports that the roll chose "
                                 + DecisionLines.line(
@@ -54,6 +54,7 @@ public final class CensusLog implements Observer {
                         text(id, question),
                         CensusDescriptions.explain(question, result, result.voters() > 0));
             }
+            case CensusEvent.Voted _ -> {}
             case CensusEvent.Rejected(long _, CensusEvent.Reason reason) ->
                 signals.censusRejected(
                         switch (reason) {
@@ -62,16 +63,6 @@ public final class CensusLog implements Observer {
                             case LIMIT -> CensusRejection.LIMIT;
                         });
         }
-    }
-
-    private static CensusOutcome outcome(CensusResult result) {
-        return switch (result.stage()) {
-            case CERTIFIED -> CensusOutcome.DECIDED;
-            case SPLIT -> CensusOutcome.SPLIT;
-            case EXPIRED -> CensusOutcome.EXPIRED;
-            case CANCELLED -> CensusOutcome.CANCELLED;
-            case OPEN -> throw new IllegalArgumentException("the census is open");
-        };
     }
 
     private static String text(Hash id, CensusQuestion question) {

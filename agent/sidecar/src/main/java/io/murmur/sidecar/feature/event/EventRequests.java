@@ -20,7 +20,6 @@ import io.murmur.sidecar.feature.service.OwnLifetime;
 import io.murmur.sidecar.feature.service.TagRoutes;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.write.Condition;
-import io.murmur.sidecar.host.write.Creation;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -48,13 +47,13 @@ final class EventRequests {
     /** Handles {@code POST /v1/events/NAME}. */
     ApiResponse send(ApiRequest request) throws ApiException {
         SwarmEvent event = event(request, TagRoutes.audience(request), null);
-        Entry sent = send(event, request.creation());
+        Entry sent = send(event);
         return ApiResponse.json(200, EventDocument.of(event, sent, 0, null)).wrote(sent);
     }
 
     /** Publishes a query, and returns its entry. */
     Entry send(ApiRequest request, Audience audience, QueryHeader inquiry) throws ApiException {
-        return send(event(request, audience, inquiry), request.creation());
+        return send(event(request, audience, inquiry));
     }
 
     static String name(ApiRequest request) throws ApiException {
@@ -79,7 +78,7 @@ final class EventRequests {
     }
 
     /** Synchronised so that each event gets its own slot. */
-    private synchronized Entry send(SwarmEvent event, Creation creation) throws ApiException {
+    private synchronized Entry send(SwarmEvent event) throws ApiException {
         long nowMillis = node.wallMillis(node.nowNanos());
         EventRing.Slot turn =
                 EventRing.next(node.view().state(), node.writer(), nowMillis, cooldownMillis, new Hasher());
@@ -92,7 +91,7 @@ final class EventRequests {
                     "its last " + EventRing.SLOTS + " events are still spreading; retry in " + waitMillis + " ms"));
         }
         Lifetime lifetime = OwnLifetime.ofEvent(node.config());
-        Entry sent = entries.put(turn.key().toArray(), event.encode(), Scope.SWARM, lifetime, Condition.NONE, creation);
+        Entry sent = entries.put(turn.key().toArray(), event.encode(), Scope.SWARM, lifetime, Condition.NONE);
         sentNanos.put(turn.key(), node.nowNanos());
         return sent;
     }

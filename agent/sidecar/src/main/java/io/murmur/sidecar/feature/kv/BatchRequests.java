@@ -71,7 +71,7 @@ final class BatchRequests {
 
     private List<Entry> apply(List<GuardedDraft> drafts, ApiRequest request) throws ApiException {
         AgentCalls.requireAdmitted(node);
-        return switch (AgentCalls.await(node.writes().write(drafts, request.creation()))) {
+        return switch (AgentCalls.await(node.writes().write(drafts))) {
             case BatchOutcome.Written(List<Entry> applied) -> applied;
             case BatchOutcome.Rejected(WriteRejection reason, int draft) ->
                 throw new ApiException(

@@ -33,7 +33,6 @@ import io.murmur.sidecar.feature.kv.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.View;
 import io.murmur.sidecar.host.write.Condition;
-import io.murmur.sidecar.host.write.Creation;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -82,30 +81,28 @@ public final class Entries {
         return entry;
     }
 
-    public Entry put(byte[] key, byte[] value, Scope scope, Condition condition, Creation creation)
-            throws ApiException {
-        return put(key, value, scope, Lifetime.FOREVER, condition, creation);
+    public Entry put(byte[] key, byte[] value, Scope scope, Condition condition) throws ApiException {
+        return put(key, value, scope, Lifetime.FOREVER, condition);
     }
 
-    public Entry put(byte[] key, byte[] value, Scope scope, Lifetime lifetime, Condition condition, Creation creation)
+    public Entry put(byte[] key, byte[] value, Scope scope, Lifetime lifetime, Condition condition)
             throws ApiException {
-        return awaitEntry(startPut(key, value, scope, lifetime, condition, creation));
+        return awaitEntry(startPut(key, value, scope, lifetime, condition));
     }
 
     /** Starts a write. Blocks only if the value {@link #isLarge}. */
-    CompletableFuture<Outcome> startPut(
-            byte[] key, byte[] value, Scope scope, Lifetime lifetime, Condition condition, Creation creation)
+    CompletableFuture<Outcome> startPut(byte[] key, byte[] value, Scope scope, Lifetime lifetime, Condition condition)
             throws ApiException {
         requireKeySize(key);
         AgentCalls.requireAdmitted(node);
         if (isLarge(value)) {
-            return node.putLarge(key, value, scope, lifetime, condition, creation);
+            return node.putLarge(key, value, scope, lifetime, condition);
         }
         if (!lifetime.expires()) {
-            return node.writes().put(key, value, scope, condition, creation);
+            return node.writes().put(key, value, scope, condition);
         }
         EntryDraft draft = new EntryDraft(Bytes.of(key), new EntryDraft.Value(Bytes.of(value)), scope, lifetime);
-        return node.writes().write(draft, condition, creation);
+        return node.writes().write(draft, condition);
     }
 
     boolean isLarge(byte[] value) {
@@ -140,10 +137,10 @@ public final class Entries {
         return bytes.toArray();
     }
 
-    public Entry delete(byte[] key, Scope scope, Condition condition, Creation creation) throws ApiException {
+    public Entry delete(byte[] key, Scope scope, Condition condition) throws ApiException {
         get(key, scope);
         AgentCalls.requireAdmitted(node);
-        return awaitEntry(node.writes().delete(key, scope, condition, creation));
+        return awaitEntry(node.writes().delete(key, scope, condition));
     }
 
     /** Waits until {@code copies} agents have the entry. Throws on timeout. */

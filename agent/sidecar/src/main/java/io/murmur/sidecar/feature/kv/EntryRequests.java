@@ -57,8 +57,7 @@ record EntryRequests(Entries entries, RequestKeys keys) {
                 request.body(),
                 request.scope(),
                 Lifetimes.of(request),
-                Preconditions.of(request).asCondition(),
-                request.creation());
+                Preconditions.of(request).asCondition());
     }
 
     private ApiResponse response(Entry written) {
@@ -67,8 +66,7 @@ record EntryRequests(Entries entries, RequestKeys keys) {
 
     ApiResponse delete(ApiRequest request) throws ApiException {
         Replication replication = Replication.of(request);
-        Entry deleted =
-                entries.delete(keys.forWrite(request), request.scope(), Preconditions.of(request), request.creation());
+        Entry deleted = entries.delete(keys.forWrite(request), request.scope(), Preconditions.of(request));
         return awaitCopies(deleted, replication, ApiResponse.json(200, EntryDocument.of(deleted)));
     }
 

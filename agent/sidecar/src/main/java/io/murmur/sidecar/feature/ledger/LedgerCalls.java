@@ -64,7 +64,7 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
             throw toApiException(e);
         } finally {
             long nanos = System.nanoTime() - startNanos;
-            host.lockSignals().locked(operation, end, error, nanos);
+            host.signals().locked(operation, end, error, nanos);
             if (operation != LockOperation.ACQUIRE) {
                 host.recordRequest(nanos, error);
             }
@@ -73,10 +73,15 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
 
     /** Runs a step of a backup, a restore or an erasure. */
     <T> T administer(Function<LedgerAdmin, T> call) throws ApiException {
+        long startNanos = System.nanoTime();
+        String error = "";
         try {
             return call.apply(host.admin());
         } catch (LedgerException e) {
+            error = Encodings.lower(e.reason());
             throw toApiException(e);
+        } finally {
+            host.signals().administered(error, System.nanoTime() - startNanos);
         }
     }
 

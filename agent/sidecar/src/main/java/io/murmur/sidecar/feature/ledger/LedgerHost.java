@@ -149,7 +149,7 @@ public final class LedgerHost implements AutoCloseable {
         return cards;
     }
 
-    FeatureSignals lockSignals() {
+    FeatureSignals signals() {
         return lockSignals;
     }
 

@@ -114,7 +114,7 @@ public final class CounterRoutes implements Feature {
         List<Entry> tombstones = new ArrayList<>();
         try {
             for (long left = counter.inOrderOfDeletion().count(); left > 0; left -= ValueWriter.DELETIONS_MAX) {
-                tombstones.addAll(requests.write(new ValueChange.DeleteCounter(name), request.creation()));
+                tombstones.addAll(requests.write(new ValueChange.DeleteCounter(name)));
             }
             for (Entry tombstone : tombstones) {
                 requests.entries().awaitCopies(tombstone, copies, within);

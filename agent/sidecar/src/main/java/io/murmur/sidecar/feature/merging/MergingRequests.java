@@ -26,7 +26,6 @@ import io.murmur.sidecar.feature.kv.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.feature.merging.MergingDocuments.ValueNamesDocument;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.View;
-import io.murmur.sidecar.host.write.Creation;
 import io.murmur.telemetry.FeatureSignals;
 import java.time.Duration;
 import java.util.List;
@@ -110,7 +109,7 @@ public record MergingRequests(Node node, Entries entries, FeatureSignals signals
     ApiResponse apply(ApiRequest request, ValueChange change, Function<Entry, Object> document) throws ApiException {
         int copies = request.number(Parameter.COPIES);
         Duration within = request.duration(Parameter.WITHIN);
-        List<Entry> written = write(change, request.creation());
+        List<Entry> written = write(change);
         try {
             for (Entry entry : written) {
                 entries.awaitCopies(entry, copies, within);
@@ -122,12 +121,12 @@ public record MergingRequests(Node node, Entries entries, FeatureSignals signals
     }
 
     /** Returns the entries that a change wrote, which may be none only for the deletion of a counter. */
-    List<Entry> write(ValueChange change, Creation creation) throws ApiException {
+    List<Entry> write(ValueChange change) throws ApiException {
         MergingOutcome result = MergingOutcome.REFUSED;
         try {
             AgentCalls.requireAdmitted(node);
             ChangeOutcome outcome = AgentCalls.await(
-                    node.write((agent, now) -> MergingValues.of(agent).apply(agent, now, change, creation.at(now))));
+                    node.write((agent, now) -> MergingValues.of(agent).apply(agent, now, change)));
             List<Entry> written = entriesOf(change, outcome);
             result = MergingOutcome.APPLIED;
             return written;

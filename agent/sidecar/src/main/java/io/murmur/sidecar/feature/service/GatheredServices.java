@@ -93,7 +93,11 @@ final class GatheredServices {
 
     @SuppressWarnings("unchecked") // a result is stored under its own query
     private <T> CompletableFuture<Result<T>> cached(Key key, Supplier<Result<T>> gather) {
-        return recent.get(key, _ -> gather.get()).thenApply(result -> (Result<T>) result);
+        return recent.get(
+                        key,
+                        (_, threads) ->
+                                CompletableFuture.supplyAsync(gather::get, task -> threads.execute(node.inTrace(task))))
+                .thenApply(result -> (Result<T>) result);
     }
 
     /** Blocks. Stops at the first partial page that may have waited for its deadline, which bounds the total time. */

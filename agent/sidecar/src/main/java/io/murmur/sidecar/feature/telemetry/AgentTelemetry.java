@@ -10,6 +10,7 @@ import io.murmur.sidecar.feature.service.Registrations;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.host.node.PatternWatch;
+import io.murmur.sidecar.host.node.Traces;
 import io.murmur.sidecar.host.node.View;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
@@ -73,11 +74,16 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
         this.telemetry = Telemetry.of(pipeline, settings.metrics(), policy, following, swarm.hashCode());
         telemetry.observeTroubles(() -> kinds(troubles));
         OpenTelemetry openTelemetry = pipeline.openTelemetry();
-        this.requests = new RequestSignals(pipeline, settings.metrics(), telemetry, agent, policy, following);
+        this.requests = new RequestSignals(pipeline, settings.metrics(), telemetry, policy);
         this.features = new FeatureRecorder(openTelemetry, settings.metrics(), telemetry, policy);
         HeapGauges heap = settings.metrics() == MetricSet.BASIC ? new HeapGauges(openTelemetry) : null;
         this.closeRuntimeMetrics = heap == null ? RuntimeTelemetry.create(openTelemetry)::close : heap::close;
         this.log = LogBridge.install(openTelemetry);
+    }
+
+    /** Returns what the node needs to trace its inputs. */
+    public Traces traces() {
+        return new NodeTraces(telemetry.spans());
     }
 
     /** Returns the instrumentation for API requests. */

@@ -64,9 +64,7 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
                         .summary("Lists the open questions, recent results, and the voters.")
                         .responds(QuestionsDocument.class)
                         .problems(NO_AUTHORITY),
-                Route.post(
-                                "/v1/questions",
-                                request -> ApiResponse.json(201, questions.ask(request.body(), request.creation())))
+                Route.post("/v1/questions", request -> ApiResponse.json(201, questions.ask(request.body())))
                         .summary("Asks the voters a question.")
                         .requestBody(AskDocument.class)
                         .responds(201, "application/json", QuestionDocument.class)
@@ -81,7 +79,7 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
                         .problems(NO_AUTHORITY, NOT_FOUND, NOT_RUNNING),
                 Route.delete(
                                 "/v1/questions/{question}",
-                                request -> ApiResponse.json(200, questions.cancel(id(request), request.creation())))
+                                request -> ApiResponse.json(200, questions.cancel(id(request))))
                         .summary("Cancels a question that this agent asked. The voters must agree on the cancellation.")
                         .responds(QuestionDocument.class)
                         .writesEntries()
@@ -136,9 +134,7 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
                         .summary("Returns the proof of the current voter set, for the authority.")
                         .responds(TrailDocument.class)
                         .problems(NO_AUTHORITY, NO_VOTERS, NOT_FOUND),
-                Route.post(
-                                "/v1/epoch",
-                                request -> ApiResponse.json(200, voters.found(request.body(), request.creation())))
+                Route.post("/v1/epoch", request -> ApiResponse.json(200, voters.found(request.body())))
                         .role(AccessRole.ADMIN)
                         .summary("Publishes a voter set. The body is the file that `murmur ca found` writes.")
                         .binaryRequestBody()
@@ -149,8 +145,7 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
 
     private List<Route> supportRoutes() {
         return List.of(Route.post(
-                        "/v1/epoch/support",
-                        request -> ApiResponse.json(200, support.collect(request.duration(WAIT), request.creation())))
+                        "/v1/epoch/support", request -> ApiResponse.json(200, support.collect(request.duration(WAIT))))
                 .role(AccessRole.ADMIN)
                 .summary("Collects the voters' signed support for weight factors, for the authority.")
                 .parameters(WAIT)

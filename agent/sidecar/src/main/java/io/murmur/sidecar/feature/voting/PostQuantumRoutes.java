@@ -127,7 +127,7 @@ public final class PostQuantumRoutes implements Feature {
                     ProblemKind.VALUE_SIZE, "the limit for inline values must be at least " + value.length + " bytes"));
         }
         byte[] key = AgentCalls.await(voting.decide((decisions, now) -> decisions.attestationKey(attestation)));
-        var _ = entries.put(key, value, Scope.SWARM, Condition.NONE, request.creation());
+        var _ = entries.put(key, value, Scope.SWARM, Condition.NONE);
         List<Hash> keys = attestation.fingerprints();
         return new AttestationDocument(keys.size(), keys.size() - Collections.frequency(keys, Hash.ZERO));
     }

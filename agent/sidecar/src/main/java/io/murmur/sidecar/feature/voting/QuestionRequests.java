@@ -20,7 +20,6 @@ import io.murmur.sidecar.feature.voting.QuestionFinder.Finding;
 import io.murmur.sidecar.feature.voting.QuestionFinder.Open;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.write.Condition;
-import io.murmur.sidecar.host.write.Creation;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.voting.chain.DecisionView;
 import io.murmur.voting.chain.VoteOutcome;
@@ -108,7 +107,7 @@ final class QuestionRequests {
         };
     }
 
-    QuestionDocument ask(byte[] body, Creation creation) throws ApiException {
+    QuestionDocument ask(byte[] body) throws ApiException {
         needs.requireVoters(voting.board());
         Bytes question =
                 QuestionBodies.question(body, node.wallMillis(node.nowNanos())).encode();
@@ -119,14 +118,14 @@ final class QuestionRequests {
                     ProblemKind.QUESTIONS,
                     "wait for a result or cancel a question; a non-voter may ask once a second"));
         }
-        var _ = entries.put(key, question.toArray(), Scope.SWARM, Condition.NONE, creation);
+        var _ = entries.put(key, question.toArray(), Scope.SWARM, Condition.NONE);
         DecisionView view = voting.board().view();
         return QuestionFinder.describe(
                 view, find(view, Question.id(key, question, new Hasher()).hex()));
     }
 
     /** Withdraws a question. The voters must agree on the cancellation, so the result follows later. */
-    QuestionDocument cancel(String id, Creation creation) throws ApiException {
+    QuestionDocument cancel(String id) throws ApiException {
         needs.requireVoters(voting.board());
         DecisionView view = voting.board().view();
         Open open = findOpen(view, id);
@@ -140,7 +139,7 @@ final class QuestionRequests {
         if (withdrawal.isEmpty()) {
             throw new ApiException(Problem.of(ProblemKind.CLOSED, "the result preceded the cancellation"));
         }
-        var _ = entries.put(asked.key().toArray(), withdrawal.get().toArray(), Scope.SWARM, Condition.NONE, creation);
+        var _ = entries.put(asked.key().toArray(), withdrawal.get().toArray(), Scope.SWARM, Condition.NONE);
         return QuestionFinder.describe(view, open);
     }
 

@@ -13,7 +13,6 @@ import io.murmur.sidecar.feature.kv.Entries;
 import io.murmur.sidecar.feature.voting.FactorDocuments.SupportDocument;
 import io.murmur.sidecar.feature.voting.FactorDocuments.SupporterDocument;
 import io.murmur.sidecar.host.write.Condition;
-import io.murmur.sidecar.host.write.Creation;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.VoteSignatures;
@@ -26,13 +25,13 @@ import java.util.TreeMap;
 
 /** Handles the request that collects the voters' support for weight factors. */
 record SupportRequests(Voting voting, Entries entries) {
-    SupportDocument collect(Duration wait, Creation creation) throws ApiException {
+    SupportDocument collect(Duration wait) throws ApiException {
         new VotingPreconditions(voting.node()).requireAuthority();
         byte[] key = AgentCalls.await(
                 voting.decide((decisions, now) -> decisions.survey().requestKey()));
         byte[] request = AgentCalls.await(
                 voting.decide((decisions, now) -> decisions.survey().request()));
-        var _ = entries.put(key, request, Scope.SWARM, Condition.NONE, creation);
+        var _ = entries.put(key, request, Scope.SWARM, Condition.NONE);
         try {
             Boolean _ = voting.board().await(_ -> isPending() ? null : true, wait.toNanos());
         } catch (InterruptedException e) {

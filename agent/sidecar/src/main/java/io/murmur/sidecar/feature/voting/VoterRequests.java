@@ -18,7 +18,6 @@ import io.murmur.sidecar.feature.voting.DecisionDocuments.TrailDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.VotersDocument;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.write.Condition;
-import io.murmur.sidecar.host.write.Creation;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
@@ -99,7 +98,7 @@ final class VoterRequests {
     }
 
     /** Publishes the first voter set, a replacement or a checkpoint. */
-    EpochDocument found(byte[] body, Creation creation) throws ApiException {
+    EpochDocument found(byte[] body) throws ApiException {
         needs.requireAuthority();
         SignedEpoch founding = founding(body);
         needs.requireSigned(authority -> founding.isSignedBy(authority, new VoteSignatures(), new Hasher()));
@@ -120,7 +119,7 @@ final class VoterRequests {
         }
         if (!isKnown) {
             byte[] key = AgentCalls.await(voting.decide((decisions, now) -> decisions.epochKey(epoch)));
-            var _ = entries.put(key, founding.encode().toArray(), Scope.SWARM, Condition.NONE, creation);
+            var _ = entries.put(key, founding.encode().toArray(), Scope.SWARM, Condition.NONE);
         }
         return QuestionFinder.epoch(epoch, self(epoch));
     }

@@ -14,6 +14,7 @@ import io.murmur.protocol.host.Host;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.host.Toolkit;
+import io.murmur.protocol.host.Tracer;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Endpoint;
@@ -41,11 +42,14 @@ import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,9 +76,14 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     private final EventLoop loop;
     private final TreeViewCache treeCache = new TreeViewCache();
     private final Protocols protocols;
+    private final Traces traces;
     private final List<Runnable> leadershipListeners = new CopyOnWriteArrayList<>();
     private final DeferredWork deferred = new DeferredWork(clock, this::verifySeals);
     private final SealWorker seals = new SealWorker();
+
+    /** The timers without a delay that traced commands have set. They finish those commands' work, in their traces. */
+    private final Map<Long, BiFunction<Agent, Long, Boolean>> continuations = new HashMap<>();
+
     private @Nullable Toolkit tools;
     private int retainedSealsMax;
     private boolean draining;
@@ -90,9 +99,11 @@ final class NettyHost implements Host, DatagramPort.Receiver {
             Store store,
             EventLoop loop,
             Observer observer,
-            Protocols protocols)
+            Protocols protocols,
+            Traces traces)
             throws InterruptedException {
         this.protocols = protocols;
+        this.traces = traces;
         Config.Transport transport = config.transport();
         int mtu = transport.mtu().intBytes();
         this.observer = observer;
@@ -146,6 +157,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         this.tools = tools;
         retainedSealsMax = HeapShares.of(config).seals(Integer.MAX_VALUE);
         timers.clear();
+        continuations.clear();
         deferred.clear();
         channel.seeds(seeds.addresses());
         if (restored.history() != null) {
@@ -185,6 +197,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     /** Runs a command, then publishes its effects. */
     <T> T command(Command<T> command) {
         Agent running = running();
+        traces.inputStarted();
         T result = command.on(running, time.now(running));
         afterInput();
         return result;
@@ -193,6 +206,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     /** Submits a write. The future completes once the agent has applied or rejected it. */
     <T> void write(Command<T> write, CompletableFuture<T> outcome) {
         Agent running = running();
+        traces.inputStarted();
         writes.add(running, write, outcome, time.now(running));
         afterInput();
         scheduleWriteTimeout();
@@ -277,7 +291,9 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     /** Runs an input that has waited for some time. */
     private void input(long lagNanos, Runnable input) {
         lag.nanos(lagNanos);
+        traces.inputStarted();
         guarded(input);
+        traces.inputEnded();
         lag.nanos(0);
     }
 
@@ -329,11 +345,20 @@ final class NettyHost implements Host, DatagramPort.Receiver {
             return;
         }
         var _ = lag.onOverdue(lateNanos);
-        Runnable timer = () -> input(lateNanos, () -> running.fire(time.now(running), token));
+        Runnable timer = () -> input(lateNanos, () -> fire(running, token));
         if (Timer.kind(token) == Timer.SUSPICION && !deferred.isEmpty()) {
             deferred.add(timer); // the member's response may already be in the queue
         } else {
             timer.run();
+        }
+    }
+
+    private void fire(Agent running, long token) {
+        BiFunction<Agent, Long, Boolean> continuation = continuations.isEmpty() ? null : continuations.remove(token);
+        if (continuation == null) {
+            running.fire(time.now(running), token);
+        } else {
+            var _ = continuation.apply(running, time.now(running));
         }
     }
 
@@ -343,6 +368,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
      * hands over stops appearing as leader before its successor hears of it.
      */
     private void afterInput() {
+        traces.inputEnded();
         Agent running = agent;
         if (running != null) {
             writes.drain(running, time.now(running));
@@ -420,6 +446,16 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         return port.send(to, bytes, offset, length);
     }
 
+    /** Thread-safe. */
+    Traces traces() {
+        return traces;
+    }
+
+    @Override
+    public Tracer tracer() {
+        return traces.tracer();
+    }
+
     @Override
     public long lagNanos() {
         return lag.nanos();
@@ -433,6 +469,12 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     @Override
     public void schedule(long delayNanos, long token) {
         timers.add(delayNanos, token);
+        if (delayNanos == 0 && tracer().hasCaller()) {
+            continuations.put(token, traces.bind((running, now) -> {
+                running.fire(now, token);
+                return true;
+            }));
+        }
     }
 
     @Override
@@ -457,7 +499,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
 
     @Override
     public void observe(Event event) {
-        if (event instanceof Event.ContentFetched(Hash content, Bytes bytes)) {
+        if (event instanceof Event.ContentFetched(Hash content, Bytes bytes, var _)) {
             contents.put(content, bytes);
         }
         if (event instanceof TreeEvent || event instanceof TopEvent) {

@@ -23,7 +23,6 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.host.store.RestoredState;
 import io.murmur.sidecar.host.store.Store;
 import io.murmur.sidecar.host.write.Condition;
-import io.murmur.sidecar.host.write.Creation;
 import io.murmur.sidecar.host.write.Writes;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.os.transport.Addresses;
@@ -99,7 +98,7 @@ public final class Node implements AutoCloseable {
             Troubles troubles,
             Admission admission)
             throws InterruptedException {
-        return start(config, keyring, store, loop, observers, troubles, admission, Protocols.BASIC);
+        return start(config, keyring, store, loop, observers, troubles, admission, Protocols.BASIC, Traces.NONE);
     }
 
     /**
@@ -117,12 +116,13 @@ public final class Node implements AutoCloseable {
             List<Observer> observers,
             Troubles troubles,
             Admission admission,
-            Protocols protocols)
+            Protocols protocols,
+            Traces traces)
             throws InterruptedException {
         NodeObservers own = NodeObservers.of(config, store, troubles);
         RestoredState restored = store.restored();
         NettyHost host = new NettyHost(
-                config, keyring, admission, store, loop, own.after(observers, config, troubles), protocols);
+                config, keyring, admission, store, loop, own.after(observers, config, troubles), protocols, traces);
         try {
             SeedList first = own.seeds().resolve();
             AdvertisedAddress address = AdvertisedAddress.of(
@@ -284,15 +284,15 @@ public final class Node implements AutoCloseable {
 
     /** Writes a value. Completes once the write is visible to local reads. */
     public CompletableFuture<Outcome> put(byte[] key, byte[] value, Scope scope) {
-        return writes().put(key, value, scope, Condition.NONE, Creation.UNTRACED);
+        return writes().put(key, value, scope, Condition.NONE);
     }
 
     /** Writes a large value, which is gossiped by reference. */
     public CompletableFuture<Outcome> putLarge(
-            byte[] key, byte[] value, Scope scope, Lifetime lifetime, Condition condition, Creation creation) {
+            byte[] key, byte[] value, Scope scope, Lifetime lifetime, Condition condition) {
         return values.write(value, content -> {
             EntryDraft.LargeValue reference = new EntryDraft.LargeValue(content, value.length);
-            return writes().write(new EntryDraft(Bytes.of(key), reference, scope, lifetime), condition, creation);
+            return writes().write(new EntryDraft(Bytes.of(key), reference, scope, lifetime), condition);
         });
     }
 
@@ -344,8 +344,8 @@ public final class Node implements AutoCloseable {
     /** Counts the swarm's agents, and those that have the same state. */
     public CompletableFuture<Counted> count() {
         CompletableFuture<Counted> result = new CompletableFuture<>();
-        onLoop(() -> host.command((agent, now) -> requests.counts().start(agent, now, result)), result);
-        return result;
+        return execute((agent, now) -> requests.counts().start(agent, now, result))
+                .thenCompose(_ -> result);
     }
 
     /** Updates the agent's seed addresses. Runs on the resolver's thread. */
@@ -388,10 +388,16 @@ public final class Node implements AutoCloseable {
         return result;
     }
 
-    /** Runs a command on the event loop. */
+    /** Returns a task that stays in the current thread's trace, on whichever thread it runs. */
+    public Runnable inTrace(Runnable task) {
+        return host.traces().bind(task);
+    }
+
+    /** Runs a command on the event loop, in the current thread's trace. */
     public <T extends @Nullable Object> CompletableFuture<T> execute(BiFunction<Agent, Long, T> command) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        onLoop(() -> result.complete(host.command(command::apply)), result);
+        BiFunction<Agent, Long, T> bound = host.traces().bind(command);
+        onLoop(() -> result.complete(host.command(bound::apply)), result);
         return result;
     }
 
@@ -402,7 +408,8 @@ public final class Node implements AutoCloseable {
             return CompletableFuture.failedFuture(rejection);
         }
         CompletableFuture<T> outcome = new CompletableFuture<>();
-        onLoop(() -> host.write(command::apply, outcome), outcome);
+        BiFunction<Agent, Long, T> bound = host.traces().bind(command);
+        onLoop(() -> host.write(bound::apply, outcome), outcome);
         return outcome.thenCompose(applied -> {
             tasks.saveSoon(); // an addition to a counter may not change the view
             return durability.acknowledge(applied);

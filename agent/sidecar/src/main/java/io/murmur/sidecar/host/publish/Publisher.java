@@ -13,7 +13,6 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.write.Condition;
-import io.murmur.sidecar.host.write.Creation;
 import io.murmur.sidecar.trust.security.LruMap;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -112,7 +111,7 @@ public final class Publisher {
     /** Writes an entry without making it a desired value: it is neither retried nor renewed. */
     public CompletableFuture<Outcome> writeOnce(String name, Bytes value, Lifetime lifetime) {
         EntryDraft draft = new EntryDraft(Bytes.of(key(name)), new EntryDraft.Value(value), scope, lifetime);
-        return node.writes().write(draft, Condition.NONE, Creation.UNTRACED);
+        return node.writes().write(draft, Condition.NONE);
     }
 
     /** Returns this agent's entry with a name, or null if it is absent or has expired. */
@@ -153,7 +152,7 @@ public final class Publisher {
 
     private CompletableFuture<@Nullable Outcome> write(String name, Desired desired) {
         CompletableFuture<Outcome> write = desired.value == null
-                ? node.writes().delete(key(name), scope, Condition.NONE, Creation.UNTRACED)
+                ? node.writes().delete(key(name), scope, Condition.NONE)
                 : writeOnce(name, desired.value, desired.lifetime);
         Slot slot = new Slot(desired, write.<@Nullable Outcome>thenApply(outcome -> outcome), node.nowNanos());
         slots.put(name, slot);

@@ -24,35 +24,30 @@ public final class Writes {
     }
 
     /** Writes a value if a condition holds, and fails with {@link Condition.Unmet} otherwise. */
-    public CompletableFuture<Outcome> put(
-            byte[] key, byte[] value, Scope scope, Condition condition, Creation creation) {
-        return write(key, scope, condition, (agent, now) -> agent.put(now, key, value, scope, creation.at(now)));
+    public CompletableFuture<Outcome> put(byte[] key, byte[] value, Scope scope, Condition condition) {
+        return write(key, scope, condition, (agent, now) -> agent.put(now, key, value, scope));
     }
 
     /** Writes an entry, which may be an expiring one. */
-    public CompletableFuture<Outcome> write(EntryDraft draft, Condition condition, Creation creation) {
-        return write(
-                draft.key().toArray(),
-                draft.scope(),
-                condition,
-                (agent, now) -> agent.write(now, draft, creation.at(now)));
+    public CompletableFuture<Outcome> write(EntryDraft draft, Condition condition) {
+        return write(draft.key().toArray(), draft.scope(), condition, (agent, now) -> agent.write(now, draft));
     }
 
     /** Writes a batch atomically, or nothing if any condition fails. No two entries may share a key and scope. */
-    public CompletableFuture<BatchOutcome> write(List<GuardedDraft> guarded, Creation creation) {
+    public CompletableFuture<BatchOutcome> write(List<GuardedDraft> guarded) {
         List<EntryDraft> drafts = guarded.stream().map(GuardedDraft::draft).toList();
         return runner.run((agent, now) -> {
             for (int i = 0; i < drafts.size(); i++) {
                 EntryDraft draft = drafts.get(i);
                 guarded.get(i).condition().check(agent, draft.key().toArray(), draft.scope(), i);
             }
-            return agent.write(now, drafts, creation.at(now));
+            return agent.write(now, drafts);
         });
     }
 
     /** Deletes a key. */
-    public CompletableFuture<Outcome> delete(byte[] key, Scope scope, Condition condition, Creation creation) {
-        return write(key, scope, condition, (agent, now) -> agent.delete(now, key, scope, creation.at(now)));
+    public CompletableFuture<Outcome> delete(byte[] key, Scope scope, Condition condition) {
+        return write(key, scope, condition, (agent, now) -> agent.delete(now, key, scope));
     }
 
     private CompletableFuture<Outcome> write(

@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Checks responses against {@code docs/openapi.yaml}. {@link Requests} applies it to every response, and undocumented
  * fields fail.
  */
-final class Contract {
+public final class Contract {
     private static final JsonNode DOCUMENT = read();
     private static final SchemaRegistry REGISTRY = SchemaRegistry.withDialect(Dialects.getOpenApi31());
     private static final Map<String, Schema> SCHEMAS = new ConcurrentHashMap<>();
@@ -45,7 +45,7 @@ final class Contract {
     }
 
     /** Returns all documented operations, each as a method and a path. */
-    static List<String> requests() {
+    public static List<String> requests() {
         return DOCUMENT.get("paths").properties().stream()
                 .flatMap(path -> path.getValue().properties().stream()
                         .map(operation -> operation.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey()))

@@ -12,7 +12,6 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.write.Condition;
-import io.murmur.sidecar.host.write.Creation;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.Topology;
@@ -102,7 +101,7 @@ class AdmissionIT {
             for (Entry entry : revocations(swarm.node(0))) {
                 swarm.node(0)
                         .writes()
-                        .delete(entry.keyBytes(), Scope.SWARM, Condition.NONE, Creation.UNTRACED)
+                        .delete(entry.keyBytes(), Scope.SWARM, Condition.NONE)
                         .join();
             }
             Eventually.until(() -> !revocations(swarm.node(0)).isEmpty());

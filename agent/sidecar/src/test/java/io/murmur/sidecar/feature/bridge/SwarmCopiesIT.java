@@ -11,7 +11,6 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.host.write.Condition;
-import io.murmur.sidecar.host.write.Creation;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.Ports;
@@ -74,10 +73,7 @@ class SwarmCopiesIT {
 
     private void witness() {
         byte[] key = OwnedName.of(List.of(reader.node().writer()), MARKER).key();
-        reader.node()
-                .writes()
-                .delete(key, Scope.SWARM, Condition.NONE, Creation.UNTRACED)
-                .join();
+        reader.node().writes().delete(key, Scope.SWARM, Condition.NONE).join();
     }
 
     /** Returns the names of the owner's swarm-scoped facts, as another group has them. */

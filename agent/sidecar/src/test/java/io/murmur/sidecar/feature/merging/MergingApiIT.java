@@ -18,7 +18,6 @@ import io.murmur.sidecar.cli.CommandRun;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.feature.merging.MergingDocuments.MapDocument;
 import io.murmur.sidecar.host.write.Condition;
-import io.murmur.sidecar.host.write.Creation;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
@@ -167,7 +166,7 @@ class MergingApiIT {
                     .getFirst();
             agent.node()
                     .writes()
-                    .delete(superseded.entry().keyBytes(), Scope.SWARM, Condition.NONE, Creation.UNTRACED)
+                    .delete(superseded.entry().keyBytes(), Scope.SWARM, Condition.NONE)
                     .get();
             api.put("/v1/maps/m/fields/last", "");
             assertTrue(watch.next().data().contains("\"field\":\"last\""));
@@ -196,7 +195,7 @@ class MergingApiIT {
         for (int i = 0; i < ValueWriter.ELEMENTS_MAX - rounds * each; i++) {
             ValueChange add = ValueChange.add("large", "first-" + i);
             agent.node()
-                    .write((kernel, now) -> MergingValues.of(kernel).apply(kernel, now, add, null))
+                    .write((kernel, now) -> MergingValues.of(kernel).apply(kernel, now, add))
                     .get();
         }
         Client client = new Client(CommandRun.api(agent), "", "");

@@ -13,7 +13,6 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.host.store.EphemeralStore;
 import io.murmur.sidecar.host.write.Condition;
-import io.murmur.sidecar.host.write.Creation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -46,9 +45,7 @@ class LargeValuesIT {
             write(agent, 0, 0);
             write(agent, 1, 1);
             assertEquals(new Outcome.Rejected(WriteRejection.FULL), write(agent, 2, 2));
-            agent.writes()
-                    .delete(new byte[] {1}, Scope.SWARM, Condition.NONE, Creation.UNTRACED)
-                    .join();
+            agent.writes().delete(new byte[] {1}, Scope.SWARM, Condition.NONE).join();
             written(write(agent, 2, 2));
             assertEquals(value(0), agent.content(stored(agent, 0)).join());
         }
@@ -80,12 +77,7 @@ class LargeValuesIT {
 
     private static Outcome write(Node agent, int key, int fill) {
         return agent.putLarge(
-                        new byte[] {(byte) key},
-                        value(fill).toArray(),
-                        Scope.SWARM,
-                        Lifetime.FOREVER,
-                        Condition.NONE,
-                        Creation.UNTRACED)
+                        new byte[] {(byte) key}, value(fill).toArray(), Scope.SWARM, Lifetime.FOREVER, Condition.NONE)
                 .join();
     }
 

@@ -15,7 +15,6 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.host.store.DiskStore;
 import io.murmur.sidecar.host.store.StoreException;
 import io.murmur.sidecar.host.write.Condition;
-import io.murmur.sidecar.host.write.Creation;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.trust.security.Envelope;
@@ -55,7 +54,7 @@ class NodeIT {
             swarm.nodes()
                     .getLast()
                     .writes()
-                    .delete("colour".getBytes(StandardCharsets.UTF_8), Scope.SWARM, Condition.NONE, Creation.UNTRACED)
+                    .delete("colour".getBytes(StandardCharsets.UTF_8), Scope.SWARM, Condition.NONE)
                     .join();
             swarm.awaitEverywhere("colour", null);
         }
@@ -133,8 +132,7 @@ class NodeIT {
             swarm.awaitComplete();
             byte[] value = new byte[300_000];
             new Random(5).nextBytes(value);
-            Outcome outcome = writer.putLarge(
-                            new byte[] {1}, value, Scope.SWARM, Lifetime.FOREVER, Condition.NONE, Creation.UNTRACED)
+            Outcome outcome = writer.putLarge(new byte[] {1}, value, Scope.SWARM, Lifetime.FOREVER, Condition.NONE)
                     .join();
             Entry entry = assertInstanceOf(Outcome.Written.class, outcome).entry();
             swarm.await("the reference arrived", () -> reader.view().find(Scope.SWARM, entry.key()) != null);
