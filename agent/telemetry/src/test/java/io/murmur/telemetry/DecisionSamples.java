@@ -59,12 +59,15 @@ final class DecisionSamples {
                 .toList();
     }
 
-    /** Returns the end of a census, after the arrival of an entry with its id. */
+    /** Returns every end of a census, each after the arrival of an entry with its id. */
     static List<Event> census() {
         CensusQuestion asked =
                 new CensusQuestion(new RollHeader(Hash.ZERO, 1, 1, Bytes.NONE), EventSamples.PEER, 1, TEXT);
-        CensusResult result = new CensusResult(CensusResult.Stage.CERTIFIED, 1, List.of(1L, 0L, 0L));
-        return List.of(questionArrived(), new CensusEvent.Closed(QUESTION, asked, result));
+        return Stream.of(CensusResult.Stage.values())
+                .map(stage -> new CensusResult(stage, 1, List.of(1L, 0L, 0L)))
+                .filter(result -> !result.isOpen())
+                .flatMap(result -> Stream.of(questionArrived(), new CensusEvent.Closed(QUESTION, asked, result)))
+                .toList();
     }
 
     static List<Event> events() {

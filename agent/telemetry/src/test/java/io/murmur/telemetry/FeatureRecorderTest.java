@@ -75,7 +75,7 @@ class FeatureRecorderTest {
             }
             signals.keysChanged(KeyringStep.USE, "cut", NANOS);
             signals.administered("unavailable", NANOS);
-            signals.begin().resolved(DnsOutcome.FOUND, "web.service.murmur.");
+            Stream.of(DnsOutcome.values()).forEach(outcome -> signals.begin().resolved(outcome, "web.service.murmur."));
         }
     }
 

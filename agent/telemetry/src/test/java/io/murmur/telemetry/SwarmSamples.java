@@ -142,11 +142,14 @@ final class SwarmSamples {
     static List<Event> traced() {
         WorkSpan span = WorkSpan.under(new CreationContext(1, 2, 3, CreationContext.SAMPLED, 1), 7, 0)
                 .end(NANOS);
-        return List.of(
+        List<Event> events = new ArrayList<>(List.of(
                 new GatherEvent.Called(1, TreeSamples.GROUP, 11, EventSamples.PEER, false, span),
-                new GatherEvent.Served(queries().getFirst(), EventSamples.PEER, TreeSamples.GROUP, WHOLE, span),
                 new RequestServed(RequestServed.Kind.COUNT, EventSamples.PEER, span),
-                new RequestServed(RequestServed.Kind.LOOKUP, EventSamples.PEER, span));
+                new RequestServed(RequestServed.Kind.LOOKUP, EventSamples.PEER, span)));
+        queries()
+                .forEach(query ->
+                        events.add(new GatherEvent.Served(query, EventSamples.PEER, TreeSamples.GROUP, WHOLE, span)));
+        return events;
     }
 
     static SwarmGauges.Reading reading() {

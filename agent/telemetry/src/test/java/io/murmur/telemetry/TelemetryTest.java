@@ -42,6 +42,7 @@ import io.murmur.telemetry.metric.ThreadHistograms;
 import io.murmur.telemetry.trace.DerivedIds;
 import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;
+import io.murmur.telemetry.trace.TraceAdmission;
 import io.murmur.telemetry.vocabulary.Loss;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.common.AttributeKey;
@@ -199,7 +200,7 @@ class TelemetryTest {
 
     @Test
     void theWholeRegistryIsEmittedAndNothingElse() {
-        FollowSettings following = new FollowSettings(.5, 1, 4);
+        FollowSettings following = new FollowSettings(.5, 1.0 / TraceAdmission.CEILING, 4);
         try (Telemetry telemetry = Telemetry.of(live.openTelemetry(), SpanPolicy.all(), following, SEED)) {
             EventSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
             EventSamples.traced().forEach(event -> telemetry.record(AGENT, NOW, event));
@@ -381,7 +382,7 @@ class TelemetryTest {
 
     @Test
     void theNumberOfSeriesStaysWithinItsBound() {
-        FollowSettings following = new FollowSettings(.5, 1, 4);
+        FollowSettings following = new FollowSettings(.5, 1.0 / TraceAdmission.CEILING, 4);
         try (Telemetry telemetry = Telemetry.of(live.openTelemetry(), SpanPolicy.off(), following, SEED)) {
             EventSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
             EventSamples.traced().forEach(event -> telemetry.record(AGENT, NOW, event));
