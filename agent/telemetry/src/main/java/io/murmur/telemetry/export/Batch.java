@@ -9,10 +9,12 @@ import io.opentelemetry.sdk.metrics.Aggregation;
 import io.opentelemetry.sdk.metrics.InstrumentType;
 import io.opentelemetry.sdk.metrics.data.AggregationTemporality;
 import io.opentelemetry.sdk.metrics.data.MetricData;
+import io.opentelemetry.sdk.metrics.data.MetricDataType;
 import io.opentelemetry.sdk.metrics.export.MetricExporter;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -87,8 +89,21 @@ record Batch(Kind kind, int size) {
             // The reader waits only for one interval. Exports to a slow receiver would then pile up, and share the data
             // that each collection overwrites. The sender has its own deadline.
             return new Batch(Kind.METRICS, 0)
-                    .export(() -> delegate.export(metrics))
+                    .export(() -> delegate.export(compatible(metrics)))
                     .join(1, TimeUnit.DAYS);
+        }
+
+        /** Omits the placeholders of empty histograms unless the real ones are also cumulative, with explicit buckets. */
+        private Collection<MetricData> compatible(Collection<MetricData> metrics) {
+            if (getAggregationTemporality(InstrumentType.HISTOGRAM) == AggregationTemporality.CUMULATIVE
+                    && List.of(Aggregation.defaultAggregation(), Aggregation.explicitBucketHistogram())
+                            .contains(getDefaultAggregation(InstrumentType.HISTOGRAM))) {
+                return metrics;
+            }
+            return metrics.stream()
+                    .filter(metric -> metric.getType() != MetricDataType.HISTOGRAM
+                            || metric.getHistogramData().getPoints().stream().anyMatch(point -> point.getCount() > 0))
+                    .toList();
         }
 
         @Override

@@ -8,13 +8,16 @@ import io.opentelemetry.sdk.metrics.export.MetricExporter;
 import io.opentelemetry.sdk.metrics.export.MetricReader;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.StreamSupport;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** What a host adds to an SDK, whether variables or a declarative file configure it. */
 public final class Components implements ComponentLoader {
     /** Reports nothing, and changes no reader. */
-    public static final Components PLAIN = new Components(ExportListener.NONE, UnaryOperator.identity(), () -> {});
+    public static final Components PLAIN = new Components(ExportListener.NONE, UnaryOperator.identity(), () -> null);
 
     private static final ComponentLoader CLASS_PATH = ComponentLoader.forClassLoader(Components.class.getClassLoader());
 
@@ -24,10 +27,11 @@ public final class Components implements ComponentLoader {
     /**
      * @param listener receives the outcome of each export
      * @param readers wraps each metric reader
-     * @param beforeTls runs before the JVM's default TLS context is read
+     * @param defaultTls the context for HTTPS without configured authorities; returns null to use the SDK's
      */
-    public Components(ExportListener listener, UnaryOperator<MetricReader> readers, Runnable beforeTls) {
-        this(new Senders(listener, beforeTls, false), readers);
+    public Components(
+            ExportListener listener, UnaryOperator<MetricReader> readers, Supplier<@Nullable SSLContext> defaultTls) {
+        this(new Senders(listener, defaultTls, false), readers);
     }
 
     private Components(Senders senders, UnaryOperator<MetricReader> readers) {
@@ -37,7 +41,7 @@ public final class Components implements ComponentLoader {
 
     /** Returns components for checking a configuration. They send nothing. */
     public static Components dryRun() {
-        return new Components(new Senders(ExportListener.NONE, () -> {}, true), UnaryOperator.identity());
+        return new Components(new Senders(ExportListener.NONE, () -> null, true), UnaryOperator.identity());
     }
 
     public boolean isDryRun() {

@@ -16,20 +16,20 @@ import io.opentelemetry.sdk.common.export.HttpSenderProvider;
 import io.opentelemetry.sdk.common.export.MessageWriter;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.security.NoSuchAlgorithmException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the SDK's exporters their senders: OkHttp, each behind a {@link Delivery}. The JDK's client has no gRPC, and
  * its sender waits for a response's body without a deadline.
  *
- * @param beforeTls runs before the JVM's default TLS context is first read
+ * @param defaultTls the context for HTTPS without configured authorities; returns null to use the SDK's
  * @param dryRun whether the senders are only created, and send nothing
  */
-record Senders(ExportListener listener, Runnable beforeTls, boolean dryRun)
+record Senders(ExportListener listener, Supplier<@Nullable SSLContext> defaultTls, boolean dryRun)
         implements HttpSenderProvider, GrpcSenderProvider {
     @Override
     public HttpSender createSender(HttpSenderConfig config) {
@@ -44,7 +44,7 @@ record Senders(ExportListener listener, Runnable beforeTls, boolean dryRun)
                 endpoint::headers,
                 config.getProxyOptions(),
                 config.getRetryPolicy(),
-                tls(endpoint, config.getSslContext()),
+                tls(config.getSslContext(), config.getTrustManager()),
                 config.getTrustManager(),
                 config.getExecutorService(),
                 config.getMaxResponseBodySize(),
@@ -65,7 +65,7 @@ record Senders(ExportListener listener, Runnable beforeTls, boolean dryRun)
                 config.getConnectTimeout(),
                 endpoint::headers,
                 config.getRetryPolicy(),
-                tls(endpoint, config.getSslContext()),
+                tls(config.getSslContext(), config.getTrustManager()),
                 config.getTrustManager(),
                 config.getExecutorService(),
                 config.getMaxResponseBodySize(),
@@ -79,17 +79,10 @@ record Senders(ExportListener listener, Runnable beforeTls, boolean dryRun)
         return dryRun ? (_, _, onError) -> onError.accept(new IOException("not sent")) : sender;
     }
 
-    /** OkHttp would ignore the JVM's default context, which has the system's certificate authorities. */
-    private @Nullable SSLContext tls(Endpoint endpoint, @Nullable SSLContext configured) {
-        if (configured != null || !endpoint.url().getScheme().equals("https")) {
-            return configured;
-        }
-        beforeTls.run();
-        try {
-            return SSLContext.getDefault();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalArgumentException("the JVM has no default TLS context", e);
-        }
+    /** @param configured null without TLS */
+    private @Nullable SSLContext tls(@Nullable SSLContext configured, @Nullable X509TrustManager authorities) {
+        SSLContext preferred = configured != null && authorities == null ? defaultTls.get() : null;
+        return preferred == null ? configured : preferred;
     }
 
     private static Response read(HttpResponse response) {

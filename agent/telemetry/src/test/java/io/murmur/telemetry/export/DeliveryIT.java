@@ -62,7 +62,7 @@ class DeliveryIT {
                 "OTEL_EXPORTER_OTLP_PROTOCOL", "http/protobuf",
                 "OTEL_EXPORTER_OTLP_TIMEOUT", timeoutMillis,
                 "OTEL_METRICS_EXPORTER", "none");
-        Components components = new Components(new Outcomes(), UnaryOperator.identity(), () -> {});
+        Components components = new Components(new Outcomes(), UnaryOperator.identity(), () -> null);
         Pipeline pipeline = Pipeline.of(
                 variables, new AgentResource(7, "cup", "kitchen", "1"), List.of(), MetricSet.ALL, components);
         pipelines.add(pipeline);

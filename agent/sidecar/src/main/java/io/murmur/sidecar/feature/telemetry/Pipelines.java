@@ -17,7 +17,10 @@ import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
 import io.opentelemetry.sdk.metrics.export.MetricReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -25,6 +28,8 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the pipeline that an agent's settings and {@code OTEL_*} variables describe. */
 public final class Pipelines {
@@ -59,7 +64,26 @@ public final class Pipelines {
     static Pipeline start(Config config, AgentResource agent, Troubles troubles, UnaryOperator<MetricReader> readers) {
         ExportHealth health =
                 new ExportHealth(troubles, !config.destinations().file().isEmpty(), System::nanoTime);
-        return build(config, agent, new Components(health, readers, TrustedCertificates::addSystemAuthorities));
+        return build(config, agent, new Components(health, readers, () -> defaultTls(config.destinations())));
+    }
+
+    /**
+     * Returns a context that trusts the system's authorities, which the SDK's own does not. Returns null if there is a
+     * client key, which only the SDK's has.
+     */
+    private static @Nullable SSLContext defaultTls(Destinations destinations) {
+        try {
+            if (destinations.file().isEmpty()
+                    ? destinations.variables().keySet().stream().anyMatch(name -> name.endsWith("_CLIENT_KEY"))
+                    : Files.readString(Path.of(destinations.file()), StandardCharsets.ISO_8859_1)
+                            .contains("key_file")) {
+                return null;
+            }
+            TrustedCertificates.addSystemAuthorities();
+            return SSLContext.getDefault();
+        } catch (IOException | NoSuchAlgorithmException e) {
+            throw new IllegalArgumentException("cannot set up TLS", e);
+        }
     }
 
     /**

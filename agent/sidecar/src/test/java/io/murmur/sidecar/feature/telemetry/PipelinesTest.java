@@ -76,6 +76,12 @@ class PipelinesTest {
     }
 
     @Test
+    void theManualsFileIsValid() throws Exception {
+        String page = Files.readString(Path.of("../../docs/operate/exporting.md"));
+        Pipelines.check(declared(page.split("```(yaml\nfile_format.*\n)?", -1)[1]));
+    }
+
+    @Test
     void everyMetricReaderIsWrapped() throws Exception {
         Config file = declared("""
                 meter_provider:

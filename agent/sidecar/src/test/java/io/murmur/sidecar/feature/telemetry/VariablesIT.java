@@ -53,6 +53,22 @@ class VariablesIT {
         }
     }
 
+    @Test
+    void aReceiverOfDeltasGetsNoCumulativeHistogram() throws Exception {
+        try (OtlpReceiver receiver = new OtlpReceiver();
+                TestSwarm swarm = new TestSwarm()) {
+            start(
+                    swarm,
+                    Map.of(
+                            "OTEL_EXPORTER_OTLP_ENDPOINT",
+                            receiver.endpoint(),
+                            "OTEL_EXPORTER_OTLP_METRICS_TEMPORALITY_PREFERENCE",
+                            "delta"));
+            receiver.await("the metrics", () -> receiver.hasMetric("murmur.state.size"));
+            assertFalse(receiver.hasMetric("murmur.gossip.propagation.delay"));
+        }
+    }
+
     private static boolean hasTrace(OtlpReceiver receiver) {
         return receiver.spans().stream().anyMatch(span -> TRACEPARENT.contains(span.trace()));
     }
