@@ -114,7 +114,7 @@ metrics:
   - name: murmur.gossip.propagation.delay
     stability: development
     requirement_level: recommended
-    brief: Time from an entry's version timestamp until this agent applied it.
+    brief: Time from an entry's version timestamp until this agent applied it. Excludes the entries that it catches up on after its start, or in a new group.
     instrument: histogram
     unit: "s"
     annotations: {code_generation: {metric_value_type: double}, murmur: {basic: {bounds: [0.1, 1, 10, 60]}}}
@@ -122,7 +122,7 @@ metrics:
   - name: murmur.gossip.propagation.hops
     stability: development
     requirement_level: recommended
-    brief: Number of hops that an applied entry travelled from its writer.
+    brief: Number of hops that an applied entry travelled from its writer. Excludes repaired entries, whose path is unknown.
     instrument: histogram
     unit: "{hop}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -130,7 +130,7 @@ metrics:
   - name: murmur.state.writes
     stability: development
     requirement_level: recommended
-    brief: Number of writes requested by the agent's application.
+    brief: Number of entries that the agent's application wrote, and of rejected writes. Excludes entries with reserved names, such as events, services, votes and expiry records.
     instrument: counter
     unit: "{entry}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}

@@ -498,24 +498,24 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of());
 
-    /** Time from an entry's version timestamp until this agent applied it. */
+    /** Time from an entry's version timestamp until this agent applied it. Excludes the entries that it catches up on after its start, or in a new group. */
     public static final Signal.Metric GOSSIP_PROPAGATION_DELAY = new Signal.Metric(
             "murmur.gossip.propagation.delay",
             Instrument.HISTOGRAM,
             true,
             "s",
-            "Time from an entry's version timestamp until this agent applied it.",
+            "Time from an entry's version timestamp until this agent applied it. Excludes the entries that it catches up on after its start, or in a new group.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
 
-    /** Number of hops that an applied entry travelled from its writer. */
+    /** Number of hops that an applied entry travelled from its writer. Excludes repaired entries, whose path is unknown. */
     public static final Signal.Metric GOSSIP_PROPAGATION_HOPS = new Signal.Metric(
             "murmur.gossip.propagation.hops",
             Instrument.HISTOGRAM,
             false,
             "{hop}",
-            "Number of hops that an applied entry travelled from its writer.",
+            "Number of hops that an applied entry travelled from its writer. Excludes repaired entries, whose path is unknown.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
@@ -1202,13 +1202,13 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of());
 
-    /** Number of writes requested by the agent's application. */
+    /** Number of entries that the agent's application wrote, and of rejected writes. Excludes entries with reserved names, such as events, services, votes and expiry records. */
     public static final Signal.Metric STATE_WRITES = new Signal.Metric(
             "murmur.state.writes",
             Instrument.COUNTER,
             false,
             "{entry}",
-            "Number of writes requested by the agent's application.",
+            "Number of entries that the agent's application wrote, and of rejected writes. Excludes entries with reserved names, such as events, services, votes and expiry records.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED)));
@@ -1891,12 +1891,12 @@ public final class MurmurMetrics {
         return meter.counterBuilder(GOSSIP_NEWS.name()).setUnit(GOSSIP_NEWS.unit()).setDescription(GOSSIP_NEWS.brief());
     }
 
-    /** Time from an entry's version timestamp until this agent applied it. Unit: {@code s}. */
+    /** Time from an entry's version timestamp until this agent applied it. Excludes the entries that it catches up on after its start, or in a new group. Unit: {@code s}. */
     public static DoubleHistogramBuilder gossipPropagationDelay(Meter meter) {
         return meter.histogramBuilder(GOSSIP_PROPAGATION_DELAY.name()).setUnit(GOSSIP_PROPAGATION_DELAY.unit()).setDescription(GOSSIP_PROPAGATION_DELAY.brief());
     }
 
-    /** Number of hops that an applied entry travelled from its writer. Unit: {@code {hop}}. */
+    /** Number of hops that an applied entry travelled from its writer. Excludes repaired entries, whose path is unknown. Unit: {@code {hop}}. */
     public static LongHistogramBuilder gossipPropagationHops(Meter meter) {
         return meter.histogramBuilder(GOSSIP_PROPAGATION_HOPS.name()).ofLongs().setUnit(GOSSIP_PROPAGATION_HOPS.unit()).setDescription(GOSSIP_PROPAGATION_HOPS.brief());
     }
@@ -2211,7 +2211,7 @@ public final class MurmurMetrics {
         return meter.upDownCounterBuilder(STATE_USAGE.name()).setUnit(STATE_USAGE.unit()).setDescription(STATE_USAGE.brief());
     }
 
-    /** Number of writes requested by the agent's application. Unit: {@code {entry}}. */
+    /** Number of entries that the agent's application wrote, and of rejected writes. Excludes entries with reserved names, such as events, services, votes and expiry records. Unit: {@code {entry}}. */
     public static LongCounterBuilder stateWrites(Meter meter) {
         return meter.counterBuilder(STATE_WRITES.name()).setUnit(STATE_WRITES.unit()).setDescription(STATE_WRITES.brief());
     }

@@ -187,7 +187,7 @@ public final class Telemetry implements AutoCloseable {
         if (span.equals(Context.root())) {
             counts.withoutSpan();
         }
-        distributions.record(event, span);
+        distributions.record(nowNanos, event, span);
         shared.changeLogger().emit(nowNanos, event, span);
         if (event instanceof Event.AwarenessChanged change) {
             shared.gauges().awareness(change.awareness());

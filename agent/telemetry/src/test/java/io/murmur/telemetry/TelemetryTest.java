@@ -14,6 +14,7 @@ import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.hierarchical.tree.spread.SpreadEvent;
 import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Spread;
 import io.murmur.protocol.pattern.Pattern;
 import io.murmur.protocol.pattern.PatternKind;
 import io.murmur.protocol.roster.Member;
@@ -414,6 +415,29 @@ class TelemetryTest {
     }
 
     /** The SDK's histograms are the oracle. */
+    @Test
+    void propagationExcludesUnknownHopsAndCatchingUpButNotLateRepairs() {
+        Entry entry = EventSamples.entry(EventSamples.PEER, 1);
+        long second = 1_000_000_000;
+        try (Telemetry telemetry = telemetry(SpanPolicy.off())) {
+            telemetry.record(AGENT, NOW, new Event.EntryApplied(entry, 1, 2, second));
+            for (long age : List.of(20, 3_600)) {
+                telemetry.record(
+                        AGENT, NOW + 60 * second, new Event.EntryApplied(entry, 1, Spread.HOPS_UNKNOWN, age * second));
+            }
+            assertEquals(21, histogramSum("murmur.gossip.propagation.delay"), 1e-9);
+            assertEquals(2, histogramSum("murmur.gossip.propagation.hops"));
+        }
+    }
+
+    private double histogramSum(String name) {
+        return live.metrics().stream()
+                .filter(metric -> metric.getName().equals(name))
+                .flatMap(metric -> metric.getHistogramData().getPoints().stream())
+                .mapToDouble(HistogramPointData::getSum)
+                .sum();
+    }
+
     @Test
     void perThreadHistogramsMatchTheSdks() {
         ThreadHistograms histograms = new ThreadHistograms(3);

@@ -26,8 +26,11 @@ import java.util.concurrent.TimeUnit;
  * excess signals are dropped and counted, and the agent never blocks.
  */
 public final class Pipeline implements AutoCloseable {
-    /** The cardinality limit of an instrument. The SDK aggregates further series into one overflow series. */
-    static final int SERIES_MAX = 128;
+    /**
+     * The cardinality limit of an instrument: enough for seven statuses of every route of the API. The SDK aggregates
+     * further series into one overflow series.
+     */
+    public static final int SERIES_MAX = 1_024;
 
     /** How long {@link #close()} waits for the final export. */
     public static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);

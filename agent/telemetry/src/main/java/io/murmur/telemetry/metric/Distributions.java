@@ -5,6 +5,8 @@ import io.murmur.hierarchical.query.index.IndexEvent;
 import io.murmur.hierarchical.tree.election.ElectionEvent;
 import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Spread;
+import io.murmur.protocol.state.Scope;
 import io.murmur.telemetry.vocabulary.Series;
 import io.murmur.telemetry.vocabulary.SwarmVocabulary;
 import io.murmur.voting.chain.DecisionEvent;
@@ -20,8 +22,12 @@ public final class Distributions {
             Series.AGREEMENTS.size() + Series.PROBES.size() + Series.LEVELS.size() + Series.GATHER_KINDS.size() + 4;
 
     private static final double NANOS = 1e-9;
+    /** A repair has no hop count. In a tree, neither has a multicast that was requested again, which has one less. */
+    private static final int HOPS_UNKNOWN = Spread.HOPS_UNKNOWN - 1;
 
     private final Histograms histograms;
+    /** The time of the first event, which is when the agent started. */
+    private long startNanos = Long.MAX_VALUE;
 
     public Distributions(Histograms histograms) {
         this.histograms = histograms;
@@ -29,11 +35,12 @@ public final class Distributions {
 
     /** Records in {@code context}, so that a sampled span can become an exemplar. */
     @SuppressWarnings("EnumOrdinal") // series are in enum order
-    public void record(Event event, Context context) {
+    public void record(long nowNanos, Event event, Context context) {
+        startNanos = Math.min(startNanos, nowNanos);
         switch (event) {
             case Event.ExchangeCompleted e ->
                 histograms.record(Measure.EXCHANGES, e.agreement().ordinal(), e.durationNanos() * NANOS, context);
-            case Event.EntryApplied e -> applied(e, context);
+            case Event.EntryApplied e -> applied(nowNanos, e, context);
             case Event.ProbeCompleted e ->
                 histograms.record(Measure.PROBES, e.outcome().ordinal(), e.durationNanos() * NANOS, context);
             case Event.RoundStarted _,
@@ -74,8 +81,17 @@ public final class Distributions {
         }
     }
 
-    private void applied(Event.EntryApplied applied, Context context) {
-        histograms.record(Measure.DELAYS, 0, applied.delayNanos() * NANOS, context);
-        histograms.record(Measure.HOP_COUNTS, 0, applied.hops(), context);
+    private void applied(long nowNanos, Event.EntryApplied applied, Context context) {
+        boolean repaired = applied.hops() >= HOPS_UNKNOWN;
+        // The age of what an agent catches up on, after its start or in a new group, says nothing about gossip.
+        boolean caughtUp = repaired
+                && (nowNanos - applied.delayNanos() < startNanos
+                        || applied.entry().scope() != Scope.SWARM);
+        if (!caughtUp) {
+            histograms.record(Measure.DELAYS, 0, applied.delayNanos() * NANOS, context);
+        }
+        if (!repaired) {
+            histograms.record(Measure.HOP_COUNTS, 0, applied.hops(), context);
+        }
     }
 }

@@ -31,7 +31,6 @@ record RedMetric(String metric, String where, String spans, String of) {
             new RedMetric("murmur_probes_total", "", CALLS, PROBE),
             new RedMetric("murmur_probes_total", "murmur_probe_outcome=\"failed\"", CALLS, PROBE + FAILED),
             new RedMetric("murmur_probe_duration_seconds_sum", "", SECONDS, PROBE),
-            new RedMetric("murmur_state_writes_total", "", CALLS, "span_name=\"create\""),
             new RedMetric(
                     "http_server_request_duration_seconds_count",
                     "",

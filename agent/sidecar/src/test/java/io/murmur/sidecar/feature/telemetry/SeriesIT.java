@@ -6,8 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.config.Config.Topology;
 import io.murmur.config.ConfigDuration;
 import io.murmur.config.TelemetryConfig;
+import io.murmur.protocol.host.Refusal;
 import io.murmur.schema.MurmurAttributes.GatherOutcome;
+import io.murmur.schema.MurmurMetrics;
+import io.murmur.schema.MurmurSchema;
 import io.murmur.schema.MurmurSpans;
+import io.murmur.schema.Signal;
+import io.murmur.sidecar.api.http.Route;
+import io.murmur.sidecar.feature.ledger.LocalLedger;
 import io.murmur.sidecar.feature.telemetry.OtlpReceiver.Mode;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Ports;
@@ -18,6 +24,7 @@ import io.murmur.telemetry.export.Components;
 import io.murmur.telemetry.export.ExportSettings;
 import io.murmur.telemetry.export.Pipeline;
 import io.murmur.telemetry.metric.AgentSnapshot;
+import io.murmur.telemetry.metric.FaultyGauge;
 import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.metric.SwarmGauges;
 import io.opentelemetry.api.OpenTelemetry;
@@ -25,30 +32,33 @@ import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.instrumentation.runtimetelemetry.RuntimeTelemetry;
 import io.opentelemetry.sdk.metrics.data.MetricData;
 import io.opentelemetry.sdk.testing.exporter.InMemoryMetricReader;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Bounds the number of time series that an agent exports. */
 @Tag("slow")
 class SeriesIT {
-    private static final int SERIES_MAX = 600;
-    /** The limit for the default metric set. */
-    private static final int BASIC = 70;
+    /** The limit of the full set without API requests, counting a histogram's buckets as one series. */
+    private static final int SERIES_MAX = 500;
     /** The series that appear with dead members, lost groups, legacy agents, gathers and the two rare troubles. */
     private static final int OCCASIONAL =
             AgentSnapshot.DEAD_MAX + SwarmGauges.SERIES + GatherOutcome.values().length + 2;
-    /** The cardinality limit of an instrument, which invalid requests can reach. */
-    private static final int REQUESTS = 128;
 
     /** Headroom for the series that the SDK adds when exports fail. */
     private static final int OF_FAILURES = 20;
@@ -85,11 +95,7 @@ class SeriesIT {
                 int others = all.stream()
                         .mapToInt(metric -> metric.getData().getPoints().size())
                         .sum();
-                int worstCase = Telemetry.seriesMax()
-                        + FeatureRecorder.SERIES
-                        + REQUESTS
-                        + others
-                        + (failing ? 0 : OF_FAILURES);
+                int worstCase = Telemetry.seriesMax() + FeatureRecorder.SERIES + others + (failing ? 0 : OF_FAILURES);
                 assertTrue(worstCase <= SERIES_MAX, worstCase + ", of which JVM and SDK " + others + ": " + names(all));
                 assertEquals(
                         Set.of("jvm", "otel"),
@@ -121,12 +127,101 @@ class SeriesIT {
 
             Set<String> after = ObservedSwarm.series(shown);
             int worstCase = after.size() + OCCASIONAL;
-            assertTrue(worstCase <= BASIC, worstCase + " series in the worst case: " + String.join("\n", after));
+            assertTrue(
+                    worstCase <= documented("any agent"),
+                    worstCase + " series in the worst case: " + String.join("\n", after));
             Set<String> late = new TreeSet<>(after);
             late.removeAll(before);
             late.removeIf(
                     series -> !series.startsWith("murmur_") || series.matches("murmur_(leader_term|member_dead).*"));
             assertEquals(Set.of(), late);
+        }
+    }
+
+    /** Returns the number in a row of the manual's table. */
+    private static int documented(String part) throws IOException {
+        Matcher row = Pattern.compile("\\| " + Pattern.quote(part) + "[^|]*\\| \\+?(\\d+) \\|")
+                .matcher(Files.readString(Path.of("../../docs/operate/exporting.md")));
+        assertTrue(row.find(), part);
+        return Integer.parseInt(row.group(1));
+    }
+
+    private static long count(Set<String> series, String pattern) {
+        return series.stream().filter(Pattern.compile(pattern).asPredicate()).count();
+    }
+
+    @Test
+    void votersAndRefusalsAddAtMostTheDocumentedSeries() throws Exception {
+        assertEquals(
+                documented("with [voters]"),
+                basicSeriesMax("murmur\\.(question|decision|epoch|passport|agent\\.voter).*"));
+        assertEquals(documented("with refusals"), Refusal.values().length + FaultyGauge.SERIES);
+    }
+
+    /** Counts the series of some basic metrics that the registry's enumerations allow. */
+    private static int basicSeriesMax(String names) {
+        int series = 0;
+        for (Signal.Metric metric : MurmurSchema.SCHEMA.metrics()) {
+            var basic = MurmurMetrics.BASIC.get(metric.name());
+            if (basic != null && metric.name().matches(names)) {
+                series += metric.attributes().stream()
+                        .filter(use -> basic.by().contains(use.attribute().key().getKey()))
+                        .mapToInt(use -> use.attribute().values().size())
+                        .reduce(1, Math::multiplyExact);
+            }
+        }
+        return series;
+    }
+
+    @Test
+    void aLedgerAddsTheDocumentedSeriesAndNoneOfItsEntriesCountsAsAWrite(@TempDir Path folder) throws Exception {
+        String address = "127.0.0.1:" + Ports.free(1).getFirst();
+        try (LocalLedger ledger = new LocalLedger(folder, "ada")) {
+            ledger.start("ada", Map.of("telemetry.prometheus", address));
+            ledger.awaitLeaders();
+            ledger.at("ada", "ledger put cup tea").assertSuccess();
+            ledger.at("ada", "put cup tea --ttl=1h").assertSuccess();
+
+            URI shown = URI.create("http://" + address + "/metrics");
+            Set<String> series = ObservedSwarm.series(shown);
+            assertEquals(documented("each replica"), count(series, "murmur_ledger_shard=\"0\""), series.toString());
+            assertEquals(documented("with a [ledger]"), count(series, "^murmur_ledger_(?!.*murmur_ledger_shard)"));
+            assertEquals(documented("each kind of error"), count(series, "^murmur_ledger_request_duration"));
+            String text = ObservedSwarm.get(shown, "text/plain");
+            assertTrue(text.matches("(?s).*\nmurmur_state_writes_total\\{(?!error)[^}]*} 1\\.0\n.*"), text);
+        }
+    }
+
+    @Test
+    void theFullSetHasTheDocumentedSeriesAndRoomForEveryRoute(@TempDir Path folder) throws Exception {
+        String address = "127.0.0.1:" + Ports.free(1).getFirst();
+        try (OtlpReceiver receiver = new OtlpReceiver();
+                LocalLedger ledger = new LocalLedger(folder, "ada")) {
+            Sidecar agent = ledger.start(
+                    "ada",
+                    Map.of(
+                            "swarm.topology", "hierarchical",
+                            "telemetry.endpoint", receiver.endpoint(),
+                            "telemetry.interval", "100ms",
+                            "telemetry.prometheus", address,
+                            "telemetry.metrics", "all"));
+            ledger.awaitLeaders();
+            receiver.await("the SDK's own", () -> receiver.hasMetric("otel.sdk.exporter.operation.duration"));
+            assertTrue(7 * agent.routes().size() < Pipeline.SERIES_MAX);
+            for (Route route : agent.routes()) { // the unknown parameter makes each fail without any effect
+                String path = route.path().replaceAll("\\{[^}]*}", "x") + "?unknown=1";
+                for (String method : List.of(route.method(), "OPTIONS")) {
+                    ObservedSwarm.send(ObservedSwarm.request(agent, path).method(method, BodyPublishers.noBody()));
+                }
+            }
+
+            Set<String> series = ObservedSwarm.series(URI.create("http://" + address + "/metrics"));
+            long combinations = count(series, "^http_server_request_duration_seconds_count");
+            assertTrue(combinations >= agent.routes().size(), combinations + " combinations");
+            assertEquals(0, count(series, "otel_metric_overflow"));
+            assertEquals(documented("each combination") * combinations, count(series, "^http_server"));
+            long others = series.size() - count(series, "^http_server|murmur_ledger_shard");
+            assertTrue(others <= documented("a lone agent"), others + " series");
         }
     }
 
