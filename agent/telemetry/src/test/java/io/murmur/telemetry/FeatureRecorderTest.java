@@ -48,6 +48,15 @@ class FeatureRecorderTest {
     @RegisterExtension
     final LiveCheck live = new LiveCheck(new DerivedIds());
 
+    /** Emits every signal of the features, including those that an entry causes. */
+    static void exercise(LiveCheck live, Telemetry telemetry) {
+        FeatureSignals signals = new FeatureRecorder(live.openTelemetry(), MetricSet.ALL, telemetry, SpanPolicy.all());
+        Entry entry = EventSamples.entry(1, 2);
+        exercise(signals);
+        telemetry.record(1, 1, new Event.EntryWritten(entry));
+        Stream.of(StreamKind.values()).forEach(signals.causedBy(entry)::delivered);
+    }
+
     /** Emits every signal of the features, within a sampled request. */
     static void exercise(FeatureSignals signals) {
         try (Scope _ = Span.wrap(REQUEST).makeCurrent()) {

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.murmur.hierarchical.query.gather.Gathered;
 import io.murmur.hierarchical.query.gather.question.GatherQuery;
 import io.murmur.hierarchical.query.index.LookupStatus.Freshness;
+import io.murmur.hierarchical.tree.election.ElectionEvent;
+import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurMetrics;
@@ -65,6 +67,19 @@ class SwarmTelemetryTest {
         return IntStream.range(0, Cells.COUNT)
                 .filter(cell -> counts.read(cell) > 0)
                 .count();
+    }
+
+    @Test
+    void aMemberThatFollowsTheWinnerIsInTheTraceOfItsElection() {
+        try (Telemetry telemetry =
+                recording(List.of(new TreeEvent.Elected(0, 9, new ElectionEvent.BecameLeader(4, 1))))) {
+            telemetry.record(2, NOW + 1, new TreeEvent.Elected(0, 9, new ElectionEvent.Followed(4, 1)));
+
+            assertEquals(
+                    live.spans().getFirst().getTraceId(), live.spans().getLast().getTraceId());
+            assertEquals(
+                    live.spans().getFirst().getSpanId(), live.spans().getLast().getParentSpanId());
+        }
     }
 
     @Test

@@ -25,7 +25,6 @@ import io.murmur.schema.MurmurAttributes.AgentTrouble;
 import io.murmur.schema.MurmurAttributes.DnsOutcome;
 import io.murmur.schema.MurmurAttributes.HandlerOutcome;
 import io.murmur.schema.MurmurAttributes.ServiceHealth;
-import io.murmur.schema.MurmurAttributes.StreamKind;
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.schema.MurmurSchema;
 import io.murmur.schema.Signal;
@@ -37,7 +36,6 @@ import io.murmur.telemetry.metric.ApplicationCounts;
 import io.murmur.telemetry.metric.Cells;
 import io.murmur.telemetry.metric.EventCounts;
 import io.murmur.telemetry.metric.FaultyGauge;
-import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.metric.OutcomeCounts;
 import io.murmur.telemetry.metric.ThreadHistograms;
 import io.murmur.telemetry.trace.DerivedIds;
@@ -203,20 +201,13 @@ class TelemetryTest {
     void theWholeRegistryIsEmittedAndNothingElse() {
         FollowSettings following = new FollowSettings(.5, 1.0 / TraceAdmission.CEILING, 4);
         try (Telemetry telemetry = Telemetry.of(live.openTelemetry(), SpanPolicy.all(), following, SEED)) {
-            EventSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
-            EventSamples.traced().forEach(event -> telemetry.record(AGENT, NOW, event));
-            TreeSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
-            SwarmSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
-            SwarmSamples.traced().forEach(event -> telemetry.record(AGENT, NOW, event));
-            DecisionSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
-            DecisionSamples.census().forEach(event -> telemetry.record(AGENT, NOW, event));
+            Stream.of(EventSamples.all(), EventSamples.traced(), TreeSamples.all(), SwarmSamples.all())
+                    .forEach(events -> events.forEach(event -> telemetry.record(AGENT, NOW, event)));
+            Stream.of(SwarmSamples.traced(), DecisionSamples.all(), DecisionSamples.census())
+                    .forEach(events -> events.forEach(event -> telemetry.record(AGENT, NOW, event)));
             telemetry.record(AGENT, NOW, new CollectionEvent.Reconciled(2, List.of(EventSamples.entry(AGENT, 1))));
             exerciseHost(telemetry);
-            FeatureSignals features =
-                    new FeatureRecorder(live.openTelemetry(), MetricSet.ALL, telemetry, SpanPolicy.all());
-            FeatureRecorderTest.exercise(features);
-            telemetry.record(AGENT, NOW, new Event.EntryWritten(EventSamples.entry(AGENT, 2)));
-            Stream.of(StreamKind.values()).forEach(features.causedBy(EventSamples.entry(AGENT, 2))::delivered);
+            FeatureRecorderTest.exercise(live, telemetry);
             LedgerSignalsTest.exercise(live, true);
             live.check(new AgentResource(AGENT, "cup", "kitchen", "1").resource());
 

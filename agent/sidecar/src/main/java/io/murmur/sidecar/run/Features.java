@@ -151,7 +151,6 @@ final class Features {
             @Nullable AgentTelemetry telemetry)
             throws UnknownHostException, InterruptedException {
         FeatureSignals signals = telemetry == null ? FeatureSignals.NONE : telemetry.features();
-        feed.trace(signals);
         Voting voting = new Voting(node, decisions);
         Entries entries = new Entries(node);
         RequestKeys keys = new RequestKeys(node);
@@ -169,7 +168,7 @@ final class Features {
         DnsServer dns = node.config().dns().bind().isEmpty() ? null : add(new DnsServer(node, services, signals));
         add(new EntryRoutes(node, entries, keys));
         add(collection);
-        Watches watches = add(new Watches(node, feed, keys));
+        Watches watches = add(new Watches(node, feed.tracedBy(signals), keys));
         startMerging(new MergingRequests(node, entries, signals), watches);
         add(new TreeTroubles(node));
         add(new SwarmRoutes(node, counts, keys));

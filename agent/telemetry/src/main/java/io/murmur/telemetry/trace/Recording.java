@@ -98,10 +98,8 @@ final class Recording {
                     Event.ClockChanged _,
                     Event.TombstonesCollected _,
                     Event.LifecycleChanged _ -> change(event);
-            case TreeEvent.Elected(int level, long group, ElectionEvent.BecameLeader won) -> {
-                durationNanos = won.candidacyNanos();
-                start(MurmurSpans.electionInternal(tracer, won.term(), Vocabulary.id(group), level));
-            }
+            case TreeEvent.Elected(int level, long group, ElectionEvent.BecameLeader won) ->
+                election(level, group, won);
             case TreeEvent.Elected(int _, long _, ElectionEvent.Rejected e) ->
                 rejected(MessageFamily.ELECTION, e.from(), Vocabulary.error(e.reason()));
             case TreeEvent.Rejected e -> rejected(MessageFamily.TREE, e.from(), Vocabulary.error(e.reason()));
@@ -180,6 +178,11 @@ final class Recording {
         if (outcome == ProbeOutcome.FAILED) {
             fail(outcome.value());
         }
+    }
+
+    private void election(int level, long group, ElectionEvent.BecameLeader won) {
+        durationNanos = won.candidacyNanos();
+        start(MurmurSpans.electionInternal(tracer, won.term(), Vocabulary.id(group), level));
     }
 
     private void change(Event event) {

@@ -63,8 +63,9 @@ public final class Feed implements Observer {
     record Slice(List<Change> changes, boolean lost) {}
 
     /** Starts tracing the deliveries of later changes. */
-    public synchronized void trace(FeatureSignals recorder) {
+    public synchronized Feed tracedBy(FeatureSignals recorder) {
         signals = recorder;
+        return this;
     }
 
     @Override

@@ -42,14 +42,11 @@ import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,10 +77,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     private final List<Runnable> leadershipListeners = new CopyOnWriteArrayList<>();
     private final DeferredWork deferred = new DeferredWork(clock, this::verifySeals);
     private final SealWorker seals = new SealWorker();
-
-    /** The timers without a delay that traced commands have set. They finish those commands' work, in their traces. */
-    private final Map<Long, BiFunction<Agent, Long, Boolean>> continuations = new HashMap<>();
-
+    private final Continuations continuations;
     private @Nullable Toolkit tools;
     private int retainedSealsMax;
     private boolean draining;
@@ -104,6 +98,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
             throws InterruptedException {
         this.protocols = protocols;
         this.traces = traces;
+        this.continuations = new Continuations(traces);
         Config.Transport transport = config.transport();
         int mtu = transport.mtu().intBytes();
         this.observer = observer;
@@ -345,20 +340,11 @@ final class NettyHost implements Host, DatagramPort.Receiver {
             return;
         }
         var _ = lag.onOverdue(lateNanos);
-        Runnable timer = () -> input(lateNanos, () -> fire(running, token));
+        Runnable timer = () -> input(lateNanos, () -> continuations.fire(running, time.now(running), token));
         if (Timer.kind(token) == Timer.SUSPICION && !deferred.isEmpty()) {
             deferred.add(timer); // the member's response may already be in the queue
         } else {
             timer.run();
-        }
-    }
-
-    private void fire(Agent running, long token) {
-        BiFunction<Agent, Long, Boolean> continuation = continuations.isEmpty() ? null : continuations.remove(token);
-        if (continuation == null) {
-            running.fire(time.now(running), token);
-        } else {
-            var _ = continuation.apply(running, time.now(running));
         }
     }
 
@@ -469,12 +455,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     @Override
     public void schedule(long delayNanos, long token) {
         timers.add(delayNanos, token);
-        if (delayNanos == 0 && tracer().hasCaller()) {
-            continuations.put(token, traces.bind((running, now) -> {
-                running.fire(now, token);
-                return true;
-            }));
-        }
+        continuations.scheduled(delayNanos, token);
     }
 
     @Override
