@@ -1,6 +1,7 @@
 package io.murmur.config;
 
 import io.murmur.hierarchical.agent.AgentFactory;
+import io.murmur.hierarchical.query.rollup.RollupLevel;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.gossip.GossipSettings;
@@ -53,6 +54,10 @@ public record Config(
         Check.that(
                 !services.metrics() || !telemetry.prometheus().isEmpty(),
                 "services.metrics needs telemetry.prometheus: the endpoint to publish");
+        if (telemetry.rollup() != RollupLevel.NONE) {
+            Check.that(swarm.topology == Topology.HIERARCHICAL, "telemetry.rollup needs swarm.topology: hierarchical");
+            Destinations.of(telemetry, otel).checkRollup();
+        }
     }
 
     /** The defaults, which suit a local network. */

@@ -5,6 +5,7 @@ import static io.murmur.config.text.YamlReader.childPath;
 import io.murmur.config.text.CallerLocale;
 import io.murmur.config.text.ClosestWord;
 import io.murmur.config.text.ConfigException;
+import io.murmur.config.text.ConfigProblem;
 import io.murmur.config.text.LookalikeSpaces;
 import io.murmur.config.text.TextFile;
 import io.murmur.config.text.Yaml;
@@ -110,8 +111,14 @@ public final class ConfigReader {
         if (otel.valid().isEmpty() && otel.ignored().isEmpty()) {
             return config;
         }
-        if (!config.with(otel).destinations().file().isEmpty()) {
-            return config.with(otel);
+        try {
+            config = config.with(otel);
+        } catch (IllegalArgumentException conflict) {
+            throw new ConfigException(List.of(new ConfigProblem(
+                    new Yaml.Mark("the environment", 0, 0), "", String.valueOf(conflict.getMessage()))));
+        }
+        if (!config.destinations().file().isEmpty()) {
+            return config;
         }
         // A variable that stands for a setting replaces only its default.
         Config base = new Binder(otel.settings()::get).read(defaults, empty());

@@ -77,6 +77,19 @@ public record Destinations(String file, String prometheus, Map<String, String> v
         return "OTEL_" + signal + "_EXPORTER";
     }
 
+    /** Leaders add up cumulative metrics with explicit buckets. */
+    void checkRollup() {
+        Check.that(file.isEmpty(), "telemetry.rollup cannot be combined with telemetry.configuration or " + FILE);
+        requireDefault(OTLP + "METRICS_TEMPORALITY_PREFERENCE", "cumulative");
+        requireDefault(OTLP + "METRICS_DEFAULT_HISTOGRAM_AGGREGATION", "explicit_bucket_histogram");
+    }
+
+    private void requireDefault(String variable, String value) {
+        Check.that(
+                variables.getOrDefault(variable, value).equalsIgnoreCase(value),
+                "telemetry.rollup needs " + variable + " to be " + value);
+    }
+
     /** Returns whether anything is exported. */
     public boolean enabled() {
         return !file.isEmpty()

@@ -1,5 +1,6 @@
 package io.murmur.config;
 
+import io.murmur.hierarchical.query.rollup.RollupLevel;
 import io.murmur.protocol.wire.CreationContext;
 import io.murmur.telemetry.export.Endpoint;
 import io.murmur.telemetry.metric.MetricSet;
@@ -18,6 +19,7 @@ import io.murmur.telemetry.trace.FollowSettings;
  * @param followShare the fraction of incoming traces to continue, 0 to 1
  * @param followsPerSecond the maximum number of traces continued per second
  * @param followHops the maximum number of hops over which agents continue the trace of a local write
+ * @param rollup whose leader exports the agent's metrics
  */
 public record TelemetryConfig(
         String endpoint,
@@ -28,7 +30,8 @@ public record TelemetryConfig(
         double spanShare,
         double followShare,
         double followsPerSecond,
-        int followHops)
+        int followHops,
+        RollupLevel rollup)
         implements Config.Section {
     static final String PORT = "(\\d{1,4}|[1-5]\\d{4}|6[0-4]\\d{3}|65[0-4]\\d\\d|655[0-2]\\d|6553[0-5])";
     /** An at sign in the path is most likely the end of a password with a slash, which would then be shown. */
@@ -52,6 +55,30 @@ public record TelemetryConfig(
         if (!prometheus.isEmpty()) {
             HostPort.parse(prometheus);
         }
+    }
+
+    /** Creates settings without a rollup. */
+    public TelemetryConfig(
+            String endpoint,
+            ConfigDuration interval,
+            String prometheus,
+            String configuration,
+            MetricSet metrics,
+            double spanShare,
+            double followShare,
+            double followsPerSecond,
+            int followHops) {
+        this(
+                endpoint,
+                interval,
+                prometheus,
+                configuration,
+                metrics,
+                spanShare,
+                followShare,
+                followsPerSecond,
+                followHops,
+                RollupLevel.NONE);
     }
 
     /** Omits the endpoint's user and password. */

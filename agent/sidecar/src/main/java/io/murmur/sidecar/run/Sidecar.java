@@ -236,6 +236,9 @@ public final class Sidecar implements AutoCloseable {
         long timeoutNanos =
                 (Agent.LEAVE_ATTEMPTS + 1) * node.config().agent().leave().nanos() + TimeUnit.SECONDS.toNanos(1);
         features.all().forEach(Feature::leave);
+        if (resources.telemetry != null) {
+            guarded(resources.telemetry::leave, "the last metrics were not sent");
+        }
         node.leave()
                 .orTimeout(timeoutNanos, TimeUnit.NANOSECONDS)
                 .exceptionally(late -> null)

@@ -1,23 +1,16 @@
 package io.murmur.telemetry.export;
 
 import io.murmur.telemetry.metric.MetricSet;
-import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.common.InstrumentationScopeInfo;
-import io.opentelemetry.sdk.common.export.MemoryMode;
-import io.opentelemetry.sdk.metrics.Aggregation;
-import io.opentelemetry.sdk.metrics.InstrumentType;
-import io.opentelemetry.sdk.metrics.data.AggregationTemporality;
 import io.opentelemetry.sdk.metrics.data.Data;
 import io.opentelemetry.sdk.metrics.data.MetricData;
 import io.opentelemetry.sdk.metrics.data.MetricDataType;
-import io.opentelemetry.sdk.metrics.export.CollectionRegistration;
-import io.opentelemetry.sdk.metrics.export.MetricReader;
 import io.opentelemetry.sdk.resources.Resource;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Makes the agent's Prometheus endpoint name metrics as the Collector does. The two translate units differently: the
@@ -25,21 +18,12 @@ import java.util.Set;
  *
  * @param set with the full set, renamed metrics are also exported under the endpoint's own names
  */
-public record CollectorNames(MetricReader delegate, MetricSet set) implements MetricReader {
+public record CollectorNames(MetricSet set) implements UnaryOperator<Collection<MetricData>> {
     /** The units that both translate to the same suffix. */
     private static final Set<String> UNITS = Set.of("1", "s", "ms", "By", "%", "");
 
     @Override
-    public void register(CollectionRegistration metrics) {
-        delegate.register(new CollectionRegistration() {
-            @Override
-            public Collection<MetricData> collectAllMetrics() {
-                return named(metrics.collectAllMetrics());
-            }
-        });
-    }
-
-    private Collection<MetricData> named(Collection<MetricData> metrics) {
+    public Collection<MetricData> apply(Collection<MetricData> metrics) {
         List<MetricData> named = new ArrayList<>(metrics.size());
         for (MetricData metric : metrics) {
             String unit = metric.getUnit();
@@ -96,35 +80,5 @@ public record CollectorNames(MetricReader delegate, MetricSet set) implements Me
         public Data<?> getData() {
             return metric.getData();
         }
-    }
-
-    @Override
-    public AggregationTemporality getAggregationTemporality(InstrumentType type) {
-        return delegate.getAggregationTemporality(type);
-    }
-
-    @Override
-    public Aggregation getDefaultAggregation(InstrumentType type) {
-        return delegate.getDefaultAggregation(type);
-    }
-
-    @Override
-    public MemoryMode getMemoryMode() {
-        return delegate.getMemoryMode();
-    }
-
-    @Override
-    public CompletableResultCode forceFlush() {
-        return delegate.forceFlush();
-    }
-
-    @Override
-    public CompletableResultCode shutdown() {
-        return delegate.shutdown();
-    }
-
-    @Override
-    public void close() throws IOException {
-        delegate.close();
     }
 }

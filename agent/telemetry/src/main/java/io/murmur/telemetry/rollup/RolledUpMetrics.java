@@ -1,5 +1,6 @@
 package io.murmur.telemetry.rollup;
 
+import java.util.function.Predicate;
 import io.murmur.hierarchical.query.rollup.Figures;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurAttributes.AgentTrouble;
@@ -57,6 +58,8 @@ public final class RolledUpMetrics {
     private final Totals totals = new Totals();
 
     private long flushedNanos;
+    private boolean hasExported;
+    private boolean stopped;
     private boolean warned;
 
     /** The outcome of the last flush. */
@@ -91,7 +94,8 @@ public final class RolledUpMetrics {
      * @param last whether the agent is about to stop
      */
     public synchronized Collection<MetricData> collect(Collection<MetricData> own, boolean last) {
-        if (last || clock.nanoTime() - flushedNanos >= spacingNanos) {
+        if (!stopped && (last || clock.nanoTime() - flushedNanos >= spacingNanos)) {
+            stopped = last;
             flushedNanos = clock.nanoTime();
             flush(own, last);
         }
@@ -131,8 +135,11 @@ public final class RolledUpMetrics {
             put(series, sign(series) * (long) Math.ceil(value * SeriesName.MILLIONTHS), figures.peaks());
         });
 
-        exported = tree.flush(figures, exportsForItself(own), last);
+        // only a successful export ends the trouble of a failed one
+        boolean retries = hasExported && hasTrouble(own, AgentTrouble.TELEMETRY.value()::equals);
+        exported = tree.flush(figures, retries || exportsForItself(own), last);
         if (exported != null) {
+            hasExported = true;
             exported.counts().forEach((name, increment) -> {
                 SeriesName series = SeriesName.parse(name);
                 if (series == null || !totals.add(series, increment)) {
@@ -144,15 +151,14 @@ public final class RolledUpMetrics {
 
     /** The alerts need the gauges of an agent with a trouble, of a voter and of a ledger replica. */
     private static boolean exportsForItself(Collection<MetricData> own) {
-        return Symptoms.sum(
-                                own,
-                                MurmurMetrics.AGENT_TROUBLES,
-                                series -> !COMMON_TROUBLES.contains(
-                                        String.valueOf(series.get(MurmurAttributes.AGENT_TROUBLE))))
-                        > 0
+        return hasTrouble(own, trouble -> !COMMON_TROUBLES.contains(trouble))
                 || Symptoms.sum(own, MurmurMetrics.AGENT_VOTER, _ -> true) > 0
                 || Symptoms.sum(own, MurmurMetrics.LEDGER_TROUBLES, _ -> true) > 0
                 || Points.of(MurmurMetrics.LEDGER_TERM, own).findAny().isPresent();
+    }
+
+    private static boolean hasTrouble(Collection<MetricData> own, Predicate<String> which) {
+        return Symptoms.sum(own, MurmurMetrics.AGENT_TROUBLES, series -> which.test(String.valueOf(series.get(MurmurAttributes.AGENT_TROUBLE)))) > 0;
     }
 
     /** The worst passport is the one with the least time left. */

@@ -2,6 +2,7 @@ package io.murmur.sidecar.feature.telemetry;
 
 import io.murmur.config.Config;
 import io.murmur.config.TelemetryConfig;
+import io.murmur.hierarchical.query.rollup.RollupLevel;
 import io.murmur.protocol.host.Event;
 import io.murmur.schema.MurmurAttributes.AgentTrouble;
 import io.murmur.sidecar.feature.dns.DnsServer;
@@ -53,6 +54,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
     private final long agent;
     private final Troubles troubles;
     private final boolean traces;
+    private final @Nullable RollupExport rollup;
     private final Pipeline pipeline;
     private final Telemetry telemetry;
     private final RequestSignals requests;
@@ -67,7 +69,9 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
         String swarm = config.swarm().id();
         AgentResource resource = new AgentResource(
                 agent, Node.name(config), swarm, config.agent().zone(), version);
-        this.pipeline = Pipelines.start(config, resource, troubles, UnaryOperator.identity());
+        this.rollup = settings.rollup() == RollupLevel.NONE ? null : new RollupExport(config, resource);
+        this.pipeline =
+                Pipelines.start(config, resource, troubles, rollup == null ? UnaryOperator.identity() : rollup::wrap);
         this.traces = config.destinations().traces();
         SpanPolicy policy = traces ? SpanPolicy.share(settings.spanShare()) : SpanPolicy.off();
         FollowSettings following = traces ? settings.following() : FollowSettings.NONE;
@@ -113,10 +117,20 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
             return new SwarmGauges.Reading(
                     view.tree() == null ? 0 : view.tree().lost().size(), view.flatAgents() != null);
         });
+        if (rollup != null) {
+            rollup.start(node);
+        }
         PatternWatch watch = node.patterns();
         telemetry.observePatterns(() ->
                 watch.current().stream().map(PatternWatch.Current::pattern).toList());
         watch.addListener(pattern -> telemetry.patternDetected(now(), pattern));
+    }
+
+    /** Called when the agent is about to leave the swarm. */
+    public void leave() {
+        if (rollup != null) {
+            rollup.leave();
+        }
     }
 
     /** Starts reporting the members whose fault is proven. */

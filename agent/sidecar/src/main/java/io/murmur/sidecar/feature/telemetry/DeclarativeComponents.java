@@ -2,6 +2,7 @@ package io.murmur.sidecar.feature.telemetry;
 
 import io.murmur.telemetry.export.CollectorNames;
 import io.murmur.telemetry.export.Components;
+import io.murmur.telemetry.export.MappingReader;
 import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.trace.DerivedIds;
 import io.opentelemetry.api.incubator.config.DeclarativeConfigException;
@@ -83,7 +84,7 @@ record DeclarativeComponents(Components components) implements ComponentLoader {
         // A check must not bind the port, which a running agent may have.
         return components.isDryRun()
                 ? new IdleReader()
-                : new CollectorNames((MetricReader) server.create(config), MetricSet.ALL);
+                : new MappingReader((MetricReader) server.create(config), new CollectorNames(MetricSet.ALL));
     }
 
     private record IdleReader() implements MetricReader {

@@ -9,6 +9,7 @@ import io.murmur.sidecar.trust.access.TrustedCertificates;
 import io.murmur.telemetry.export.AgentResource;
 import io.murmur.telemetry.export.CollectorNames;
 import io.murmur.telemetry.export.Components;
+import io.murmur.telemetry.export.MappingReader;
 import io.murmur.telemetry.export.Pipeline;
 import io.murmur.telemetry.metric.MetricSet;
 import io.opentelemetry.api.incubator.config.DeclarativeConfigException;
@@ -113,7 +114,8 @@ public final class Pipelines {
         }
         List<MetricReader> readers = destinations.prometheus().isEmpty() || components.isDryRun()
                 ? List.of()
-                : List.of(new CollectorNames(prometheus(config, HostPort.parse(destinations.prometheus())), set));
+                : List.of(new MappingReader(
+                        prometheus(config, HostPort.parse(destinations.prometheus())), new CollectorNames(set)));
         try {
             return Pipeline.of(destinations.variables(), agent, readers, set, components);
         } catch (ConfigurationException e) {

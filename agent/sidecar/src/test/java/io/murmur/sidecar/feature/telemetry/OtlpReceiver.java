@@ -31,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -51,6 +52,7 @@ public final class OtlpReceiver implements AutoCloseable {
     private final Set<Finding> violations = new LinkedHashSet<>();
     private Mode mode = Mode.ACCEPT;
     private int waiting;
+    private volatile BiConsumer<String, List<Metric>> metricsListener = (_, _) -> {};
 
     /** How the receiver responds. */
     enum Mode {
@@ -92,6 +94,11 @@ public final class OtlpReceiver implements AutoCloseable {
 
     public String endpoint() {
         return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    /** Passes each export of metrics to a listener, with its agent's id. */
+    void onMetrics(BiConsumer<String, List<Metric>> listener) {
+        metricsListener = listener;
     }
 
     /** Changes the mode, also for requests that are stalled. */
@@ -152,6 +159,12 @@ public final class OtlpReceiver implements AutoCloseable {
 
     private void store(ExportMetricsServiceRequest request) {
         validate(OtlpSamples.of(request));
+        request.getResourceMetricsList()
+                .forEach(all -> metricsListener.accept(
+                        agent(all.getResource()),
+                        all.getScopeMetricsList().stream()
+                                .flatMap(scope -> scope.getMetricsList().stream())
+                                .toList()));
         request.getResourceMetricsList()
                 .forEach(all -> all.getScopeMetricsList()
                         .forEach(scope ->

@@ -1,0 +1,28 @@
+package io.murmur.config;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.config.text.ConfigException;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RollupConfigTest {
+    @ParameterizedTest
+    @CsvSource({
+        "MURMUR_SWARM_TOPOLOGY, flat, swarm.topology",
+        "MURMUR_TELEMETRY_CONFIGURATION, otel.yaml, telemetry.configuration",
+        "OTEL_EXPORTER_OTLP_METRICS_TEMPORALITY_PREFERENCE, delta, TEMPORALITY_PREFERENCE to be cumulative",
+        "OTEL_EXPORTER_OTLP_METRICS_DEFAULT_HISTOGRAM_AGGREGATION, base2_exponential_bucket_histogram, HISTOGRAM_AGGREGATION"
+    })
+    void whatLeadersCannotAddUpIsRefused(String variable, String value, String named) {
+        String yaml = "{swarm: {topology: hierarchical}, telemetry: {rollup: unit}}";
+
+        String message = assertThrows(
+                        ConfigException.class, () -> ConfigReader.read("test.yaml", yaml, Map.of(variable, value)))
+                .getMessage();
+
+        assertTrue(message.contains("telemetry.rollup") && message.contains(named), message);
+    }
+}

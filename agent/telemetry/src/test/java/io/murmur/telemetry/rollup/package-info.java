@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.telemetry.rollup;
+
+import org.jspecify.annotations.NullMarked;
