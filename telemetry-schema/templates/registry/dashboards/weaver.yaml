@@ -35,8 +35,8 @@ params:
     - {word: REPORTED, means: 'label_replace(target_info and on (job, instance) murmur.membership.size offset 1m, "murmur_peer_id", "$1", "murmur_agent_id", "(.+)")'}
     - {word: REPORTING, means: 'label_replace(target_info and on (job, instance) murmur.membership.size, "murmur_peer_id", "$1", "murmur_agent_id", "(.+)")'}
     - {word: NONE, means: '0 * count(murmur.membership.size{murmur.swarm.name=~"$swarm", murmur.member.state="alive"})'}
-    # 1 while no agent exports metrics, so that an outage does not look healthy.
-    - {word: SILENCE, means: 'absent(murmur.membership.size{murmur.swarm.name=~"$swarm"})'}
+    # 1 while no agent exports metrics, so that an outage does not look healthy. Nothing before Prometheus first ran.
+    - {word: SILENCE, means: '(absent(murmur.membership.size{murmur.swarm.name=~"$swarm"}) and on () last_over_time(TARGETS[1h]))'}
     - {word: TARGETS, means: 'up{job=~"swarm|collector|murmur.*"}'}
     # The pool for long-lived objects, or the entire heap if pools are not reported.
     - {word: OLD, means: 'jvm.memory.type="heap", jvm.memory.pool.name=~".*(Old|Tenured).*|ZHeap|Shenandoah|"'}
@@ -410,7 +410,7 @@ params:
             - {title: Consensus latency, kind: timeseries, width: 8, unit: s, nothing: No voters, queries: [{expr: 'histogram_quantile(0.5, sum by (le) (rate(murmur.decision.duration_bucket{AGENTS}NOW)))', legend: p50}, {expr: 'histogram_quantile(0.99, sum by (le) (rate(murmur.decision.duration_bucket{AGENTS}NOW)))', legend: p99}]}
             - {title: Rejected or ignored messages, kind: timeseries, width: 8, nothing: No voters, queries: [{expr: 'sum by (error.type) (increase(murmur.decision.refusals{AGENTS}NOW))', legend: "{{error_type}}"}]}
             - {title: Weight at risk, kind: timeseries, width: 8, unit: percentunit, nothing: No weight factors, queries: [{expr: 'topk(20, max by (murmur.agent.name) (murmur.voter.penalty{AGENTS}))', legend: "{{murmur_agent_name}}"}]}
-            - {title: Census results, kind: timeseries, width: 8, nothing: No censuses, description: "Censuses that closed, at the agent that followed the most.", queries: [{expr: 'max by (murmur.census.outcome) (increase(murmur.census.results{AGENTS}NOW) / on (job, instance) group_left COVERED)', legend: "{{murmur_census_outcome}}"}]}
+            - {title: Census results, kind: timeseries, width: 8, nothing: No censuses, description: "Censuses that closed, at the agent that followed the most.", queries: [{expr: 'max by (murmur.census.outcome) (increase(murmur.census.results{AGENTS}NOW) / on (job, instance) group_left () COVERED)', legend: "{{murmur_census_outcome}}"}]}
             - {title: Rejected census messages, kind: timeseries, width: 8, nothing: None, queries: [{expr: 'sum by (murmur.census.rejection) (increase(murmur.census.rejections{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_census_rejection}}"}]}
 
     - uid: murmur-ledger
@@ -529,7 +529,7 @@ params:
               queries:
                 - {expr: 'topk(20, max by (murmur.peer.name, murmur.peer.zone) (murmur.member.faulty{murmur.swarm.name=~"$swarm", murmur.peer.zone=~"$zone", murmur.peer.name=~"$name"}))', legend: "{{murmur_peer_name}} ({{murmur_peer_zone}})"}
                 - {expr: '4 * SILENCE', legend: all agents}
-            - {title: Refused messages and claims, kind: timeseries, width: 12, unit: ops, nothing: None, description: "Their sender is not admitted, or did not prove them.", queries: [{expr: 'sum by (error.type) (rate(murmur.trust.refusals{AGENTS}NOW) OF_GROUP)', legend: "{{error_type}}"}]}
+            - {title: Refused messages and claims, kind: timeseries, width: 12, unit: ops, nothing: None, description: "Their sender is not admitted, or did not prove them.", queries: [{expr: 'sum by (error.type) (rate(murmur.trust.refusals{AGENTS}NOW) OF_GROUP) > 0', legend: "{{error_type}}"}]}
         - title: Passports and keys
           panels:
             - {title: Passport validity, kind: timeseries, width: 12, unit: s, nothing: No passports, worst: passport, each: 'murmur.passport.remaining{AGENTS}', rank: '- min_over_time(murmur.passport.remaining{AGENTS}SHOWN)'}
@@ -546,7 +546,7 @@ params:
         - title: "Only with telemetry.metrics: all"
           closed: true
           panels:
-            - {title: Dropped datagrams, kind: timeseries, width: 6, unit: ops, nothing: None, description: "Datagrams that were not sent, or not read, by cause. An unknown key indicates an unfinished rotation, or a stranger.", queries: [{expr: 'sum by (error.type) (rate(murmur.network.datagrams{AGENTS, error.type=~".+"}NOW) OF_GROUP)', legend: "{{error_type}}"}]}
+            - {title: Dropped datagrams, kind: timeseries, width: 6, unit: ops, nothing: None, description: "Datagrams that were not sent, or not read, by cause. An unknown key indicates an unfinished rotation, or a stranger.", queries: [{expr: 'sum by (error.type) (rate(murmur.network.datagrams{AGENTS, error.type=~".+"}NOW) OF_GROUP) > 0', legend: "{{error_type}}"}]}
             - {title: Key changes, kind: timeseries, width: 6, nothing: None, description: "Changes of the swarm's keys, with the error of those that failed.", queries: [{expr: 'sum by (murmur.keyring.step, error.type) (increase(murmur.keyring.change.duration_count{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_keyring_step}} {{error_type}}"}]}
             - {title: Key change duration, kind: timeseries, width: 6, unit: s, nothing: None, times: 'murmur.keyring.change.duration_bucket{AGENTS}'}
             - {title: Duplicate identities, kind: timeseries, width: 6, queries: [{expr: 'sum(increase(murmur.agent.twins{AGENTS}NOW) OF_GROUP)', legend: detected}]}
@@ -658,7 +658,7 @@ templates:
         # Draws agents by name if there are few, otherwise the top five and percentiles. There are two topk calls because
         # Prometheus ignores `@ end()` in topk's first argument.
         def agents:
-          (if .each | startswith("rate(") then " / on (job, instance) group_left COVERED" else "" end) as $mean
+          (if .each | startswith("rate(") then " / on (job, instance) group_left () COVERED" else "" end) as $mean
           | ("sum by (job, instance, murmur_agent_name) (\(.each)\($mean) OF_GROUP)") as $each
           | "sum by (job, instance) (\(.rank) EVER_OF)" as $rank
           | [{expr: "\($each) and on (job, instance) (topk(5, \($rank)) or topk(20, \($rank)) and on () MANY == 0)", legend: "{{murmur_agent_name}}"}]
