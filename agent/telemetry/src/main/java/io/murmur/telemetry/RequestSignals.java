@@ -47,6 +47,9 @@ public final class RequestSignals {
     private static final List<Double> SECONDS =
             List.of(.005, .01, .025, .05, .075, .1, .25, .5, .75, 1., 2.5, 5., 7.5, 10.);
 
+    /** The basic set has one series for all successful requests. */
+    private static final Attributes BASIC_SUCCESS = attributes(OTHER, null);
+
     private final DoubleHistogram durations;
     private final Tracer tracer;
     private final TraceAdmission admission;
@@ -72,10 +75,7 @@ public final class RequestSignals {
         this.placeholder = set == MetricSet.ALL
                 ? null
                 : pipeline.emptyHistograms()
-                        .register(
-                                MurmurMetrics.HTTP_SERVER_REQUEST_DURATION,
-                                metricAttributes(attributes(OTHER, null)),
-                                List.of());
+                        .register(MurmurMetrics.HTTP_SERVER_REQUEST_DURATION, BASIC_SUCCESS, List.of());
         Meter meter = Instrumentation.meter(openTelemetry);
         this.durations = MurmurMetrics.httpServerRequestDuration(meter)
                 .setExplicitBucketBoundariesAdvice(set == MetricSet.ALL ? SECONDS : List.of())
@@ -94,25 +94,27 @@ public final class RequestSignals {
      * @param route the matching path template, or null if no route matches
      */
     public Request start(String method, String path, @Nullable String query, @Nullable String route, Headers headers) {
-        Context extracted = W3CTraceContextPropagator.getInstance().extract(Context.root(), headers, GETTER);
+        Context extracted = headers.values(PARENT).isEmpty()
+                ? Context.root()
+                : W3CTraceContextPropagator.getInstance().extract(Context.root(), headers, GETTER);
         SpanContext application = Span.fromContext(extracted).getSpanContext();
-        Attributes attributes = attributes(known(method), route);
         boolean writing = !method.equals("GET") && !method.equals("HEAD");
         if (application.isValid()) {
             return application.isSampled() && admission.admits(application, writing, nowNanos())
                     ? new Request(
-                            attributes,
+                            method,
+                            route,
                             span(method, path, query, route, extracted).startSpan(),
                             true)
-                    : new Request(attributes, null, false);
+                    : new Request(method, route, null, false);
         }
         long trace = ThreadLocalRandom.current().nextLong();
         boolean followed = admission.picks(trace);
         if (!policy.samples(trace) || (followed && writing && !admission.hasRoom(nowNanos()))) {
-            return new Request(attributes, null, false);
+            return new Request(method, route, null, false);
         }
         SpanBuilder span = span(method, path, query, route, Context.root());
-        return new Request(attributes, DerivedIds.start(span, DerivedIds.root(trace)), followed);
+        return new Request(method, route, DerivedIds.start(span, DerivedIds.root(trace)), followed);
     }
 
     private static String known(String method) {
@@ -166,13 +168,15 @@ public final class RequestSignals {
 
     /** A request in progress. */
     public final class Request {
-        private final Attributes attributes;
+        private final String method;
+        private final @Nullable String route;
         private final Context context;
         private final @Nullable Span span;
         private final long startNanos = System.nanoTime();
 
-        private Request(Attributes attributes, @Nullable Span span, boolean followed) {
-            this.attributes = attributes;
+        private Request(String method, @Nullable String route, @Nullable Span span, boolean followed) {
+            this.method = method;
+            this.route = route;
             this.context = span == null ? Context.root() : Caller.of(span, followed);
             this.span = span;
         }
@@ -193,18 +197,23 @@ public final class RequestSignals {
          *     response to a readiness probe of an agent that is not ready
          */
         public void end(int status, boolean failed) {
+            double seconds = (System.nanoTime() - startNanos) / NANOS_PER_SECOND;
+            if (placeholder != null && !failed) {
+                placeholder.retire();
+                if (span == null) { // nearly every request, so it builds no attributes
+                    durations.record(seconds, BASIC_SUCCESS, context);
+                    return;
+                }
+            }
             AttributesBuilder outcome =
                     Attributes.builder().put(MurmurAttributes.HTTP_RESPONSE_STATUS_CODE, (long) status);
             if (failed) {
                 outcome.put(MurmurAttributes.ERROR_TYPE, String.format(Locale.ROOT, "%d", status));
             }
             Attributes more = outcome.build();
-            Attributes complete = attributes.toBuilder().putAll(more).build();
-            if (placeholder != null && !failed) {
-                placeholder.retire();
-            }
-            durations.record(
-                    (System.nanoTime() - startNanos) / NANOS_PER_SECOND, metricAttributes(complete), context());
+            Attributes complete =
+                    attributes(known(method), route).toBuilder().putAll(more).build();
+            durations.record(seconds, metricAttributes(complete), context());
             if (span != null) {
                 span.setAllAttributes(more); // the SDK counts an attribute that is set twice as dropped
                 if (failed) {

@@ -1,6 +1,5 @@
 package io.murmur.telemetry.rollup;
 
-import java.util.function.Predicate;
 import io.murmur.hierarchical.query.rollup.Figures;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurAttributes.AgentTrouble;
@@ -20,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -158,7 +158,11 @@ public final class RolledUpMetrics {
     }
 
     private static boolean hasTrouble(Collection<MetricData> own, Predicate<String> which) {
-        return Symptoms.sum(own, MurmurMetrics.AGENT_TROUBLES, series -> which.test(String.valueOf(series.get(MurmurAttributes.AGENT_TROUBLE)))) > 0;
+        return Symptoms.sum(
+                        own,
+                        MurmurMetrics.AGENT_TROUBLES,
+                        series -> which.test(String.valueOf(series.get(MurmurAttributes.AGENT_TROUBLE))))
+                > 0;
     }
 
     /** The worst passport is the one with the least time left. */

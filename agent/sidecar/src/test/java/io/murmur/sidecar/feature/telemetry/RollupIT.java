@@ -31,7 +31,9 @@ class RollupIT {
     private long written;
 
     private void write(List<Sidecar> agents) {
-        agents.forEach(agent -> agent.node().put("key".getBytes(UTF_8), new byte[1], Scope.AGENT).join());
+        agents.forEach(agent -> agent.node()
+                .put("key".getBytes(UTF_8), new byte[1], Scope.AGENT)
+                .join());
         written += agents.size();
     }
 
@@ -45,17 +47,23 @@ class RollupIT {
     }
 
     private static Set<String> ids(List<Sidecar> agents) {
-        return agents.stream().map(agent -> Vocabulary.id(agent.node().self().id())).collect(Collectors.toSet());
+        return agents.stream()
+                .map(agent -> Vocabulary.id(agent.node().self().id()))
+                .collect(Collectors.toSet());
     }
 
     private Stream<NumberDataPoint> gauge(String name, Duration within) {
         return backend.current(within.toNanos()).values().stream()
-                .flatMap(export -> export.getOrDefault(name, Metric.getDefaultInstance()).getGauge().getDataPointsList().stream());
+                .flatMap(export ->
+                        export.getOrDefault(name, Metric.getDefaultInstance()).getGauge().getDataPointsList().stream());
     }
 
     private boolean onlyLeadersExport(TestSwarm swarm, int levels, Duration within) {
         return backend.current(within.toNanos()).keySet().equals(ids(leaders(swarm, levels)))
-                && gauge("murmur.rollup.agents", within).mapToLong(NumberDataPoint::getAsInt).sum() == swarm.size();
+                && gauge("murmur.rollup.agents", within)
+                                .mapToLong(NumberDataPoint::getAsInt)
+                                .sum()
+                        == swarm.size();
     }
 
     @Test
@@ -66,7 +74,8 @@ class RollupIT {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 TestSwarm swarm = new TestSwarm()) {
             receiver.onMetrics(backend::add);
-            swarm.startTree(9, "telemetry: {endpoint: '%s', interval: 400ms, rollup: unit}".formatted(receiver.endpoint()));
+            swarm.startTree(
+                    9, "telemetry: {endpoint: '%s', interval: 400ms, rollup: unit}".formatted(receiver.endpoint()));
             Eventually.until(() -> onlyLeadersExport(swarm, 2, recently));
             write(swarm.agents());
             Eventually.until(() -> backend.writes() == written);
@@ -75,7 +84,11 @@ class RollupIT {
             swarm.stop(leader);
             write(swarm.agents());
             Sidecar leaving = swarm.agents().stream()
-                    .filter(agent -> agent.node().view().roster().find(leader.node().self().id()) == null)
+                    .filter(agent -> agent.node()
+                                    .view()
+                                    .roster()
+                                    .find(leader.node().self().id())
+                            == null)
                     .filter(agent -> !leaders(swarm, 1).contains(agent))
                     .findAny()
                     .orElseThrow();
@@ -84,7 +97,8 @@ class RollupIT {
             swarm.leave(leaving);
 
             Eventually.until(() -> backend.writes() == written);
-            Eventually.until(() -> names(gauge("murmur.member.dead", recently)).equals(Set.of(leader.node().self().name())));
+            Eventually.until(() -> names(gauge("murmur.member.dead", recently))
+                    .equals(Set.of(leader.node().self().name())));
         }
     }
 
@@ -111,8 +125,13 @@ class RollupIT {
                 TestSwarm swarm = fleet(receiver, by, bytes)) {
             receiver.onMetrics(backend::add);
             double idle = idleBytes(bytes) / swarm.size();
-            assertTrue(onlyLeadersExport(swarm, levels, recently), backend.current(recently.toNanos()).keySet().toString());
-            int series = backend.current(recently.toNanos()).values().stream().mapToInt(RollupIT::series).max().orElseThrow();
+            assertTrue(
+                    onlyLeadersExport(swarm, levels, recently),
+                    backend.current(recently.toNanos()).keySet().toString());
+            int series = backend.current(recently.toNanos()).values().stream()
+                    .mapToInt(RollupIT::series)
+                    .max()
+                    .orElseThrow();
 
             for (int second = 1; second <= 180; second++) {
                 write(swarm.agents());
@@ -141,15 +160,13 @@ class RollupIT {
         TestSwarm swarm = new TestSwarm();
         for (int i = 0; i < Integer.getInteger("murmur.fleet", 300); i++) {
             String seed = i == 0 ? "" : "'" + TestSwarm.address(swarm.agents().getFirst()) + "'";
-            swarm.start(
-                    TestSwarm.parse("""
+            swarm.start(TestSwarm.parse("""
                         swarm: {topology: hierarchical}
                         agent: {name: agent-%d, bind: '127.0.0.1:0', join: [%s]}
                         api: {enabled: false}
                         log: {level: warning}
                         telemetry: {endpoint: '%s', rollup: %s}
-                        """.formatted(i, seed, receiver.endpoint(), rollup)),
-                    counter);
+                        """.formatted(i, seed, receiver.endpoint(), rollup)), counter);
             pace(Duration.ofMillis(100));
         }
         swarm.awaitTree();
