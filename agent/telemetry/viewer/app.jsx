@@ -31,7 +31,10 @@ const PLUGIN_KINDS = { Panel: "TimeSeriesChart", TimeSeriesQuery: "PrometheusTim
 const PALETTE = "#1f77b4 #ff7f0e #2ca02c #d62728 #9467bd #8c564b #e377c2 #17becf #bcbd22 #7f7f7f".split(" ");
 
 /** Two lines then fit into the fixed height of a legend. */
-const COMPACT_LEGENDS = { "[role=listitem] .MuiListItemText-root": { margin: 0 } };
+const COMPACT_LEGENDS = {
+  "[role=listitem] .MuiListItemText-root": { margin: 0 },
+  "ul:has(> [role=listitem])": { marginTop: 4 },
+};
 
 /** Each dashboard defines its data source, so none is shared. */
 const SHARED_DATASOURCES = {
@@ -77,7 +80,13 @@ function Viewer({ settings, dashboards }) {
     <Box px={2}>
       <Stack component="nav" direction="row" alignItems="center" spacing={2} borderBottom={1} borderColor="divider">
         <Typography variant="h2">Murmur</Typography>
-        <Tabs value={shown.uid} onChange={(_, next) => setUid(next)} variant="scrollable" sx={{ flexGrow: 1 }}>
+        <Tabs
+          value={shown.uid}
+          onChange={(_, next) => setUid(next)}
+          variant="scrollable"
+          scrollButtons={false}
+          sx={{ flexGrow: 1 }}
+        >
           {dashboards.map(({ uid, title }) => (
             <Tab key={uid} value={uid} label={title.replace("Murmur / ", "")} sx={{ textTransform: "none", px: 1.5 }} />
           ))}
@@ -103,7 +112,9 @@ async function start(element) {
   const dashboards = await Promise.all(settings.dashboards.map(fetchJson));
   dashboards.sort((one, other) => (other.uid === FIRST) - (one.uid === FIRST));
   const theme = getTheme(matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light");
-  const queries = new QueryClient({ defaultOptions: { queries: { retry: false, refetchOnWindowFocus: false } } });
+  // Prometheus is on loopback, so queries must not pause while the machine is offline.
+  const options = { networkMode: "always", retry: false, refetchOnWindowFocus: false };
+  const queries = new QueryClient({ defaultOptions: { queries: options } });
   createRoot(element).render(
     <BrowserRouter>
       <QueryParamProvider adapter={ReactRouter6Adapter}>

@@ -39,7 +39,8 @@ final class SwarmSampler {
                 bytes = Math.max(bytes, agent.state().bytes());
                 led = led && agent.extension() instanceof Hierarchy tree && isLed(tree.view());
             } else if (status == Status.DEAD && dead.size() < AgentSnapshot.DEAD_MAX) {
-                dead.add(swarm.population().member(index, 0));
+                Member member = swarm.population().member(index, 0);
+                dead.add(new Member(member.id(), member.address(), 0, status, "agent " + index, member.zone()));
             }
         }
         AgentSnapshot.Group group =

@@ -2,6 +2,8 @@ package io.murmur.sim.signal;
 
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Tracer;
+import io.murmur.protocol.roster.Status;
+import io.murmur.schema.MurmurMetrics;
 import io.murmur.sim.engine.EventSink;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.telemetry.Telemetry;
@@ -11,6 +13,8 @@ import io.murmur.telemetry.metric.AgentSnapshot;
 import io.murmur.telemetry.metric.EventCounts;
 import io.murmur.telemetry.metric.ThreadHistograms;
 import io.murmur.telemetry.trace.Spans;
+import io.murmur.telemetry.vocabulary.Instrumentation;
+import io.opentelemetry.api.metrics.LongGauge;
 import io.opentelemetry.sdk.common.Clock;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.util.List;
@@ -39,6 +43,7 @@ public final class SwarmSignals implements OperationTracer, AutoCloseable {
     private final Pipeline pipeline;
     private final List<Telemetry> partitions;
     private final LongAdder exempt = new LongAdder();
+    private final LongGauge covered;
     private final boolean exported;
     /** How far the wall clock was ahead of the simulated one at the start. */
     private final long shiftNanos;
@@ -71,6 +76,9 @@ public final class SwarmSignals implements OperationTracer, AutoCloseable {
                 : Pipeline.otlp(receiver, identity.swarm(), accounting, histograms);
         partitions = Telemetry.forThreads(histograms, pipeline.openTelemetry(), selection.policy(), identity.seed());
         partitions.getFirst().shiftLogEvents(shiftNanos);
+        // As for a leader's totals, dashboards then count every agent, and show means in the panels of single agents.
+        covered = MurmurMetrics.rollupAgents(Instrumentation.meter(pipeline.openTelemetry()))
+                .build();
     }
 
     /** Keeps the simulated clock from running ahead of the wall clock. */
@@ -120,6 +128,7 @@ public final class SwarmSignals implements OperationTracer, AutoCloseable {
     private void sample(Swarm swarm) {
         AgentSnapshot snapshot = SwarmSampler.sample(swarm);
         partitions.getFirst().observeState(() -> snapshot);
+        covered.set(Math.max(1, snapshot.members().getOrDefault(Status.ALIVE, 0)));
         sampledNanos = System.nanoTime();
     }
 

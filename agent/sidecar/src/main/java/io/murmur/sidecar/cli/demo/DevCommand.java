@@ -158,7 +158,7 @@ public final class DevCommand implements Callable<Integer> {
 
     private DevSwarm createSwarm() {
         try {
-            return new DevSwarm(size, port, System.getenv(), observe ? line -> err().println("murmur: " + line) : null);
+            return new DevSwarm(size, port, System.getenv(), observe, line -> err().println("murmur: " + line));
         } catch (IOException e) {
             throw new Failure(Failure.MISUSE, "cannot create the temporary directory " + e.getMessage());
         }

@@ -1,7 +1,9 @@
 package io.murmur.sidecar.cli.demo;
 
 import io.murmur.config.ConfigReader;
+import io.murmur.config.Destinations;
 import io.murmur.config.HostPort;
+import io.murmur.config.text.ConfigException;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
@@ -34,6 +36,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -56,6 +59,7 @@ final class DevSwarm implements AutoCloseable {
     private final LocalAgents agents;
     private final Authority authority;
     private final Map<String, String> telemetry;
+    private final Consumer<String> warnings;
     private final @Nullable Backends backends;
     private volatile String waitingFor = "the agents to start";
 
@@ -81,9 +85,9 @@ final class DevSwarm implements AutoCloseable {
      *
      * @param firstPort the port of the first agent's API, which the others follow; 0 for any free ports
      * @param environment its variables for telemetry apply to every agent
-     * @param observer receives the warnings of the {@link Backends}; null to run none
+     * @param observe whether to run the {@link Backends}
      */
-    DevSwarm(int size, int firstPort, Map<String, String> environment, @Nullable Consumer<String> observer)
+    DevSwarm(int size, int firstPort, Map<String, String> environment, boolean observe, Consumer<String> warnings)
             throws IOException {
         this.telemetry = new HashMap<>(environment);
         telemetry.keySet().removeIf(name -> !name.startsWith("MURMUR_TELEMETRY_") && !name.startsWith("OTEL_"));
@@ -92,7 +96,8 @@ final class DevSwarm implements AutoCloseable {
         SecureRandom random = new SecureRandom();
         this.authority = new Authority(OwnerKey.generate(random, new Hasher()), InstantSource.system(), random);
         this.agents = new LocalAgents("murmur-dev");
-        this.backends = observer == null ? null : new Backends(directory().resolve("observe"), observer);
+        this.backends = observe ? new Backends(directory().resolve("observe"), warnings) : null;
+        this.warnings = warnings;
         Files.writeString(authorityFile(), authority.publicKeys());
     }
 
@@ -166,23 +171,28 @@ final class DevSwarm implements AutoCloseable {
         return passport;
     }
 
-    /** Agents cannot share the port of {@code telemetry.prometheus}, so they take the following ones. */
+    /** Returns the variables for an agent's telemetry, and warns once of those that have no effect. */
     private Map<String, String> variables(int agent) throws IOException {
-        if (backends != null) {
-            return backends.variables(agent, telemetry);
-        }
-        Map<String, String> variables = new HashMap<>(telemetry);
-        String name = ConfigReader.variable("telemetry.prometheus");
-        if (!variables.getOrDefault(name, "").isEmpty()) {
-            try {
-                HostPort first = HostPort.parse(variables.get(name));
-                variables.put(
-                        name, new HostPort(first.host(), first.port() == 0 ? 0 : first.port() + agent).toString());
-            } catch (IllegalArgumentException e) {
-                throw new IOException(name + ": " + e.getMessage(), e);
+        Map<String, String> variables =
+                backends == null ? new HashMap<>(telemetry) : backends.variables(agent, telemetry);
+        try {
+            Destinations destinations =
+                    ConfigReader.read("settings", "{}", variables).destinations();
+            if (agent == 0) {
+                Map<String, String> ignored = new TreeMap<>(ConfigReader.unknownVariables(variables));
+                ignored.putAll(destinations.ignored());
+                ignored.forEach((name, reason) -> warnings.accept("ignoring the variable " + name + ": " + reason));
             }
+            if (backends == null && !destinations.prometheus().isEmpty()) {
+                // Agents cannot share a port, so they take the following ones.
+                HostPort first = HostPort.parse(destinations.prometheus());
+                HostPort own = new HostPort(first.host(), first.port() == 0 ? 0 : first.port() + agent);
+                variables.put(ConfigReader.variable("telemetry.prometheus"), own.toString());
+            }
+            return variables;
+        } catch (ConfigException | IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
         }
-        return variables;
     }
 
     /** Groups are far smaller than in production, so that five agents already make a tree. */

@@ -34,6 +34,9 @@ public final class Backends implements AutoCloseable {
     /** The user's settings may sample the write away, so its spans are not awaited for ever. */
     private static final int TRACE_POLLS_MAX = 75;
 
+    /** Rates then cover 20 s, which also suits the simulator and agents with the default interval. */
+    private static final String VIEWER_STEP = "5s";
+
     private static final String TRACED_KEY = "murmur-dev-trace";
 
     private final ShippedFiles files = ShippedFiles.find();
@@ -149,7 +152,7 @@ public final class Backends implements AutoCloseable {
         List<String> dashboards = ViewerBundle.files(site.resolve("dashboards")).stream()
                 .map(file -> site.relativize(file).toString())
                 .toList();
-        ViewerDocument settings = new ViewerDocument(dataSource, Servers.INTERVAL, jaeger, dashboards);
+        ViewerDocument settings = new ViewerDocument(dataSource, VIEWER_STEP, jaeger, dashboards);
         Files.writeString(site.resolve("settings.json"), Json.text(settings));
         viewer = SimpleFileServer.createFileServer(
                 new InetSocketAddress(Loopback.HOST, port), site, SimpleFileServer.OutputLevel.NONE);

@@ -89,7 +89,7 @@ final class Servers {
                 receivers: {otlp: {protocols: {http: {endpoint: "%s"}, grpc: {endpoint: "%s"}}}}
                 processors: {batch: {timeout: 200ms}}
                 connectors: {span_metrics: {metrics_flush_interval: %s}}
-                exporters: {prometheus: {endpoint: "%s"}}
+                exporters: {prometheus: {endpoint: "%s", metric_expiration: 15s}}
                 service:
                   telemetry:
                     metrics:

@@ -13,7 +13,7 @@ public final class RunningDevSwarm implements AutoCloseable {
     public record Agent(String name, String id, String api, String group) {}
 
     public RunningDevSwarm(int size) throws IOException, InterruptedException {
-        swarm = new DevSwarm(size, 0, Map.of(), null);
+        swarm = new DevSwarm(size, 0, Map.of(), false, _ -> {});
         try {
             agents = swarm.start().agents().stream()
                     .map(agent -> new Agent(agent.name(), agent.id(), agent.api(), agent.group()))

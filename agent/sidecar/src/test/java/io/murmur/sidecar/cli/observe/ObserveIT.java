@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.murmur.sidecar.api.http.Chromium;
 import io.murmur.sidecar.feature.telemetry.OtlpReceiver;
 import io.murmur.sidecar.testing.Launched;
+import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.Program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -81,8 +82,8 @@ class ObserveIT {
     private void assertEveryDashboardIsDrawn(String viewer) throws Exception {
         try (Chromium browser = new Chromium(Files.createDirectory(folder.resolve("browser")))) {
             browser.show(1400, 600, false); // only panels in view are drawn
-            browser.open(viewer);
-            browser.await("document.body.innerText.includes('No alerts firing') && document.querySelector('canvas')");
+            browser.open(viewer + "?dashboard=murmur-ledger");
+            browser.await("document.querySelector('canvas')");
             for (JsonNode file : get(viewer + "settings.json").get("dashboards")) {
                 JsonNode dashboard = get(viewer + file.asText());
                 String name = dashboard.get("title").asText().replace("Murmur / ", "");
@@ -99,6 +100,8 @@ class ObserveIT {
                                 .asText(),
                         name);
             }
+            browser.evaluate("document.querySelector('[role=tab]').click()");
+            browser.await("document.body.innerText.includes('No alerts firing')");
             assertEquals(List.of(), browser.errors());
         }
     }
@@ -142,14 +145,24 @@ class ObserveIT {
     }
 
     @Test
-    void withoutObserveTheVariablesSayWhereToExport() throws Exception {
-        for (String variable : List.of("MURMUR_TELEMETRY_ENDPOINT", "OTEL_EXPORTER_OTLP_ENDPOINT")) {
-            try (OtlpReceiver receiver = new OtlpReceiver();
-                    Program dev =
-                            start(Map.of(variable, receiver.endpoint(), "MURMUR_TELEMETRY_SPAN_SHARE", "1"), "1")) {
-                receiver.await("spans with " + variable, () -> !receiver.spans().isEmpty());
-                assertTrue(dev.running(), dev.log());
-            }
+    void withoutObserveTheVariablesSayWhereToExportAndAWrongOneIsNamed() throws Exception {
+        int port = Ports.free(1).getFirst();
+        try (OtlpReceiver receiver = new OtlpReceiver();
+                Program dev = start(
+                        Map.of(
+                                "OTEL_EXPORTER_OTLP_ENDPOINT", receiver.endpoint(),
+                                "OTEL_EXPORTER_OTLP_COMPRESSION", "zip",
+                                "OTEL_BSP_SCHEDULE_DELAY", "100",
+                                "MURMUR_TELEMETRY_PROMETHEUS", "127.0.0.1:" + port,
+                                "MURMUR_TELEMETRY_SPAN_SHARE", "1"),
+                        "1")) {
+            receiver.await("spans", () -> !receiver.spans().isEmpty());
+
+            assertTrue(Loopback.get("http://127.0.0.1:" + port + "/metrics")
+                    .orElseThrow()
+                    .contains("murmur_"));
+            assertEquals(1, warnings(dev).size(), dev.log());
+            assertTrue(dev.log().contains("ignoring the variable OTEL_EXPORTER_OTLP_COMPRESSION"), dev.log());
         }
     }
 
