@@ -1,5 +1,6 @@
 package io.murmur.client;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.murmur.client.common.Watch;
 import io.murmur.client.internal.Request;
@@ -9,6 +10,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -22,6 +24,7 @@ final class DevSwarm implements AutoCloseable {
     static final int SIZE = 4;
 
     private final Process process;
+    private final JsonNode document;
     private final List<URI> apis = new ArrayList<>();
 
     /** Passes the swarm to the constructors of tests. It stops after the last test. */
@@ -40,6 +43,11 @@ final class DevSwarm implements AutoCloseable {
     }
 
     private DevSwarm() {
+        this(Map.of(), "" + SIZE);
+    }
+
+    /** Starts a swarm that is not shared. */
+    DevSwarm(Map<String, String> environment, String... arguments) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",
@@ -49,19 +57,24 @@ final class DevSwarm implements AutoCloseable {
                 "-XX:+UseSerialGC",
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow"));
-        command.addAll(List.of("io.murmur.sidecar.Main", "dev", "" + SIZE, "--port", "0", "--json"));
+        command.addAll(List.of("-Dmurmur.root=../..", "io.murmur.sidecar.Main", "dev", "--port", "0", "--json"));
+        command.addAll(List.of(arguments));
+        ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+        builder.environment().putAll(environment);
         try {
-            process = new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.INHERIT)
-                    .start();
+            process = builder.start();
             String line = Objects.requireNonNull(process.inputReader().readLine(), "murmur dev did not start");
-            new ObjectMapper()
-                    .readTree(line)
-                    .path("agents")
+            document = new ObjectMapper().readTree(line);
+            document.path("agents")
                     .forEach(agent -> apis.add(URI.create(agent.path("api").asText())));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns what {@code murmur dev --json} printed. */
+    JsonNode document() {
+        return document;
     }
 
     static String uniqueName() {
