@@ -79,6 +79,7 @@ class ChangedRootTest(WorkspaceTest):
         self.assertEqual("enabled", self.inside("systemctl", "is-enabled", "murmur"))
         self.assertEqual("", self.inside("sh", "-c", "systemd-analyze verify --man=no murmur.service 2>&1"))
         self.assert_service_works()
+        self.inside("test", "-f", "/usr/lib/murmur/share/murmur/observe/dashboards/overview.json")
         self.inside("dpkg", "--remove", "murmur")
         self.assertTrue((self.root / "var/lib/murmur/agent.mv").exists())
         self.inside("dpkg", "--purge", "murmur")

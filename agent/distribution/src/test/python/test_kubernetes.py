@@ -35,6 +35,7 @@ PATHS = {"Service": "api/v1", "DaemonSet": "apis/apps/v1", "Deployment": "apis/a
 EVERY_VALUE = """
 image: {pullSecrets: [{name: registry}]}
 metrics: true
+observe: {dashboards: true, collector: true, labels: {team: platform}}
 config:
   limits: {entries: 2000000}
   events: {handlers: [{"on": query, name: java, run: [java, --version]}]}

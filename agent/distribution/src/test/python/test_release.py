@@ -134,3 +134,8 @@ class ReleaseTest(WorkspaceTest):
     def test_helm_renders_the_chart_with_this_releases_image(self) -> None:
         rendered = run(program("helm"), "template", released("*.tgz"), env={"HOME": str(self.work)})
         self.assertIn(f"localhost/murmur:{run(ROOT / '.ci/version')}", rendered)
+
+    def test_the_chart_has_its_dashboards_as_files(self) -> None:
+        self.assertIn(
+            "murmur-overview", run("tar", "-xOzf", released("*.tgz"), "murmur/files/dashboards/overview.json")
+        )

@@ -16,6 +16,13 @@ config:
 # Whether agents serve metrics for Prometheus, at the port named "metrics" (9464).
 metrics: false
 
+# Files for your monitoring, which the chart does not run.
+observe:
+  dashboards: false   # ConfigMaps with the label grafana_dashboard, which the sidecar of Grafana's chart loads
+  rules: false        # a PrometheusRule; it needs the Prometheus Operator
+  collector: false    # a ConfigMap with collector.yaml and container.yaml, to give to a Collector in this order
+  labels: {}          # more labels for dashboards and rules, such as the one that your Prometheus selects rules by
+
 # One agent on every node. Pods reach their node's agent at http://RELEASE-murmur:7947.
 agent:
   enabled: true

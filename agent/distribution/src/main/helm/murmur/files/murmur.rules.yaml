@@ -1,0 +1,1 @@
+../../../../../../../telemetry-schema/rules/murmur.rules.yaml
