@@ -94,7 +94,7 @@ final class ContentFetch {
     /** Ends the span, if there is one. */
     @Nullable
     WorkSpan endSpan(long nowNanos) {
-        WorkSpan ended = WorkSpan.end(span, nowNanos);
+        WorkSpan ended = WorkSpan.endIfAny(span, nowNanos);
         span = null;
         return ended;
     }

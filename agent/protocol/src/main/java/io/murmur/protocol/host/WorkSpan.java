@@ -24,7 +24,7 @@ public record WorkSpan(CreationContext context, long parent, long startNanos, lo
     }
 
     /** Returns the ended span, or null for none. */
-    public static @Nullable WorkSpan end(@Nullable WorkSpan span, long nowNanos) {
+    public static @Nullable WorkSpan endIfAny(@Nullable WorkSpan span, long nowNanos) {
         return span == null ? null : span.end(nowNanos);
     }
 

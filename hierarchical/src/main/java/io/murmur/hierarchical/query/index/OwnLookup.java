@@ -57,6 +57,6 @@ final class OwnLookup {
                 new Lookup(rows, listing.status()),
                 first,
                 first ? local.nowNanos() - startNanos : 0,
-                first ? WorkSpan.end(span, local.nowNanos()) : null));
+                first ? WorkSpan.endIfAny(span, local.nowNanos()) : null));
     }
 }

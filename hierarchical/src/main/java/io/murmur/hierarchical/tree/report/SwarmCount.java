@@ -161,7 +161,7 @@ public final class SwarmCount {
 
     private void close(int number, PendingCount pending, @Nullable Headcount headcount) {
         open.remove(number);
-        WorkSpan span = WorkSpan.end(pending.span, local.nowNanos());
+        WorkSpan span = WorkSpan.endIfAny(pending.span, local.nowNanos());
         local.observe(
                 headcount == null
                         ? new TreeEvent.CountTimedOut(number, span)
