@@ -153,11 +153,9 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>The sidecar never sees the simulator; OTLP travels over the JDK's HTTP client.</message>
+                  <message>The sidecar never sees the simulator.</message>
                   <excludes>
                     <exclude>io.murmur:murmur-sim</exclude>
-                    <exclude>com.squareup.*:*</exclude>
-                    <exclude>org.jetbrains.kotlin:*</exclude>
                   </excludes>
                 </bannedDependencies>
               </rules>

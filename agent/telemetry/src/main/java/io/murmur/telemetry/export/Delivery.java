@@ -58,7 +58,7 @@ final class Delivery<R> {
      *
      * @param error null for a success
      */
-    record Response(@Nullable Cause error, String status, byte[] body) {}
+    record Response(@Nullable Cause error, String status, PartialSuccess partial) {}
 
     Delivery(
             Sender<R> sender,
@@ -101,7 +101,7 @@ final class Delivery<R> {
         if (response.error() != null) {
             return new Failure(response.error(), response.status(), batch.size());
         }
-        PartialSuccess partial = PartialSuccess.parse(response.body());
+        PartialSuccess partial = response.partial();
         if (partial.rejected() <= 0) {
             return null;
         }

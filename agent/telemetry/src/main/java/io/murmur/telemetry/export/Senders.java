@@ -90,7 +90,7 @@ record Senders(ExportListener listener, Supplier<@Nullable SSLContext> defaultTl
         Cause error = status / 100 == 2
                 ? null
                 : status == HttpURLConnection.HTTP_NOT_FOUND ? Cause.UNSUPPORTED : Cause.REJECTED;
-        return new Response(error, "HTTP status " + status, response.getResponseBody());
+        return new Response(error, "HTTP status " + status, PartialSuccess.parse(response.getResponseBody()));
     }
 
     private static Response read(GrpcResponse response) {
@@ -99,7 +99,8 @@ record Senders(ExportListener listener, Supplier<@Nullable SSLContext> defaultTl
             case UNIMPLEMENTED -> Cause.UNSUPPORTED;
             default -> Cause.REJECTED;
         };
-        return new Response(error, "gRPC status " + response.getStatusCode(), response.getResponseMessage());
+        return new Response(
+                error, "gRPC status " + response.getStatusCode(), PartialSuccess.parse(response.getResponseMessage()));
     }
 
     private record Http(Delivery<HttpResponse> delivery, Supplier<CompletableResultCode> stop) implements HttpSender {

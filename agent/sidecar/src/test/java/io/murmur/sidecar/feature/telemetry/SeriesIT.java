@@ -151,7 +151,8 @@ class SeriesIT {
     }
 
     @Test
-    void votersAndRefusalsAddAtMostTheDocumentedSeries() throws Exception {
+    void optionalFeaturesAddAtMostTheDocumentedSeries() throws Exception {
+        assertEquals(documented("with services"), basicSeriesMax("murmur\\.(service|handler|dns|swarm\\.patterns).*"));
         assertEquals(
                 documented("with [voters]"),
                 basicSeriesMax("murmur\\.(question|decision|epoch|passport|agent\\.voter).*"));

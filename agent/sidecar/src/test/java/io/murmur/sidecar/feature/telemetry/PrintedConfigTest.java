@@ -1,0 +1,23 @@
+package io.murmur.sidecar.feature.telemetry;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PrintedConfigTest {
+    @Test
+    void theEndpointLosesItsCredentialsAndTheCommandSaysSo(@TempDir Path folder) throws Exception {
+        Path file =
+                Files.writeString(folder.resolve("m.yaml"), "telemetry: {endpoint: 'http://u:hunter2@127.0.0.1:1'}");
+        CommandResult printed = CommandResult.of("agent", "--print-config", "--config", file.toString());
+
+        assertTrue(printed.assertSuccess().contains("endpoint: 'http://127.0.0.1:1'"));
+        assertTrue(printed.err().contains("telemetry.endpoint"), printed.err());
+        assertFalse(printed.toString().contains("hunter2"));
+    }
+}
