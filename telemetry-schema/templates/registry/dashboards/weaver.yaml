@@ -160,7 +160,8 @@ params:
               description: "The lines of a group should overlap. A persistent gap indicates a partition, or an agent that cannot reach some members."
               kind: timeseries
               width: 12
-              each: 'ALIVE'
+              # After a move, the Collector keeps the series of the old group for a while.
+              each: 'max by (job, instance, murmur.agent.name) (ALIVE)'
               # Groups differ in size, so rank agents by how far they fall below their group's median.
               rank: '(quantile by (murmur.swarm.name, murmur.group.id) (0.5, LEAST) - on (murmur.swarm.name, murmur.group.id) group_right LEAST)'
             - title: Entries per agent

@@ -122,7 +122,9 @@ class ApplicationsTraceIT {
                 span = each.get("operationName").asText().equals("work") ? each : span;
             }
             List<JsonNode> resources = new ArrayList<>();
-            for (; span != null; span = spans.get(span.at("/references/0/spanID").asText())) {
+            for (;
+                    span != null;
+                    span = spans.get(span.at("/references/0/spanID").asText())) {
                 resources.add(trace.get("processes").get(span.get("processID").asText()));
                 if (span.get("operationName").asText().equals("plan")) {
                     assertEquals(
