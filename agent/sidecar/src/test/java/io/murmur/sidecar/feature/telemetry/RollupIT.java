@@ -1,5 +1,8 @@
 package io.murmur.sidecar.feature.telemetry;
 
+import org.junit.jupiter.api.AfterEach;
+import java.util.logging.Logger;
+import java.util.logging.Level;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -27,8 +30,15 @@ import org.junit.jupiter.api.Timeout;
 
 /** Real leaders export for their members, and the totals survive their crashes. */
 class RollupIT {
+    private static final Logger LOG = Logger.getLogger("io.murmur");
+
     private final RollupBackend backend = new RollupBackend();
     private long written;
+
+    @AfterEach
+    void restoreLog() {
+        LOG.setLevel(null);
+    }
 
     private void write(List<Sidecar> agents) {
         agents.forEach(agent -> agent.node()
@@ -116,6 +126,7 @@ class RollupIT {
         int levels = by.equals("unit") ? 2 : 1;
         Duration recently = Duration.ofSeconds(12);
         LongAdder bytes = new LongAdder();
+        LOG.setLevel(Level.OFF); // every agent of a JVM would export the lines of all
         double plain;
         try (OtlpReceiver receiver = new OtlpReceiver();
                 TestSwarm swarm = fleet(receiver, "none", bytes)) {
@@ -164,7 +175,6 @@ class RollupIT {
                         swarm: {topology: hierarchical}
                         agent: {name: agent-%d, bind: '127.0.0.1:0', join: [%s]}
                         api: {enabled: false}
-                        log: {level: warning}
                         telemetry: {endpoint: '%s', rollup: %s}
                         """.formatted(i, seed, receiver.endpoint(), rollup)), counter);
             pace(Duration.ofMillis(100));
