@@ -7,7 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
 
-from measure import agents, builds, ledger, newcomers, simulator
+from measure import agents, builds, ledger, newcomers, simulator, telemetry
 from measure.builds import Build, Unmeasured
 from measure.fleet import command as fleet
 from measure.options import positive
@@ -59,6 +59,7 @@ def figures(options: argparse.Namespace) -> dict[str, list[Measurement]]:
         "idle": installed("idle: the median agent", agents.idle),
         "overwrites": installed("memory after overwrites", agents.overwrites),
         "writes": installed("writes by HTTP", agents.writes),
+        "telemetry": installed("writes with and without default telemetry", telemetry.writes),
         "catch-up": [catch_up("batch")],
         "catch-up-single": [catch_up("single")],
         "roll": [

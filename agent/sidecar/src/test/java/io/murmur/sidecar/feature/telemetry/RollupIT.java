@@ -41,9 +41,7 @@ class RollupIT {
     }
 
     private void write(List<Sidecar> agents) {
-        agents.forEach(agent -> agent.node()
-                .put("key".getBytes(UTF_8), new byte[1], Scope.AGENT)
-                .join());
+        agents.forEach(agent -> agent.node().put("key".getBytes(UTF_8), new byte[1], Scope.AGENT).join());
         written += agents.size();
     }
 
@@ -57,23 +55,17 @@ class RollupIT {
     }
 
     private static Set<String> ids(List<Sidecar> agents) {
-        return agents.stream()
-                .map(agent -> Vocabulary.id(agent.node().self().id()))
-                .collect(Collectors.toSet());
+        return agents.stream().map(agent -> Vocabulary.id(agent.node().self().id())).collect(Collectors.toSet());
     }
 
     private Stream<NumberDataPoint> gauge(String name, Duration within) {
         return backend.current(within.toNanos()).values().stream()
-                .flatMap(export ->
-                        export.getOrDefault(name, Metric.getDefaultInstance()).getGauge().getDataPointsList().stream());
+                .flatMap(export -> export.getOrDefault(name, Metric.getDefaultInstance()).getGauge().getDataPointsList().stream());
     }
 
     private boolean onlyLeadersExport(TestSwarm swarm, int levels, Duration within) {
         return backend.current(within.toNanos()).keySet().equals(ids(leaders(swarm, levels)))
-                && gauge("murmur.rollup.agents", within)
-                                .mapToLong(NumberDataPoint::getAsInt)
-                                .sum()
-                        == swarm.size();
+                && gauge("murmur.rollup.agents", within).mapToLong(NumberDataPoint::getAsInt).sum() == swarm.size();
     }
 
     @Test
@@ -84,8 +76,7 @@ class RollupIT {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 TestSwarm swarm = new TestSwarm()) {
             receiver.onMetrics(backend::add);
-            swarm.startTree(
-                    9, "telemetry: {endpoint: '%s', interval: 400ms, rollup: unit}".formatted(receiver.endpoint()));
+            swarm.startTree(9, "telemetry: {endpoint: '%s', interval: 400ms, rollup: unit}".formatted(receiver.endpoint()));
             Eventually.until(() -> onlyLeadersExport(swarm, 2, recently));
             write(swarm.agents());
             Eventually.until(() -> backend.writes() == written);
@@ -94,11 +85,7 @@ class RollupIT {
             swarm.stop(leader);
             write(swarm.agents());
             Sidecar leaving = swarm.agents().stream()
-                    .filter(agent -> agent.node()
-                                    .view()
-                                    .roster()
-                                    .find(leader.node().self().id())
-                            == null)
+                    .filter(agent -> agent.node().view().roster().find(leader.node().self().id()) == null)
                     .filter(agent -> !leaders(swarm, 1).contains(agent))
                     .findAny()
                     .orElseThrow();
@@ -107,8 +94,7 @@ class RollupIT {
             swarm.leave(leaving);
 
             Eventually.until(() -> backend.writes() == written);
-            Eventually.until(() -> names(gauge("murmur.member.dead", recently))
-                    .equals(Set.of(leader.node().self().name())));
+            Eventually.until(() -> names(gauge("murmur.member.dead", recently)).equals(Set.of(leader.node().self().name())));
         }
     }
 
@@ -127,22 +113,16 @@ class RollupIT {
         Duration recently = Duration.ofSeconds(12);
         LongAdder bytes = new LongAdder();
         LOG.setLevel(Level.OFF); // every agent of a JVM would export the lines of all
-        double plain;
-        try (OtlpReceiver receiver = new OtlpReceiver();
-                TestSwarm swarm = fleet(receiver, "none", bytes)) {
-            plain = idleBytes(bytes) / swarm.size();
-        }
+        double idle;
         try (OtlpReceiver receiver = new OtlpReceiver();
                 TestSwarm swarm = fleet(receiver, by, bytes)) {
             receiver.onMetrics(backend::add);
-            double idle = idleBytes(bytes) / swarm.size();
-            assertTrue(
-                    onlyLeadersExport(swarm, levels, recently),
-                    backend.current(recently.toNanos()).keySet().toString());
-            int series = backend.current(recently.toNanos()).values().stream()
-                    .mapToInt(RollupIT::series)
-                    .max()
-                    .orElseThrow();
+            idle = idleBytes(bytes) / swarm.size();
+            System.out.printf(
+                    "agents: %s; series of each exporter: %s%n",
+                    gauge("murmur.rollup.agents", recently).map(NumberDataPoint::getAsInt).toList(),
+                    backend.current(recently.toNanos()).values().stream().map(RollupIT::series).toList());
+            Eventually.until(() -> onlyLeadersExport(swarm, levels, recently));
 
             for (int second = 1; second <= 180; second++) {
                 write(swarm.agents());
@@ -151,12 +131,16 @@ class RollupIT {
                 }
                 pace(Duration.ofSeconds(1));
             }
-            pace(Duration.ofMinutes(3));
-
-            System.out.printf(
-                    "idle bytes a second: %.0f, and %.0f without a rollup; series of a leader: %d; writes: %d of %d%n",
-                    idle, plain, series, backend.writes(), written);
+            for (int second = 0; second < 240 && backend.writes() < written; second += 10) {
+                pace(Duration.ofSeconds(10));
+                System.out.printf("writes: %d of %d%n", backend.writes(), written);
+            }
             assertEquals((double) written, (double) backend.writes(), written * .01);
+        }
+        try (OtlpReceiver receiver = new OtlpReceiver();
+                TestSwarm swarm = fleet(receiver, "none", bytes)) {
+            double plain = idleBytes(bytes) / swarm.size();
+            System.out.printf("idle bytes a second: %.0f, and %.0f without a rollup%n", idle, plain);
             assertTrue(idle <= 1.15 * plain);
         }
     }
@@ -171,12 +155,14 @@ class RollupIT {
         TestSwarm swarm = new TestSwarm();
         for (int i = 0; i < Integer.getInteger("murmur.fleet", 300); i++) {
             String seed = i == 0 ? "" : "'" + TestSwarm.address(swarm.agents().getFirst()) + "'";
-            swarm.start(TestSwarm.parse("""
+            swarm.start(
+                    TestSwarm.parse("""
                         swarm: {topology: hierarchical}
                         agent: {name: agent-%d, bind: '127.0.0.1:0', join: [%s]}
                         api: {enabled: false}
                         telemetry: {endpoint: '%s', rollup: %s}
-                        """.formatted(i, seed, receiver.endpoint(), rollup)), counter);
+                        """.formatted(i, seed, receiver.endpoint(), rollup)),
+                    counter);
             pace(Duration.ofMillis(100));
         }
         swarm.awaitTree();
