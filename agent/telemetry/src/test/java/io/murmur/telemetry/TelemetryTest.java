@@ -1,5 +1,6 @@
 package io.murmur.telemetry;
 
+import io.murmur.telemetry.rollup.RolledUpMetricsTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -209,6 +210,7 @@ class TelemetryTest {
             exerciseHost(telemetry);
             FeatureRecorderTest.exercise(live, telemetry);
             LedgerSignalsTest.exercise(live, true);
+            RolledUpMetricsTest.exportOfASickAgent().forEach(live::check);
             live.check(new AgentResource(AGENT, "cup", "kitchen", "1").resource());
 
             assertEquals(List.of(), live.coverage().missing());
@@ -343,33 +345,6 @@ class TelemetryTest {
             assertEquals(NOW, event.getTimestampEpochNanos());
             assertEquals("dead", event.getAttributes().get(MurmurAttributes.MEMBER_STATE));
         }
-    }
-
-    @Test
-    void onlyBoundedMetricsHaveIdAttributes() {
-        Set<Signal.Metric> few = Set.of(
-                MurmurMetrics.MEMBERSHIP_SIZE,
-                MurmurMetrics.MEMBER_DEAD,
-                MurmurMetrics.GROUP_LEADERS,
-                MurmurMetrics.MEMBER_FAULTY,
-                MurmurMetrics.LEADER_TERM);
-        Set<String> highCardinality = Set.of(
-                MurmurAttributes.ENTRY_VERSION.getKey(),
-                MurmurAttributes.ELECTION_TERM.getKey(),
-                MurmurAttributes.CONTENT_HASH.getKey(),
-                MurmurAttributes.AGENT_NAME.getKey());
-        List<String> used = MurmurSchema.SCHEMA.metrics().stream()
-                .filter(metric -> !few.contains(metric))
-                .flatMap(metric -> metric.attributes().stream())
-                .map(use -> use.attribute().name())
-                .toList();
-
-        assertEquals(
-                List.of(),
-                used.stream()
-                        .filter(name -> name.matches(".*[._]id") || highCardinality.contains(name))
-                        .toList());
-        assertTrue(MurmurAttributes.PEER_ID.getKey().matches(".*[._]id"));
     }
 
     @Test

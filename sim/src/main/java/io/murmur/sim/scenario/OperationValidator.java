@@ -78,18 +78,15 @@ final class OperationValidator {
                                         other instanceof Operation.Census rival && rival.bls() != census.bls()),
                         name + "differs from another census in bls, but they share one roll");
             }
-            case Operation.Rollup rollup -> {
-                checkExpected(name, rollup.expect(), false);
-                require(
-                        rollup.at().size() == 1
-                                && scenario.operations().stream()
-                                                .filter(Operation.Rollup.class::isInstance)
-                                                .count()
-                                        == 1,
-                        name + "is one of several rollups, but agents have only one set of metrics");
-            }
+            case Operation.Rollup rollup -> checkRollup(name, rollup);
             case Operation.Measure _ -> {}
         }
+    }
+
+    private void checkRollup(String name, Operation.Rollup rollup) {
+        checkExpected(name, rollup.expect(), false);
+        long rollups = scenario.operations().stream().filter(Operation.Rollup.class::isInstance).count();
+        require(rollups == 1 && rollup.at().size() == 1, name + "is one of several rollups, but agents have only one set of metrics");
     }
 
     private void checkReading(String name, int reading) {

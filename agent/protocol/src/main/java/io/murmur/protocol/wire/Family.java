@@ -45,7 +45,7 @@ public final class Family {
 
     /** Returns whether any agent of the swarm may send messages of a family to any other. */
     public static boolean isFromAnyAgent(int family) {
-        return family == GATHER || family == INDEX || family == CENSUS || family == VALUES;
+        return family == GATHER || family == INDEX || family == CENSUS || family == VALUES || family == ROLLUP;
     }
 
     /** Returns whether a datagram contains a message of any of these families. */

@@ -1,5 +1,6 @@
 package io.murmur.telemetry.rollup;
 
+import io.murmur.schema.MurmurSchema;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,7 +25,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** What a member records comes out of its leader, when the tree passes it on unchanged. */
-class RolledUpMetricsTest {
+public class RolledUpMetricsTest {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private final TestClock clock = TestClock.create();
@@ -122,6 +123,30 @@ class RolledUpMetricsTest {
         }
 
         assertEquals(Map.of("eve?=é passport", 3_600.), worst(nextExport()));
+    }
+
+    /** Returns the rollup's own metrics for an agent with every symptom. */
+    public static List<MetricData> exportOfASickAgent() {
+        AgentResource agent = new AgentResource(1, "eve", "swarm", "1");
+        InMemoryMetricReader reader = InMemoryMetricReader.create();
+        Meter meter = SdkMeterProvider.builder().setResource(agent.resource()).registerMetricReader(reader).build().get("test");
+        Attributes series = Attributes.builder()
+                .put(MurmurAttributes.ERROR_TYPE, "_OTHER")
+                .put(MurmurAttributes.SERVICE_HEALTH, "unhealthy")
+                .put(MurmurAttributes.HANDLER_OUTCOME, "failed")
+                .put(MurmurAttributes.EXCHANGE_OUTCOME, "unanswered")
+                .put(MurmurAttributes.STATE_MERGE_OUTCOME, "forged")
+                .put(MurmurAttributes.JVM_MEMORY_POOL_NAME, "Tenured Gen")
+                .build();
+        MurmurSchema.SCHEMA.metrics().stream()
+                .filter(metric -> !metric.name().startsWith("murmur.rollup."))
+                .forEach(metric -> meter.counterBuilder(metric.name()).build().add(1, series));
+        TestClock clock = TestClock.create();
+        RolledUpMetrics metrics = new RolledUpMetrics((own, _, _) -> own, agent, INTERVAL, clock);
+        clock.advance(INTERVAL);
+        return metrics.collect(reader.collectAllMetrics(), false).stream()
+                .filter(metric -> metric.getName().startsWith("murmur.rollup."))
+                .toList();
     }
 
     @Test

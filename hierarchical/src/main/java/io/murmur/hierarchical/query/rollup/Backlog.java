@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The counts that an agent has yet to pass on. Late ones are released gradually, so that rates show no spike. */
+/** The own counts that an agent has yet to pass on. Late ones are released gradually, so that rates show no spike. */
 final class Backlog {
     /** The counts of this many intervals are released in one. */
     private static final double CATCH_UP = 1.25;
@@ -13,15 +13,15 @@ final class Backlog {
     private double intervals;
 
     /** Counts, and the number of intervals in which they arose. */
-    record Batch(SortedMap<String, Long> counts, double intervals) {}
+    record Batch(SortedMap<String, Long> counts, double intervals) {
+        static Batch empty() {
+            return new Batch(new TreeMap<>(), 0);
+        }
+    }
 
     void add(Map<String, Long> more, double ofIntervals) {
         more.forEach((series, count) -> counts.merge(series, count, Figures::sum));
         intervals += ofIntervals;
-    }
-
-    int size() {
-        return counts.size();
     }
 
     /** Removes what one interval may release, or everything. */

@@ -9,13 +9,13 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Bytes;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides where an agent's metrics go. The host {@linkplain #flush flushes} them whenever it would export them, and
- * all timeouts are numbers of flushes. Every increment is held by some agent until one exports it, so the sum of all
+ * all timeouts are numbers of flushes. An agent keeps each of its increments until it is exported, so the sum of all
  * exports is the swarm's total, whoever leads.
  */
 public final class Rollup {
@@ -31,12 +31,12 @@ public final class Rollup {
     private final AgentContext local;
     private final LocalGroups groups;
     private final Backlog backlog = new Backlog();
+    private final Receipts receipts;
     private final Outbox outbox;
 
     /** Null while no member reports to this agent. */
     private @Nullable Inbox inbox;
 
-    private int flushes;
     private int silence;
     private int leaderless;
 
@@ -46,7 +46,8 @@ public final class Rollup {
     public Rollup(AgentContext local, LocalGroups groups) {
         this.local = local;
         this.groups = groups;
-        this.outbox = new Outbox(local, backlog);
+        this.receipts = new Receipts(local);
+        this.outbox = new Outbox(local, backlog, receipts);
     }
 
     /**
@@ -59,11 +60,12 @@ public final class Rollup {
      */
     public @Nullable Figures flush(long nowNanos, RollupLevel by, Figures own, boolean alone, boolean last) {
         local.now(nowNanos);
-        outbox.retry(++flushes);
+        LocalGroup above = followed(by);
+        Contact leader = above == null || !above.isLed() ? null : above.leader();
+        receipts.flush();
+        outbox.retry(leader);
         backlog.add(own.counts(), 1);
 
-        LocalGroup above = followed(by);
-        Contact leader = alone || above == null || !above.isLed() ? null : above.leader();
         boolean chosen = alone || exportsAt(by);
         silence = chosen ? 0 : Math.min(silence + 1, SILENCE_MAX + 1);
         leaderless = chosen || leader != null ? 0 : Math.min(leaderless + 1, LEADERLESS_MAX + 1);
@@ -71,31 +73,29 @@ public final class Rollup {
         exports = exporting ? Math.min(exports + 1, WARM_UP + 1) : 0;
         boolean passing = exporting ? exports > WARM_UP || last : leader != null;
 
+        Backlog.Batch batch = passing ? backlog.take(last) : Backlog.Batch.empty();
         Figures all = new Figures();
+        all.counts().putAll(batch.counts());
         all.addGauges(own);
-        Map<String, Long> received = Map.of();
+        List<Inbox.Report> taken = List.of();
         if (inbox != null) {
-            inbox.addGauges(all, this::isLiveFollower);
-            received = inbox.flush(passing);
+            taken = inbox.flush(all, passing, this::isLiveFollower, receipts);
             inbox = inbox.isEmpty() ? null : inbox;
         }
         all.trimPeaks();
 
-        if (!exporting) {
-            backlog.add(received, 0);
-            if (leader != null) {
-                outbox.send(leader, flushes, backlog.take(last), all);
+        if (exporting) {
+            taken.forEach(report -> receipts.send(new RollupMessage.Verdict(report.id(), true), List.of(report.from())));
+            if (leader != null && !chosen) {
+                outbox.send(leader, Backlog.Batch.empty(), new Figures(), List.of());
             }
-            return null;
+            return all;
         }
         if (leader != null) {
-            outbox.send(leader, flushes, new Backlog.Batch(new TreeMap<>(), 0), new Figures());
+            long id = outbox.send(leader, batch, all, taken.stream().map(Inbox.Report::from).toList());
+            taken.forEach(report -> receipts.send(new RollupMessage.Forwarded(report.id(), id, leader), List.of(report.from())));
         }
-        if (passing) {
-            all.counts().putAll(backlog.take(last).counts());
-            received.forEach((series, count) -> all.counts().merge(series, count, Figures::sum));
-        }
-        return all;
+        return null;
     }
 
     /** Returns the lowest membership that this agent does not lead, unless that is above the exporting level. */
@@ -125,20 +125,23 @@ public final class Rollup {
         switch (RollupMessage.read(body)) {
             case null -> local.observe(new TreeEvent.Rejected(from, TreeEvent.Reason.MALFORMED));
             case RollupMessage.Counts counts -> {
-                boolean follower = new Roles(local, groups).isFollower(from); // a leaving member sends its last counts
-                inbox().receive(counts, from, follower, Figures.SERIES_MAX - backlog.size(), reply);
+                // a follower need not be live: one that leaves sends its last counts
+                if (receipts.find(counts.report()) == null && new Roles(local, groups).isFollower(from)) {
+                    inbox = inbox == null ? new Inbox() : inbox;
+                    inbox.receive(counts, reply.to());
+                }
             }
-            case RollupMessage.Gauges gauges -> inbox().receive(gauges, from);
-            case RollupMessage.Inquiry(long report) -> inbox().answer(report, from, reply);
-            case RollupMessage.Receipt receipt ->
-                silence = outbox.receive(receipt, from) && receipt.taken() ? 0 : silence;
+            case RollupMessage.Gauges gauges -> {
+                if (inbox != null && isLiveFollower(from)) {
+                    inbox.receive(gauges, from);
+                }
+            }
+            case RollupMessage.Inquiry(long report) -> {
+                if (!outbox.isOpen(report) && (inbox == null || !inbox.holds(report))) {
+                    reply.add(Objects.requireNonNullElse(receipts.find(report), new RollupMessage.Verdict(report, false)).wrap());
+                }
+            }
+            case RollupMessage.Receipt receipt -> silence = outbox.receive(receipt) ? 0 : silence;
         }
-    }
-
-    private Inbox inbox() {
-        if (inbox == null) {
-            inbox = new Inbox(local);
-        }
-        return inbox;
     }
 }

@@ -33,7 +33,7 @@ class RollupMessageProperties {
     @Example
     void theFormatIsFixed() {
         assertEquals(
-                "0e03070002" + "0004" + "6162" + "d804" + "0202" + "63" + "01",
+                "0e03" + "0000000000000007" + "0002" + "0004" + "6162" + "d804" + "0202" + "63" + "01",
                 HexFormat.of()
                         .formatHex(encoded(new TreeMap<>(Map.of("ab", 300L, "ac", -1L)))
                                 .toArray()));

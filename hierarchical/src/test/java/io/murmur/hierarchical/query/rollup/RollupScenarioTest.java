@@ -79,6 +79,21 @@ class RollupScenarioTest {
         assertTrue(Collections.max(swarm.increases) <= 1.3 * SIZE * ExportingTree.COUNT, swarm.increases.toString());
     }
 
+    @Test
+    void aLeaderThatCrashesAfterItsPredecessorLosesOnlyItsOwnCounts() {
+        ExportingTree swarm = new ExportingTree(SIZE, 10, RollupLevel.UNIT, 3);
+        swarm.run(16, true);
+
+        for (int levels : new int[] {2, 1, 2}) {
+            int leader = swarm.tree.leading(levels).getFirst();
+            swarm.swarm.crash(leader);
+            swarm.run(4, true);
+        }
+
+        long missing = swarm.counted - swarm.drain();
+        assertTrue(missing >= 0 && missing <= 12 * ExportingTree.COUNT, missing + " of " + swarm.counted);
+    }
+
     @Tag("slow")
     @ParameterizedTest
     @EnumSource(names = {"GROUP", "UNIT"})

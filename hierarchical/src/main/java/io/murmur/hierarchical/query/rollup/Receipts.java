@@ -1,0 +1,40 @@
+package io.murmur.hierarchical.query.rollup;
+
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.roster.Address;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Sends receipts, and remembers them for as long as they may be requested again. */
+final class Receipts {
+    private static final int FLUSHES = 2 * Outbox.TIMEOUT_FLUSHES;
+
+    private final AgentContext local;
+    private final Map<Long, Sent> sent = new LinkedHashMap<>(0);
+    private int flushes;
+
+    private record Sent(RollupMessage.Receipt receipt, int flush) {}
+
+    Receipts(AgentContext local) {
+        this.local = local;
+    }
+
+    void send(RollupMessage.Receipt receipt, List<Address> to) {
+        if (!to.isEmpty()) {
+            sent.put(receipt.report(), new Sent(receipt, flushes));
+            to.forEach(address -> local.send(address, receipt.wrap()));
+        }
+    }
+
+    RollupMessage.@Nullable Receipt find(long report) {
+        Sent known = sent.get(report);
+        return known == null ? null : known.receipt;
+    }
+
+    void flush() {
+        flushes++;
+        sent.values().removeIf(known -> flushes - known.flush > FLUSHES);
+    }
+}
