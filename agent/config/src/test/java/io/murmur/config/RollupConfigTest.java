@@ -19,9 +19,9 @@ class RollupConfigTest {
     void whatLeadersCannotAddUpIsRefused(String variable, String value, String named) {
         String yaml = "{swarm: {topology: hierarchical}, telemetry: {rollup: unit}}";
 
-        String message = assertThrows(
+        String message = String.valueOf(assertThrows(
                         ConfigException.class, () -> ConfigReader.read("test.yaml", yaml, Map.of(variable, value)))
-                .getMessage();
+                .getMessage());
 
         assertTrue(message.contains("telemetry.rollup") && message.contains(named), message);
     }

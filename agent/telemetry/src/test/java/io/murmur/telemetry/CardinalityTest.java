@@ -19,7 +19,8 @@ class CardinalityTest {
                 MurmurMetrics.MEMBER_DEAD,
                 MurmurMetrics.GROUP_LEADERS,
                 MurmurMetrics.MEMBER_FAULTY,
-                MurmurMetrics.ROLLUP_WORST, MurmurMetrics.LEADER_TERM);
+                MurmurMetrics.ROLLUP_WORST,
+                MurmurMetrics.LEADER_TERM);
         Set<String> highCardinality = Set.of(
                 MurmurAttributes.ENTRY_VERSION.getKey(),
                 MurmurAttributes.ELECTION_TERM.getKey(),

@@ -1,6 +1,5 @@
 package io.murmur.telemetry;
 
-import io.murmur.telemetry.rollup.RolledUpMetricsTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -27,8 +26,6 @@ import io.murmur.schema.MurmurAttributes.DnsOutcome;
 import io.murmur.schema.MurmurAttributes.HandlerOutcome;
 import io.murmur.schema.MurmurAttributes.ServiceHealth;
 import io.murmur.schema.MurmurMetrics;
-import io.murmur.schema.MurmurSchema;
-import io.murmur.schema.Signal;
 import io.murmur.schema.testing.LiveCheck;
 import io.murmur.telemetry.export.AgentResource;
 import io.murmur.telemetry.metric.AgentSnapshot;
@@ -39,6 +36,7 @@ import io.murmur.telemetry.metric.EventCounts;
 import io.murmur.telemetry.metric.FaultyGauge;
 import io.murmur.telemetry.metric.OutcomeCounts;
 import io.murmur.telemetry.metric.ThreadHistograms;
+import io.murmur.telemetry.rollup.RolledUpMetricsTest;
 import io.murmur.telemetry.trace.DerivedIds;
 import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;

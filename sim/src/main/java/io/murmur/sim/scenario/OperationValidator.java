@@ -85,8 +85,12 @@ final class OperationValidator {
 
     private void checkRollup(String name, Operation.Rollup rollup) {
         checkExpected(name, rollup.expect(), false);
-        long rollups = scenario.operations().stream().filter(Operation.Rollup.class::isInstance).count();
-        require(rollups == 1 && rollup.at().size() == 1, name + "is one of several rollups, but agents have only one set of metrics");
+        long rollups = scenario.operations().stream()
+                .filter(Operation.Rollup.class::isInstance)
+                .count();
+        require(
+                rollups == 1 && rollup.at().size() == 1,
+                name + "is one of several rollups, but agents have only one set of metrics");
     }
 
     private void checkReading(String name, int reading) {

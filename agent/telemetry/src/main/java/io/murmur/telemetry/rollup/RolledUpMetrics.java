@@ -152,8 +152,8 @@ public final class RolledUpMetrics {
     /** The alerts need the gauges of an agent with a trouble, of a voter and of a ledger replica. */
     private static boolean exportsForItself(Collection<MetricData> own) {
         return hasTrouble(own, trouble -> !COMMON_TROUBLES.contains(trouble))
-                || Symptoms.sum(own, MurmurMetrics.AGENT_VOTER, _ -> true) > 0
-                || Symptoms.sum(own, MurmurMetrics.LEDGER_TROUBLES, _ -> true) > 0
+                || Symptoms.sum(own, MurmurMetrics.AGENT_VOTER) > 0
+                || Symptoms.sum(own, MurmurMetrics.LEDGER_TROUBLES) > 0
                 || Points.of(MurmurMetrics.LEDGER_TERM, own).findAny().isPresent();
     }
 

@@ -28,9 +28,6 @@ final class Symptoms {
     /** Bounds the samples if the interval is very short. */
     private static final long SPACING_NANOS = WINDOW_NANOS / 32;
 
-    private static final Predicate<Attributes> ANY = _ -> true;
-    private static final Predicate<Attributes> FAILED = series -> series.get(MurmurAttributes.ERROR_TYPE) != null;
-
     private final Deque<Sample> window = new ArrayDeque<>();
 
     /** Cumulative counts, and for a ratio its denominator. */
@@ -58,8 +55,8 @@ final class Symptoms {
                     among == null ? (nowNanos - first.nanos) / 1e9 : among - first.among.getOrDefault(measure, 0.);
             values.put(measure, (count - first.counts.getOrDefault(measure, 0.)) / divisor);
         });
-        values.put(RollupMeasure.AWARENESS, sum(own, MurmurMetrics.AGENT_AWARENESS_SCORE, ANY));
-        values.put(RollupMeasure.PASSPORT, sum(own, MurmurMetrics.PASSPORT_REMAINING, ANY));
+        values.put(RollupMeasure.AWARENESS, sum(own, MurmurMetrics.AGENT_AWARENESS_SCORE));
+        values.put(RollupMeasure.PASSPORT, sum(own, MurmurMetrics.PASSPORT_REMAINING));
         values.put(
                 RollupMeasure.UNHEALTHY_SERVICES,
                 sum(
@@ -78,9 +75,10 @@ final class Symptoms {
 
     private static Sample sample(Collection<MetricData> own, long nowNanos) {
         Map<RollupMeasure, Double> counts = Map.of(
-                RollupMeasure.THROTTLED_DATAGRAMS, sum(own, MurmurMetrics.NETWORK_THROTTLES, ANY),
-                RollupMeasure.INVALID_DATAGRAMS, sum(own, MurmurMetrics.WIRE_REFUSALS, ANY),
-                RollupMeasure.DROPPED_SPANS, sum(own, MurmurMetrics.OTEL_SDK_PROCESSOR_SPAN_PROCESSED, FAILED),
+                RollupMeasure.THROTTLED_DATAGRAMS, sum(own, MurmurMetrics.NETWORK_THROTTLES),
+                RollupMeasure.INVALID_DATAGRAMS, sum(own, MurmurMetrics.WIRE_REFUSALS),
+                RollupMeasure.DROPPED_SPANS,
+                        sum(own, MurmurMetrics.OTEL_SDK_PROCESSOR_SPAN_PROCESSED, Symptoms::failed),
                 RollupMeasure.FORGED_ENTRIES,
                         sum(
                                 own,
@@ -97,15 +95,23 @@ final class Symptoms {
                                 own,
                                 MurmurMetrics.GOSSIP_EXCHANGES,
                                 is(MurmurAttributes.EXCHANGE_OUTCOME, ExchangeOutcome.UNANSWERED.value())),
-                RollupMeasure.FAILED_REQUESTS, sum(own, MurmurMetrics.HTTP_SERVER_REQUEST_DURATION, FAILED));
+                RollupMeasure.FAILED_REQUESTS, sum(own, MurmurMetrics.HTTP_SERVER_REQUEST_DURATION, Symptoms::failed));
         Map<RollupMeasure, Double> among = Map.of(
-                RollupMeasure.UNANSWERED_EXCHANGES, sum(own, MurmurMetrics.GOSSIP_EXCHANGES, ANY),
-                RollupMeasure.FAILED_REQUESTS, sum(own, MurmurMetrics.HTTP_SERVER_REQUEST_DURATION, ANY));
+                RollupMeasure.UNANSWERED_EXCHANGES, sum(own, MurmurMetrics.GOSSIP_EXCHANGES),
+                RollupMeasure.FAILED_REQUESTS, sum(own, MurmurMetrics.HTTP_SERVER_REQUEST_DURATION));
         return new Sample(nowNanos, counts, among);
     }
 
     private static Predicate<Attributes> is(AttributeKey<String> key, String value) {
         return series -> value.equals(series.get(key));
+    }
+
+    private static boolean failed(Attributes series) {
+        return series.get(MurmurAttributes.ERROR_TYPE) != null;
+    }
+
+    static double sum(Collection<MetricData> own, Signal.Metric metric) {
+        return sum(own, metric, _ -> true);
     }
 
     /** Adds the values of some series, or the counts of a histogram. */

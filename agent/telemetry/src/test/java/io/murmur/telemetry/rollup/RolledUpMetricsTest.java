@@ -1,6 +1,5 @@
 package io.murmur.telemetry.rollup;
 
-import io.murmur.schema.MurmurSchema;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.hierarchical.query.rollup.Figures;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurMetrics;
+import io.murmur.schema.MurmurSchema;
 import io.murmur.schema.Signal;
 import io.murmur.telemetry.export.AgentResource;
 import io.opentelemetry.api.common.Attributes;
@@ -67,7 +67,7 @@ public class RolledUpMetricsTest {
     }
 
     private static double sum(Collection<MetricData> export, Signal.Metric metric) {
-        return Symptoms.sum(export, metric, _ -> true);
+        return Symptoms.sum(export, metric);
     }
 
     @Test
@@ -129,7 +129,11 @@ public class RolledUpMetricsTest {
     public static List<MetricData> exportOfASickAgent() {
         AgentResource agent = new AgentResource(1, "eve", "swarm", "1");
         InMemoryMetricReader reader = InMemoryMetricReader.create();
-        Meter meter = SdkMeterProvider.builder().setResource(agent.resource()).registerMetricReader(reader).build().get("test");
+        Meter meter = SdkMeterProvider.builder()
+                .setResource(agent.resource())
+                .registerMetricReader(reader)
+                .build()
+                .get("test");
         Attributes series = Attributes.builder()
                 .put(MurmurAttributes.ERROR_TYPE, "_OTHER")
                 .put(MurmurAttributes.SERVICE_HEALTH, "unhealthy")

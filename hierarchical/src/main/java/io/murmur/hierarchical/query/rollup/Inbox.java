@@ -84,8 +84,12 @@ final class Inbox {
 
         List<Report> taken = new ArrayList<>();
         for (Report report : reports.values()) {
-            long added = report.counts.keySet().stream().filter(series -> !to.counts().containsKey(series)).count();
-            if (taking && report.arrived.cardinality() == report.parts && to.counts().size() + added <= Figures.SERIES_MAX) {
+            long added = report.counts.keySet().stream()
+                    .filter(series -> !to.counts().containsKey(series))
+                    .count();
+            if (taking
+                    && report.arrived.cardinality() == report.parts
+                    && to.counts().size() + added <= Figures.SERIES_MAX) {
                 report.counts.forEach((series, count) -> to.counts().merge(series, count, Figures::sum));
                 taken.add(report);
             } else {

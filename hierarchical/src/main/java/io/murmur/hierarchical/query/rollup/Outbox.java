@@ -72,7 +72,8 @@ final class Outbox {
         long id = local.nonce();
         open.add(new Report(id, leader, own, members));
 
-        List<SortedMap<String, Long>> parts = all.counts().isEmpty() ? List.of(new TreeMap<>()) : Rows.split(all.counts());
+        List<SortedMap<String, Long>> parts =
+                all.counts().isEmpty() ? List.of(new TreeMap<>()) : Rows.split(all.counts());
         List<Message> messages = new ArrayList<>();
         if (parts.size() > RollupMessage.PARTS_MAX) {
             return id; // it is never exported, so its agents come to export for themselves
@@ -99,7 +100,8 @@ final class Outbox {
 
     /** Applies a receipt, and passes it on to the members. Returns whether a report was exported or forwarded. */
     boolean receive(RollupMessage.Receipt receipt) {
-        List<Report> reports = open.stream().filter(report -> report.id == receipt.report()).toList();
+        List<Report> reports =
+                open.stream().filter(report -> report.id == receipt.report()).toList();
         boolean refused = receipt instanceof RollupMessage.Verdict verdict && !verdict.exported();
         for (Report report : reports) {
             receipts.send(receipt, report.members);

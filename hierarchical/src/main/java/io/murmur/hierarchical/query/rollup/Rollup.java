@@ -85,15 +85,18 @@ public final class Rollup {
         all.trimPeaks();
 
         if (exporting) {
-            taken.forEach(report -> receipts.send(new RollupMessage.Verdict(report.id(), true), List.of(report.from())));
+            taken.forEach(
+                    report -> receipts.send(new RollupMessage.Verdict(report.id(), true), List.of(report.from())));
             if (leader != null && !chosen) {
                 outbox.send(leader, Backlog.Batch.empty(), new Figures(), List.of());
             }
             return all;
         }
         if (leader != null) {
-            long id = outbox.send(leader, batch, all, taken.stream().map(Inbox.Report::from).toList());
-            taken.forEach(report -> receipts.send(new RollupMessage.Forwarded(report.id(), id, leader), List.of(report.from())));
+            long id = outbox.send(
+                    leader, batch, all, taken.stream().map(Inbox.Report::from).toList());
+            taken.forEach(report ->
+                    receipts.send(new RollupMessage.Forwarded(report.id(), id, leader), List.of(report.from())));
         }
         return null;
     }
@@ -138,7 +141,9 @@ public final class Rollup {
             }
             case RollupMessage.Inquiry(long report) -> {
                 if (!outbox.isOpen(report) && (inbox == null || !inbox.holds(report))) {
-                    reply.add(Objects.requireNonNullElse(receipts.find(report), new RollupMessage.Verdict(report, false)).wrap());
+                    reply.add(
+                            Objects.requireNonNullElse(receipts.find(report), new RollupMessage.Verdict(report, false))
+                                    .wrap());
                 }
             }
             case RollupMessage.Receipt receipt -> silence = outbox.receive(receipt) ? 0 : silence;

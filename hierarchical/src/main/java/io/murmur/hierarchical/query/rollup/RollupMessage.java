@@ -45,7 +45,13 @@ sealed interface RollupMessage {
             case Verdict(long report, boolean exported) ->
                 to.u8(exported ? 4 : 5).u64(report);
             case Forwarded(long report, long within, Contact(long id, Address at)) ->
-                to.u8(6).u64(report).u64(within).u64(id).u64(at.high()).u64(at.low()).u16(at.port());
+                to.u8(6)
+                        .u64(report)
+                        .u64(within)
+                        .u64(id)
+                        .u64(at.high())
+                        .u64(at.low())
+                        .u16(at.port());
             case Inquiry(long report) -> to.u8(7).u64(report);
         }
         return new Message.Extension(to.toBytes());
@@ -57,16 +63,15 @@ sealed interface RollupMessage {
         from.check(from.u8() == Family.ROLLUP);
         int kind = from.u8();
         long report = from.u64();
-        RollupMessage message =
-                switch (kind) {
-                    case 1 -> new Counts(report, from.u8(), from.u8(), Rows.read(from, 1));
-                    case 2 -> new Gauges(report, false, Rows.read(from, 0));
-                    case 3 -> new Gauges(report, true, Rows.read(from, Long.MIN_VALUE));
-                    case 4, 5 -> new Verdict(report, kind == 4);
-                    case 6 -> new Forwarded(report, from.u64(), contact(from));
-                    case 7 -> new Inquiry(report);
-                    default -> null;
-                };
+        RollupMessage message = switch (kind) {
+            case 1 -> new Counts(report, from.u8(), from.u8(), Rows.read(from, 1));
+            case 2 -> new Gauges(report, false, Rows.read(from, 0));
+            case 3 -> new Gauges(report, true, Rows.read(from, Long.MIN_VALUE));
+            case 4, 5 -> new Verdict(report, kind == 4);
+            case 6 -> new Forwarded(report, from.u64(), contact(from));
+            case 7 -> new Inquiry(report);
+            default -> null;
+        };
         from.check(!(message instanceof Counts counts) || counts.part < counts.parts);
         return from.isComplete() ? message : null;
     }

@@ -123,7 +123,7 @@ class RollupScenarioTest {
         assertTrue(swarm.exports.containsKey(isolated));
         assertEquals(5, swarm.covered());
         swarm.swarm.network().heal();
-        assertEquals(swarm.counted, swarm.drain(), ExportingTree.COUNT, "the last receipt may be lost");
+        assertTrue(Math.abs(swarm.counted - swarm.drain()) <= ExportingTree.COUNT, "the last receipt may be lost");
     }
 
     @Test
