@@ -60,9 +60,9 @@ final class RollupDriver {
         exporters.clear(index);
         swarm.command(index, agent -> {
             Figures own = new Figures();
-            long sent = swarm.sent(index) - flushed[index];
+            int sent = swarm.sent(index) - flushed[index];
             if (counting && sent > 0) {
-                own.counts().put(SERIES, sent);
+                own.counts().put(SERIES, (long) sent);
                 counted += sent;
             }
             flushed[index] = swarm.sent(index);

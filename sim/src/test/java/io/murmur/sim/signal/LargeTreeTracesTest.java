@@ -57,7 +57,8 @@ class LargeTreeTracesTest {
                 .filter(span -> agent(byId.get(span.getParentSpanId()))
                         .equals(span.getAttributes().get(MurmurAttributes.PEER_ID)))
                 .filter(span ->
-                        span.getAttributes().get(MurmurAttributes.GOSSIP_HOP_COUNT) instanceof Long hops && hops >= 4)
+                        Objects.requireNonNullElse(span.getAttributes().get(MurmurAttributes.GOSSIP_HOP_COUNT), 0L)
+                                >= 4)
                 .count();
         assertTrue(write.size() <= SPANS_MAX && onWholePaths >= 150, write.size() + " spans, " + onWholePaths + " far");
         assertConnected(gather);

@@ -62,14 +62,14 @@ final class BatchRequests {
     }
 
     private ApiResponse write(ApiRequest request) throws ApiException {
-        List<EntryDocument> written = apply(reader.read(request.body()), request).stream()
+        List<EntryDocument> written = apply(reader.read(request.body())).stream()
                 .map(entries::document)
                 .toList();
         return ApiResponse.json(200, new WrittenDocument(written))
                 .wrote(written.stream().map(EntryDocument::label).toList());
     }
 
-    private List<Entry> apply(List<GuardedDraft> drafts, ApiRequest request) throws ApiException {
+    private List<Entry> apply(List<GuardedDraft> drafts) throws ApiException {
         AgentCalls.requireAdmitted(node);
         return switch (AgentCalls.await(node.writes().write(drafts))) {
             case BatchOutcome.Written(List<Entry> applied) -> applied;
@@ -103,7 +103,7 @@ final class BatchRequests {
         for (int from = 0; from < deleted; from += ChangeReader.CHANGES_MAX) {
             int to = Math.min(deleted, from + ChangeReader.CHANGES_MAX);
             try {
-                var _ = apply(drafts.subList(from, to), request);
+                var _ = apply(drafts.subList(from, to));
             } catch (ApiException e) {
                 throw from == 0 ? e : new ApiException(e.problem().withContext(from + " keys were already deleted"));
             }

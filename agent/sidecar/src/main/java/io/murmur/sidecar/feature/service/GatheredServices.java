@@ -96,7 +96,7 @@ final class GatheredServices {
         return recent.get(
                         key,
                         (_, threads) ->
-                                CompletableFuture.supplyAsync(gather::get, task -> threads.execute(node.inTrace(task))))
+                                CompletableFuture.supplyAsync(gather, task -> threads.execute(node.inTrace(task))))
                 .thenApply(result -> (Result<T>) result);
     }
 

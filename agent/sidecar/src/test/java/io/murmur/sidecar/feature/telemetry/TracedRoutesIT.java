@@ -264,8 +264,7 @@ class TracedRoutesIT {
                 HexFormat.of()
                         .toHexDigits(
                                 Objects.requireNonNull(follower.node().view().tree())
-                                        .tree()
-                                        .unit(1)
+                                        .group(1)
                                         .group()));
         for (Call call : TREE) {
             send(follower, call);
