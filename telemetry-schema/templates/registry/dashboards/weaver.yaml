@@ -266,6 +266,16 @@ params:
             - {title: Lost groups, kind: timeseries, width: 8, nothing: None, description: "`murmur doctor` lists them.", queries: [{expr: 'max by (murmur.swarm.name) (murmur.hierarchy.lost_groups{murmur.swarm.name=~"$swarm"})', legend: "{{murmur_swarm_name}}"}]}
             - {title: Gathers, kind: timeseries, width: 8, unit: ops, nothing: None, description: Requests to every group. Only a whole answer covers the swarm., queries: [{expr: 'sum by (murmur.gather.outcome) (rate(murmur.gathers{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_gather_outcome}}"}]}
             - {title: Flat agents beside the tree, kind: state-timeline, width: 8, states: [{value: 1, text: present, colour: orange}], nothing: None, queries: [{expr: 'max by (murmur.swarm.name) (murmur.swarm.legacy{murmur.swarm.name=~"$swarm"})', legend: "{{murmur_swarm_name}}"}]}
+        - title: Only with telemetry.rollup
+          panels:
+            - {title: Agents behind each exporter, kind: timeseries, width: 12, nothing: Every agent exports for itself, queries: [{expr: 'topk(20, max by (murmur.agent.name) (murmur.rollup.agents{AGENTS} OF_GROUP))', legend: "{{murmur_agent_name}}"}]}
+            - title: Members with errors
+              description: "Members that a leader names for errors in the last five minutes. Its totals include theirs."
+              kind: state-timeline
+              width: 12
+              states: [{value: 1, text: errors, colour: orange}]
+              nothing: None
+              queries: [{expr: 'topk(20, group by (murmur.peer.name, murmur.rollup.measure) (murmur.rollup.worst{murmur.swarm.name=~"$swarm", murmur.peer.zone=~"$zone", murmur.peer.name=~"$name", murmur.rollup.measure!~"heap|passport|awareness"}))', legend: "{{murmur_peer_name}}: {{murmur_rollup_measure}}"}]
         - title: "Only with telemetry.metrics: all"
           closed: true
           panels:

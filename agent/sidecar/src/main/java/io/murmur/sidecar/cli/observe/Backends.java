@@ -3,6 +3,7 @@ package io.murmur.sidecar.cli.observe;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
 import io.murmur.config.ConfigReader;
+import io.murmur.schema.MurmurAttributes;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import java.io.IOException;
@@ -229,10 +230,11 @@ public final class Backends implements AutoCloseable {
                 Map.of("traceparent", "00-" + trace + "-" + span + "-01"));
         Loopback.postJson(otlp + "/v1/traces", """
                 {"resourceSpans": [{
-                  "resource": {"attributes": [{"key": "service.name", "value": {"stringValue": "murmur dev"}}]},
+                  "resource": {"attributes": [{"key": "%s", "value": {"stringValue": "murmur dev"}}]},
                   "scopeSpans": [{"spans": [{"traceId": "%s", "spanId": "%s", "name": "example write", "kind": 3,
                     "startTimeUnixNano": "%s", "endTimeUnixNano": "%s"}]}]}]}
-                """.formatted(trace, span, nanos(start), nanos(Instant.now())));
+                """.formatted(
+                        MurmurAttributes.SERVICE_NAME.getKey(), trace, span, nanos(start), nanos(Instant.now())));
         return trace;
     }
 
