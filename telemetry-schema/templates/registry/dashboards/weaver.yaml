@@ -25,6 +25,8 @@ params:
     - {word: MANY, means: '(count(last_over_time(ALIVE SHOWN)) > bool 20 or vector(0))'}
     # The number of agents that each exporter counts for.
     - {word: COVERED, means: '(max by (job, instance) (murmur.rollup.agents) or group by (job, instance) (murmur.membership.size))'}
+    # Leaders of an earlier term, whose series the Collector still has.
+    - {word: REPLACED, means: '(murmur.leader.term < on (job, murmur.swarm.name, murmur.group.id) group_left () max by (job, murmur.swarm.name, murmur.group.id) (murmur.leader.term))'}
     - {word: FOR_ITSELF, means: 'unless on (job, instance) murmur.rollup.agents > 1'}
     # The lowest number of live members that each agent saw.
     - {word: LEAST, means: 'min_over_time(ALIVE SHOWN)'}
@@ -71,7 +73,7 @@ params:
               colour: blue
               nothing: no metrics
               description: Agents whose metrics are exported, by themselves or by a leader.
-              queries: [{expr: 'sum(COVERED and on (job, instance) ALIVE)', legend: agents}]
+              queries: [{expr: 'sum((COVERED unless on (job, instance) REPLACED) and on (job, instance) ALIVE)', legend: agents}]
             - title: Dead
               kind: stat
               width: 3

@@ -50,9 +50,13 @@ params:
       expr: sum by (job) (rate(murmur.gossip.exchanges{murmur.exchange.outcome="unanswered"}[5m])) / sum by (job) (rate(murmur.gossip.exchanges[5m]))
     - record: instance:murmur_network_io_bytes:rate_5m
       expr: sum by (network.io.direction, job, instance) (rate(murmur.network.io[5m]))
-    # Each group counts its own members, and its agents may briefly disagree, so sum the groups' medians.
+    # Each group counts its own members, and its agents may briefly disagree, so sum the groups' medians. With a rollup,
+    # sum what exporters cover, except for a replaced leader, whose series the Collector still has.
     - record: swarm:murmur_membership_size:alive
-      expr: sum by (SWARM) (murmur.rollup.agents) or sum by (SWARM) (floor(quantile by (GROUP) (0.5, murmur.membership.size{murmur.member.state="alive"})))
+      expr: >-
+        sum by (SWARM) (murmur.rollup.agents unless on (job, instance) (murmur.leader.term < on (job, murmur.swarm.name, murmur.group.id) group_left () max by (job, murmur.swarm.name, murmur.group.id) (murmur.leader.term))
+        or on (job, instance) murmur.membership.size{murmur.member.state="alive"} ^ 0) and count by (SWARM) (murmur.rollup.agents)
+        or sum by (SWARM) (floor(quantile by (GROUP) (0.5, murmur.membership.size{murmur.member.state="alive"})))
     # The worst members of each leader, with the labels that their own series would have.
     - record: instance:murmur_rollup_worst:max
       expr: >-

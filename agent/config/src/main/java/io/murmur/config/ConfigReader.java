@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -115,7 +116,10 @@ public final class ConfigReader {
             config = config.with(otel);
         } catch (IllegalArgumentException conflict) {
             throw new ConfigException(List.of(new ConfigProblem(
-                    new Yaml.Mark("the environment", 0, 0), "", String.valueOf(conflict.getMessage()))));
+                    new Yaml.Mark("the environment", 0, 0),
+                    "",
+                    String.valueOf(Objects.requireNonNullElse(conflict.getCause(), conflict)
+                            .getMessage()))));
         }
         if (!config.destinations().file().isEmpty()) {
             return config;

@@ -40,6 +40,8 @@ public record Destinations(String file, String prometheus, Map<String, String> v
         String prometheus = settings.prometheus().isEmpty() ? prometheus(variables) : settings.prometheus();
         OtelVariables.SIGNALS.forEach(signal -> chooseExporter(signal, variables));
         variables.putIfAbsent(OTLP + "PROTOCOL", "http/protobuf"); // the specification's default, but not the SDK's
+        // the SDK would decode a plus, which base64 has, as a space
+        variables.replaceAll((name, value) -> name.endsWith("_HEADERS") ? value.replace("+", "%2B") : value);
         variables.put("OTEL_METRIC_EXPORT_INTERVAL", settings.interval().nanos() + "ns");
         variables.keySet().removeIf(name -> name.startsWith("OTEL_TRACES_SAMPLER") || name.equals("OTEL_PROPAGATORS"));
         return new Destinations("", prometheus, Map.copyOf(variables), ignored);

@@ -112,9 +112,12 @@ public final class OtelVariables implements Config.Section {
         private static final Format LIMIT = new Format("\\d{1,9}", "an integer, 0 or more", false);
         private static final Format INTERVAL = new Format(COUNT.pattern, "a positive number of milliseconds", false);
         private static final Format TIMEOUT = new Format(LIMIT.pattern, "a number of milliseconds", false);
-        private static final Format URL =
-                new Format(TelemetryConfig.URL, "a URL without a query, such as http://127.0.0.1:4318", false);
-        private static final Format HEADERS = pairs("[\\w!#$%&'*+.^`|~-]+", "[ -~&&[^,]]");
+        private static final Format URL = new Format(
+                TelemetryConfig.URL,
+                "a URL with http:// or https:// and no query, such as http://127.0.0.1:4318",
+                false);
+        private static final Format HEADERS =
+                pairs("[\\w!#$%&'*+.^`|~-]+", "(?:(?!%(?i:0[^9]|[189a-f].|7f))[ -~&&[^,]])");
         private static final Map<String, Format> BY_VARIABLE = variables();
 
         private static Format words(String... words) {

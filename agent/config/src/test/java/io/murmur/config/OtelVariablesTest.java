@@ -109,6 +109,7 @@ class OtelVariablesTest {
                 "OTEL_EXPORTER_OTLP_ENDPONT=http://127.0.0.1",
                 "OTEL_EXPORTER_OTLP_HEADERS=Bearer secret",
                 "OTEL_EXPORTER_OTLP_HEADERS=key=secret%",
+                "OTEL_EXPORTER_OTLP_HEADERS=key=secret%0A",
                 "OTEL_EXPORTER_OTLP_PROTOCOL=http/json",
                 "OTEL_EXPORTER_OTLP_TIMEOUT=-1",
                 "OTEL_TRACES_EXPORTER=zipkin",
@@ -137,6 +138,14 @@ class OtelVariablesTest {
         ConfigException refusal =
                 assertThrows(ConfigException.class, () -> read("telemetry: {endpoint: 'user:secret@127.0.0.1'}"));
         assertFalse(String.valueOf(refusal.getMessage()).contains("secret"));
+    }
+
+    @Test
+    void aPlusInAHeaderIsNoSpace() throws Exception {
+        Config config = read("", "OTEL_EXPORTER_OTLP_HEADERS=Authorization=Basic%20ab+cd==");
+        assertEquals(
+                "Authorization=Basic%20ab%2Bcd==",
+                config.destinations().variables().get("OTEL_EXPORTER_OTLP_HEADERS"));
     }
 
     @Test

@@ -23,6 +23,8 @@ class RollupConfigTest {
                         ConfigException.class, () -> ConfigReader.read("test.yaml", yaml, Map.of(variable, value)))
                 .getMessage());
 
-        assertTrue(message.contains("telemetry.rollup") && message.contains(named), message);
+        assertTrue(
+                message.contains("telemetry.rollup") && message.contains(named) && !message.contains("Exception"),
+                message);
     }
 }

@@ -107,6 +107,10 @@ public final class RolledUpMetrics {
         List<MetricData> metrics = new ArrayList<>(totals.metrics(points));
         addGauges(exported.levels(), LEVELS, points, metrics);
         addGauges(exported.peaks(), PEAKS, points, metrics);
+        if (Symptoms.sum(metrics, MurmurMetrics.ROLLUP_AGENTS) <= 1) {
+            // An isolated agent takes all others for dead, and they export nothing that would refute it.
+            metrics.removeIf(metric -> metric.getName().equals(MurmurMetrics.MEMBER_DEAD.name()));
+        }
         own.stream().filter(metric -> !isRolledUp(metric.getName())).forEach(metrics::add);
         return metrics;
     }

@@ -154,6 +154,14 @@ public class RolledUpMetricsTest {
     }
 
     @Test
+    void onlyAnAgentWithMembersReportsTheDead() {
+        MurmurMetrics.memberDead(leader.meter).build().set(1, Attributes.of(MurmurAttributes.PEER_NAME, "ben"));
+
+        assertEquals(0, sum(leader.collect(), MurmurMetrics.MEMBER_DEAD));
+        assertEquals(1, sum(nextExport(), MurmurMetrics.MEMBER_DEAD));
+    }
+
+    @Test
     void onlyATroubleOfItsOwnMakesAMemberExport() {
         var troubles = MurmurMetrics.agentTroubles(member.meter).build();
         troubles.set(1, Attributes.of(MurmurAttributes.AGENT_TROUBLE, "telemetry"));

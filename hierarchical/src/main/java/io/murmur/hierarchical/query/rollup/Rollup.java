@@ -67,7 +67,8 @@ public final class Rollup {
         backlog.add(own.counts(), 1);
 
         boolean chosen = alone || exportsAt(by);
-        silence = chosen ? 0 : Math.min(silence + 1, SILENCE_MAX + 1);
+        boolean ignored = silence > SILENCE_MAX; // a trouble that ends must not interrupt such an agent's exports
+        silence = exportsAt(by) || (alone && !ignored) ? 0 : Math.min(silence + 1, SILENCE_MAX + 1);
         leaderless = chosen || leader != null ? 0 : Math.min(leaderless + 1, LEADERLESS_MAX + 1);
         boolean exporting = chosen || silence > SILENCE_MAX || leaderless > LEADERLESS_MAX;
         exports = exporting ? Math.min(exports + 1, WARM_UP + 1) : 0;

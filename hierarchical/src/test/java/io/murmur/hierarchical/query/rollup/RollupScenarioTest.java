@@ -52,6 +52,12 @@ class RollupScenarioTest {
         assertEquals(expected, swarm.exports.keySet());
         assertEquals(SIZE - 1, swarm.covered());
 
+        swarm.troubled.addAll(ignored);
+        swarm.run(1, true);
+        swarm.troubled.removeAll(ignored);
+        swarm.run(1, true);
+        assertEquals(expected, swarm.exports.keySet());
+
         swarm.disabled.clear();
         swarm.troubled.clear();
         swarm.run(6, true);
