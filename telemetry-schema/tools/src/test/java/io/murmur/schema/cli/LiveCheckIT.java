@@ -20,6 +20,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,14 +32,20 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code murmur schema live-check} as a separate process, fed by {@code emit} or by an in-process SDK. */
 @Tag("slow")
+@Timeout(120)
 class LiveCheckIT {
     private static final Pattern READY = Pattern.compile(
             "listening on 127\\.0\\.0\\.1: OTLP over gRPC at (\\d+), over HTTP at (\\d+), admin at (\\d+)");
 
     private final List<Process> started = new ArrayList<>();
+
+    @TempDir
+    private Path folder = Path.of("");
 
     @AfterEach
     void kill() {
@@ -46,7 +53,7 @@ class LiveCheckIT {
     }
 
     /** A running live-check and its ports. */
-    private record Listening(Process process, int grpc, int http, int admin) {
+    private record Listening(Process process, Path out, int grpc, int http, int admin) {
         int stop() throws Exception {
             try (HttpClient client = HttpClient.newHttpClient()) {
                 HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + admin + "/stop"))
@@ -61,8 +68,13 @@ class LiveCheckIT {
         }
 
         String output() throws IOException {
-            return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return Files.readString(out);
         }
+    }
+
+    /** A file, because a report can be larger than a pipe's buffer. */
+    private Path outputOf(int process) {
+        return folder.resolve(process + ".out");
     }
 
     private Process run(String... arguments) throws IOException {
@@ -72,7 +84,9 @@ class LiveCheckIT {
                 System.getProperty("java.class.path"),
                 SchemaCommand.class.getName()));
         command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command).start();
+        Process process = new ProcessBuilder(command)
+                .redirectOutput(outputOf(started.size()).toFile())
+                .start();
         started.add(process);
         return process;
     }
@@ -95,7 +109,8 @@ class LiveCheckIT {
         for (@Nullable String line = err.readLine(); line != null; line = err.readLine()) {
             Matcher ready = READY.matcher(line);
             if (ready.matches()) {
-                return new Listening(process, port(ready, 1), port(ready, 2), port(ready, 3));
+                return new Listening(
+                        process, outputOf(started.indexOf(process)), port(ready, 1), port(ready, 2), port(ready, 3));
             }
             stderr.append(line).append('\n');
         }
@@ -118,7 +133,6 @@ class LiveCheckIT {
     }
 
     @Test
-    @Tag("slow")
     void aViolationIsReportedAndFailsTheCheck() throws Exception {
         Listening live = listen("--json");
         violate(live.http());
@@ -147,12 +161,10 @@ class LiveCheckIT {
     }
 
     @Test
-    @Tag("slow")
     void aSignalStillProducesTheReportAndExitCode() throws Exception {
         Listening live = listen();
         violate(live.http());
-        // Send a signal, like Ctrl-C. Process.destroy() would close the unread output.
-        live.process().toHandle().destroy();
+        live.process().destroy(); // a signal, like Ctrl-C
 
         assertEquals(1, live.process().waitFor());
         String output = live.output();
@@ -163,7 +175,6 @@ class LiveCheckIT {
     }
 
     @Test
-    @Tag("slow")
     void stopsAfterTheInactivityTimeout() throws Exception {
         Listening live = listen("--inactivity-timeout", "1");
 
@@ -173,7 +184,6 @@ class LiveCheckIT {
     }
 
     @Test
-    @Tag("slow")
     void stopsAfterTheGivenDuration() throws Exception {
         Listening live = listen("--seconds", "1");
 
@@ -182,7 +192,6 @@ class LiveCheckIT {
     }
 
     @Test
-    @Tag("slow")
     void aPortInUseIsReported() throws Exception {
         Listening live = listen();
         Process second = run(

@@ -1,8 +1,5 @@
 package io.murmur.sidecar.feature.telemetry;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.logging.Logger;
-import java.util.logging.Level;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,8 +19,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,7 +41,9 @@ class RollupIT {
     }
 
     private void write(List<Sidecar> agents) {
-        agents.forEach(agent -> agent.node().put("key".getBytes(UTF_8), new byte[1], Scope.AGENT).join());
+        agents.forEach(agent -> agent.node()
+                .put("key".getBytes(UTF_8), new byte[1], Scope.AGENT)
+                .join());
         written += agents.size();
     }
 
@@ -55,17 +57,23 @@ class RollupIT {
     }
 
     private static Set<String> ids(List<Sidecar> agents) {
-        return agents.stream().map(agent -> Vocabulary.id(agent.node().self().id())).collect(Collectors.toSet());
+        return agents.stream()
+                .map(agent -> Vocabulary.id(agent.node().self().id()))
+                .collect(Collectors.toSet());
     }
 
     private Stream<NumberDataPoint> gauge(String name, Duration within) {
         return backend.current(within.toNanos()).values().stream()
-                .flatMap(export -> export.getOrDefault(name, Metric.getDefaultInstance()).getGauge().getDataPointsList().stream());
+                .flatMap(export ->
+                        export.getOrDefault(name, Metric.getDefaultInstance()).getGauge().getDataPointsList().stream());
     }
 
     private boolean onlyLeadersExport(TestSwarm swarm, int levels, Duration within) {
         return backend.current(within.toNanos()).keySet().equals(ids(leaders(swarm, levels)))
-                && gauge("murmur.rollup.agents", within).mapToLong(NumberDataPoint::getAsInt).sum() == swarm.size();
+                && gauge("murmur.rollup.agents", within)
+                                .mapToLong(NumberDataPoint::getAsInt)
+                                .sum()
+                        == swarm.size();
     }
 
     @Test
@@ -76,7 +84,8 @@ class RollupIT {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 TestSwarm swarm = new TestSwarm()) {
             receiver.onMetrics(backend::add);
-            swarm.startTree(9, "telemetry: {endpoint: '%s', interval: 400ms, rollup: unit}".formatted(receiver.endpoint()));
+            swarm.startTree(
+                    9, "telemetry: {endpoint: '%s', interval: 400ms, rollup: unit}".formatted(receiver.endpoint()));
             Eventually.until(() -> onlyLeadersExport(swarm, 2, recently));
             write(swarm.agents());
             Eventually.until(() -> backend.writes() == written);
@@ -85,7 +94,11 @@ class RollupIT {
             swarm.stop(leader);
             write(swarm.agents());
             Sidecar leaving = swarm.agents().stream()
-                    .filter(agent -> agent.node().view().roster().find(leader.node().self().id()) == null)
+                    .filter(agent -> agent.node()
+                                    .view()
+                                    .roster()
+                                    .find(leader.node().self().id())
+                            == null)
                     .filter(agent -> !leaders(swarm, 1).contains(agent))
                     .findAny()
                     .orElseThrow();
@@ -94,7 +107,8 @@ class RollupIT {
             swarm.leave(leaving);
 
             Eventually.until(() -> backend.writes() == written);
-            Eventually.until(() -> names(gauge("murmur.member.dead", recently)).equals(Set.of(leader.node().self().name())));
+            Eventually.until(() -> names(gauge("murmur.member.dead", recently))
+                    .equals(Set.of(leader.node().self().name())));
         }
     }
 
@@ -120,8 +134,12 @@ class RollupIT {
             idle = idleBytes(bytes) / swarm.size();
             System.out.printf(
                     "agents: %s; series of each exporter: %s%n",
-                    gauge("murmur.rollup.agents", recently).map(NumberDataPoint::getAsInt).toList(),
-                    backend.current(recently.toNanos()).values().stream().map(RollupIT::series).toList());
+                    gauge("murmur.rollup.agents", recently)
+                            .map(NumberDataPoint::getAsInt)
+                            .toList(),
+                    backend.current(recently.toNanos()).values().stream()
+                            .map(RollupIT::series)
+                            .toList());
             Eventually.until(() -> onlyLeadersExport(swarm, levels, recently));
 
             for (int second = 1; second <= 180; second++) {
@@ -155,14 +173,12 @@ class RollupIT {
         TestSwarm swarm = new TestSwarm();
         for (int i = 0; i < Integer.getInteger("murmur.fleet", 300); i++) {
             String seed = i == 0 ? "" : "'" + TestSwarm.address(swarm.agents().getFirst()) + "'";
-            swarm.start(
-                    TestSwarm.parse("""
+            swarm.start(TestSwarm.parse("""
                         swarm: {topology: hierarchical}
                         agent: {name: agent-%d, bind: '127.0.0.1:0', join: [%s]}
                         api: {enabled: false}
                         telemetry: {endpoint: '%s', rollup: %s}
-                        """.formatted(i, seed, receiver.endpoint(), rollup)),
-                    counter);
+                        """.formatted(i, seed, receiver.endpoint(), rollup)), counter);
             pace(Duration.ofMillis(100));
         }
         swarm.awaitTree();
