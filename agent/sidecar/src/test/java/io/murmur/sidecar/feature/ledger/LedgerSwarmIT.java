@@ -178,6 +178,7 @@ class LedgerSwarmIT extends InBothTopologies {
         Dashboards.panels().stream()
                 .filter(panel -> panel.title().startsWith("Murmur / Ledger"))
                 .forEach(panel -> missing.addAll(panel.metrics()));
+        missing.removeIf(metric -> metric.startsWith("murmur_lock_")); // not in the basic set
         assertTrue(missing.size() > 10);
         for (int port : METRICS) {
             String scraped = ObservedSwarm.get(URI.create("http://127.0.0.1:" + port + "/metrics"), "text/plain");

@@ -27,11 +27,11 @@ class BasicIT {
     private static final Pattern SERIES = Pattern.compile("(?<![:\\w])(murmur|jvm|otel)_\\w+(\\{[^}]*})?");
     /**
      * Series that exist only after a death, a lost span or group, a gather or a pattern, during a rare trouble, or in a
-     * swarm with voters, passports, legacy agents, handlers, a rollup or a ledger.
+     * swarm with voters, passports, legacy agents, services, handlers, a rollup or a ledger.
      */
     private static final Pattern CONDITIONAL = Pattern.compile(
             "murmur_member_(dead|faulty)|error_type|\"(quorum|census|keyring|tree|admission|enrolment|program|overload)\"|murmur_(agent_voter|decision_|question_|passport_|ledger_"
-                    + "|swarm_patterns|swarm_legacy|hierarchy_lost_groups|gathers|rollup_|handler_runs)");
+                    + "|swarm_patterns|swarm_legacy|hierarchy_lost_groups|gathers|rollup_|handler_runs|service_instances)");
 
     @TempDir
     private Path directory = Path.of("");

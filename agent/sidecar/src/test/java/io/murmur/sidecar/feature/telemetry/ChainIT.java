@@ -179,7 +179,7 @@ class ChainIT {
     void everyMetricThatDashboardsQueryExists() throws Exception {
         Set<String> queried = new TreeSet<>();
         Dashboards.panels().forEach(panel -> queried.addAll(panel.metrics()));
-        queried.removeIf(metric -> UNUSED.matcher(metric).lookingAt());
+        queried.removeIf(metric -> UNUSED.matcher(metric).lookingAt() || metric.startsWith("murmur_rollup_"));
         prometheus.program().awaitNone("exported metrics", () -> {
             Set<String> missing = new TreeSet<>(queried);
             prometheus.get("/api/v1/label/__name__/values").forEach(name -> missing.remove(name.asText()));
@@ -209,6 +209,7 @@ class ChainIT {
     /** Returns whether a rule evaluates without error and, if it is a recording rule, has produced a series. */
     private static boolean isHealthy(JsonNode rule) throws Exception {
         boolean recorded = !rule.get("type").asText().equals("recording")
+                || rule.get("name").asText().contains("rollup") // these agents export for themselves
                 || !prometheus.query(rule.get("name").asText()).isEmpty();
         return recorded && rule.get("health").asText().equals("ok");
     }

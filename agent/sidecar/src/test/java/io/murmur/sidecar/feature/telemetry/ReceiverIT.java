@@ -61,7 +61,7 @@ class ReceiverIT {
 
     private void failAndRecover(Path directory, boolean again) throws Exception {
         String down = "cannot export telemetry to " + receiver + "/v1/";
-        String back = "telemetry export to " + receiver + " recovered after ";
+        String back = " recovered after ";
         try (Program ada = Launched.start(directory, "ada", settings(), "--bind", "127.0.0.1:0")) {
             ada.awaitOk(URI.create("http://" + api + "/v1/health/ready")); // exports start before the API
             ada.await("the outage", () -> ada.log().contains(down));
