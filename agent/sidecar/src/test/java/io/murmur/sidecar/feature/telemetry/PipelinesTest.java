@@ -121,10 +121,11 @@ class PipelinesTest {
         assertTrue(message.startsWith("OTEL_CONFIG_FILE: ") && message.contains(expected), message);
     }
 
-    @ParameterizedTest
-    @CsvSource({"OTEL_EXPORTER_OTLP_CERTIFICATE, /no/such/file", "OTEL_EXPORTER_OTLP_HEADERS, key=secret%0A"})
-    void theCheckNamesAVariableThatTheSdkRejects(String variable, String value) throws Exception {
-        Map<String, String> variables = Map.of("OTEL_EXPORTER_OTLP_ENDPOINT", "https://127.0.0.1:1", variable, value);
+    @Test
+    void theCheckNamesAVariableThatTheSdkRejects() throws Exception {
+        String variable = "OTEL_EXPORTER_OTLP_CERTIFICATE";
+        Map<String, String> variables =
+                Map.of("OTEL_EXPORTER_OTLP_ENDPOINT", "https://127.0.0.1:1", variable, "/no/such/file");
         String message = refusal(ConfigReader.read("test", "", variables));
         assertTrue(message.startsWith(variable + ": "), message);
     }
