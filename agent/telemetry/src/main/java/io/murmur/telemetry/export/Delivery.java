@@ -43,7 +43,7 @@ final class Delivery<R> {
     private final Endpoint endpoint;
     private final Duration timeout;
     private final ExportListener listener;
-    /** Counts exports, so that a probe can tell whether a later one has replaced it. */
+    /** Counts exports, so that a probe can detect that a later one has replaced it. */
     private final AtomicLong exports = new AtomicLong();
 
     private volatile boolean closed;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides where an agent's metrics go. The host {@linkplain #flush flushes} them whenever it would export them, and
  * all timeouts are numbers of flushes. An agent keeps each of its increments until it is exported, so the sum of all
- * exports is the swarm's total, whoever leads.
+ * exports is the swarm's total, across elections.
  */
 public final class Rollup {
     /** The number of flushes without a report taken after which an agent exports for itself. It outlasts an election and the new leader's warm-up. */

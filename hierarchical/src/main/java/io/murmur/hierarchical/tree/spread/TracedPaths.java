@@ -51,7 +51,7 @@ record TracedPaths(KnownTree tree, int members, CreationContext context) {
         return directory == null || index < 0 || picks(directory, index, width(level));
     }
 
-    /** Returns whether this agent's group is picked, as far as it can tell. */
+    /** Returns whether this agent's group is picked, by the directories that it has. */
     boolean picksOwnGroup() {
         return tree.directories().stream().allMatch(directory -> picksOwn(directory.level()));
     }
