@@ -110,11 +110,16 @@ public final class RequestSignals {
         }
         long trace = ThreadLocalRandom.current().nextLong();
         boolean followed = admission.picks(trace);
-        if (!policy.samples(trace) || (followed && writing && !admission.hasRoom(nowNanos()))) {
+        if (!policy.samples(trace) || (writing && !admitsWrite(followed))) {
             return new Request(method, route, null, false);
         }
         SpanBuilder span = span(method, path, query, route, Context.root());
         return new Request(method, route, DerivedIds.start(span, DerivedIds.root(trace)), followed);
+    }
+
+    private boolean admitsWrite(boolean followed) {
+        long nowNanos = nowNanos();
+        return admission.startsWrite(nowNanos) && (!followed || admission.hasRoom(nowNanos));
     }
 
     private static String known(String method) {
