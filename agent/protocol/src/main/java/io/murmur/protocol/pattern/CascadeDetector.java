@@ -34,7 +34,10 @@ final class CascadeDetector {
     /** @param live the number of live members; an agent that sees only itself is partitioned, so it reports nothing */
     void detect(long nowMillis, int live, Consumer<Pattern> found) {
         deaths.values().removeIf(died -> nowMillis - died > WINDOW_MILLIS);
-        if (live < 2 || deaths.size() < Math.max(DEATHS_MIN, (live + deaths.size()) / SHARE_DIVISOR)) {
+        if (live < 2) {
+            deaths.clear(); // or they would form a cascade when the first member returns
+        }
+        if (deaths.size() < Math.max(DEATHS_MIN, (live + deaths.size()) / SHARE_DIVISOR)) {
             return;
         }
         int waves = 0;

@@ -37,6 +37,19 @@ class SwarmPatternsTest {
     }
 
     @Test
+    void theEndOfAnIsolationIsNoCascade() {
+        PatternRig few = new PatternRig(6, 1);
+        for (int i = 1; i < 6; i++) {
+            few.die(i);
+            few.pass(i < 3 ? 5_000 : 0);
+        }
+        few.pass(20_000);
+        few.comeBack(5);
+        few.pass(20_000);
+        assertEquals(List.of(), few.kinds());
+    }
+
+    @Test
     void aPowerCutAndARollingRestartAreNoCascade() {
         for (int i = 0; i < 30; i++) {
             rig.die(i);
