@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class Binder {
     private final List<ConfigProblem> problems = new ArrayList<>();
     private final Function<String, @Nullable Setting> overrides;
+    private boolean hasOverride;
 
     Binder() {
         this(_ -> null);
@@ -72,6 +73,7 @@ final class Binder {
             if (given == null) {
                 values[i] = written[i];
             } else {
+                hasOverride = true;
                 overridden = new Mark(given.source(), 0, 0);
                 values[i] = override(components[i].getType(), written[i], new Scalar(given.text(), overridden), child);
             }
@@ -86,6 +88,9 @@ final class Binder {
             return Records.with(defaults, values);
         } catch (InvocationTargetException e) {
             String message = describe(e);
+            if (path.isEmpty() && hasOverride) { // a conflict between sections may come from any source
+                return reject(defaults, new Mark("the settings", 0, 0), path, message);
+            }
             return reject(
                     defaults, message.equals(problem(defaults, written)) ? mapping.at() : overridden, path, message);
         }

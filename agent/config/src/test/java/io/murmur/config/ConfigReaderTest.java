@@ -205,6 +205,14 @@ class ConfigReaderTest {
     }
 
     @Test
+    void aConflictThatAVariableCausesIsNotBlamedOnTheFile() {
+        ConfigException wrong = assertThrows(
+                ConfigException.class,
+                () -> ConfigReader.read("test.yaml", "", Map.of("MURMUR_TELEMETRY_ROLLUP", "unit")));
+        assertEquals("the settings: telemetry.rollup needs swarm.topology: hierarchical", wrong.getMessage());
+    }
+
+    @Test
     void anErrorInTheFileIsNotBlamedOnAVariable() {
         ConfigException wrong = assertThrows(
                 ConfigException.class,
