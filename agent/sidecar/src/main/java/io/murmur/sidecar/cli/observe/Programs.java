@@ -19,6 +19,10 @@ final class Programs implements AutoCloseable {
     private static final long POLL_MILLIS = 100;
     private static final int REASON_LENGTH_MAX = 300;
 
+    /** Runs its arguments, and kills them when its input closes, which it also does if this process is killed. */
+    private static final String UNTIL_INPUT_CLOSES =
+            "exec 3<&0; (read -r _ <&3; kill -9 $$) & exec \"$@\" </dev/null 3<&-";
+
     private final Path directory;
     private final Consumer<String> warnings;
     private final List<Process> processes = new ArrayList<>();
@@ -94,7 +98,9 @@ final class Programs implements AutoCloseable {
             throw new IOException("the swarm has stopped");
         }
         Path file = find(program).orElseThrow(() -> new IOException(program + " is not on the PATH"));
-        ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of(file.toString()), arguments.stream())
+        ProcessBuilder builder = new ProcessBuilder(Stream.concat(
+                                Stream.of("/bin/sh", "-c", UNTIL_INPUT_CLOSES, program, file.toString()),
+                                arguments.stream())
                         .toList())
                 .directory(workingDirectory.toFile())
                 .redirectErrorStream(true)
@@ -107,7 +113,6 @@ final class Programs implements AutoCloseable {
         environment.putAll(variables);
         Process process = builder.start();
         processes.add(process);
-        process.getOutputStream().close();
         return process;
     }
 

@@ -48,7 +48,6 @@ class ObserveIT {
         Files.createDirectory(folder.resolve("tmp"));
     }
 
-    /** A failed test kills the swarm, which then cannot end its programs. */
     @AfterEach
     void killPrograms() {
         programs.forEach(ProcessHandle::destroyForcibly);
@@ -129,7 +128,11 @@ class ObserveIT {
             assertTraceHasEveryAgent(swarm);
             String query = swarm.at("/observe/prometheus").asText() + "/api/v1/query?query=murmur_state_size";
             dev.await("both agents", () -> get(query).at("/data/result").size() == 2);
-            dev.stop();
+
+            dev.kill();
+
+            assertFalse(programs.isEmpty());
+            programs.forEach(program -> program.onExit().join());
         }
     }
 
