@@ -126,7 +126,7 @@ final class Features {
 
     /** Returns the protocols to start the agent with. */
     Protocols protocols() {
-        return new VotingKernel(decisions);
+        return new VotingKernel(decisions, admission.authorities());
     }
 
     /** Returns the observers to start the agent with. */
@@ -151,12 +151,18 @@ final class Features {
             @Nullable AgentTelemetry telemetry)
             throws UnknownHostException, InterruptedException {
         FeatureSignals signals = telemetry == null ? FeatureSignals.NONE : telemetry.features();
-        Voting voting = new Voting(node, decisions);
+        Voting voting = new Voting(node, decisions, admission.authorities());
         Entries entries = new Entries(node);
         RequestKeys keys = new RequestKeys(node);
         Counts counts = new Counts(node, entries);
-        Operations operations =
-                Operations.of(node, keyring, source, keyEntries, admission.revocations()::get, Preflight::check);
+        Operations operations = Operations.of(
+                node,
+                keyring,
+                source,
+                keyEntries,
+                admission.authorities(),
+                admission.revocations()::get,
+                Preflight::check);
 
         Registrations registrations = add(new Registrations(node, catalogue, signals));
         if (node.config().hierarchical()) {
@@ -193,7 +199,7 @@ final class Features {
         startHealthChecks(node);
         add(Feature.every(LOAD_REPORT_SECONDS, new LoadReport(node)::publish));
         startVoting(voting, store, telemetry);
-        add(Enrolment.of(node, store.owner(), admission.revocations()));
+        add(Enrolment.of(node, store.owner(), admission.authorities(), admission.revocations()));
 
         if (telemetry != null) {
             telemetry.observeApplications(registrations, handlers, dns);

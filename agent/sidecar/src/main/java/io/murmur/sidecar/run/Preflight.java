@@ -8,7 +8,7 @@ import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.os.transport.EventLoops;
 import io.murmur.sidecar.trust.access.ServerCertificate;
 import io.murmur.sidecar.trust.access.Tokens;
-import io.murmur.sidecar.trust.authority.AuthorityKey;
+import io.murmur.sidecar.trust.authority.Authorities;
 import io.netty.channel.epoll.Epoll;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -60,9 +60,7 @@ public final class Preflight {
             throw new IllegalArgumentException(
                     "transport.sockets: epoll is not available (" + cause + "); use auto or nio", cause);
         }
-        if (!config.security().authority().isEmpty()) {
-            AuthorityKey.read(config.security().authority());
-        }
+        var _ = Authorities.read(config.security().authority());
         if (config.destinations().enabled()) {
             Pipelines.check(config);
         }

@@ -2,11 +2,10 @@ package io.murmur.sidecar.feature.admin;
 
 import io.murmur.config.Config;
 import io.murmur.protocol.state.Version;
-import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.feature.admin.OperationException.Reason;
 import io.murmur.sidecar.host.publish.PublishedIndex;
-import io.murmur.sidecar.trust.authority.AuthorityKey;
+import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.authority.KeyPermit;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import io.murmur.voting.epoch.Revocation;
@@ -23,24 +22,28 @@ final class KeyPermits {
     private final LongFunction<@Nullable Revocation> revocations;
     private final SignatureCheck signatures = new VoteSignatures();
     /** Null if every member may change the keys. */
-    private final @Nullable Bytes authority;
+    private final @Nullable Authorities authorities;
 
     private volatile @Nullable KeyPermit own;
 
-    KeyPermits(Config.Security security, long self, LongFunction<@Nullable Revocation> revocations) {
+    KeyPermits(
+            Config.Security security,
+            Authorities authorities,
+            long self,
+            LongFunction<@Nullable Revocation> revocations) {
         this.self = self;
         this.revocations = revocations;
         boolean required = security.envelopeMin() == 3 && !security.authority().isEmpty();
-        this.authority = required ? AuthorityKey.read(security.authority()) : null;
+        this.authorities = required ? authorities : null;
     }
 
     /** Returns whether the author of a plan was allowed to issue it. */
     synchronized boolean allows(PublishedIndex.Item<IssuedPlan> issued) {
         KeyPermit permit = issued.value().permit();
-        return authority == null
+        return authorities == null
                 || (permit != null
                         && permit.covers(issued.owner(), Version.millis(issued.version()))
-                        && permit.isSignedBy(authority, signatures));
+                        && authorities.anySigned(key -> permit.isSignedBy(key, signatures)));
     }
 
     /** Returns whether the author of a plan has been revoked since its permit began. */
@@ -52,11 +55,11 @@ final class KeyPermits {
 
     /** Accepts a permit for this agent, which holds it until it restarts. */
     synchronized void install(KeyPermit permit) throws OperationException {
-        if (authority == null) {
+        if (authorities == null) {
             throw new OperationException(
                     Reason.PERMIT, "this agent needs no permit, because it lacks security.authority or envelopeMin: 3");
         }
-        if (!permit.isSignedBy(authority, signatures)) {
+        if (!authorities.anySigned(key -> permit.isSignedBy(key, signatures))) {
             throw new OperationException(Reason.PERMIT, "the permit is not signed by the key in security.authority");
         }
         own = requireValid(permit);
@@ -65,7 +68,7 @@ final class KeyPermits {
     /** Returns the permit for a plan that this agent issues now, or null if it needs none. */
     @Nullable
     KeyPermit require() throws OperationException {
-        return authority == null ? null : requireValid(own);
+        return authorities == null ? null : requireValid(own);
     }
 
     private KeyPermit requireValid(@Nullable KeyPermit permit) throws OperationException {

@@ -14,6 +14,7 @@ import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.publish.FactPublisher;
 import io.murmur.sidecar.host.publish.Publisher;
 import io.murmur.sidecar.os.health.Trouble;
+import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.authority.KeyPermit;
 import io.murmur.sidecar.trust.security.KeyFile;
 import io.murmur.sidecar.trust.security.Keyring;
@@ -52,7 +53,11 @@ public final class KeyRotation implements Feature {
     private long refused;
 
     public KeyRotation(
-            ConfigSource source, ActiveKeys keys, KeyEntries entries, LongFunction<@Nullable Revocation> revocations) {
+            ConfigSource source,
+            ActiveKeys keys,
+            KeyEntries entries,
+            Authorities authorities,
+            LongFunction<@Nullable Revocation> revocations) {
         this.node = keys.node();
         this.source = source;
         this.keys = keys;
@@ -60,7 +65,8 @@ public final class KeyRotation implements Feature {
         this.publisher = new Publisher(node);
         this.facts = new FactPublisher(node);
         this.swarm = new SwarmKeys(keys);
-        this.permits = new KeyPermits(node.config().security(), node.self().id(), revocations);
+        this.permits = new KeyPermits(
+                node.config().security(), authorities, node.self().id(), revocations);
         entries.restore(node.view().state());
     }
 

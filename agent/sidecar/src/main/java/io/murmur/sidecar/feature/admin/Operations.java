@@ -2,6 +2,7 @@ package io.murmur.sidecar.feature.admin;
 
 import io.murmur.config.Config;
 import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.security.Keyring;
 import io.murmur.voting.epoch.Revocation;
 import java.util.function.Consumer;
@@ -24,9 +25,11 @@ public record Operations(Reload reload, KeyRotation keys) {
             Keyring ring,
             ConfigSource source,
             KeyEntries entries,
+            Authorities authorities,
             LongFunction<@Nullable Revocation> revocations,
             Consumer<Config> check) {
         ActiveKeys live = new ActiveKeys(node, ring);
-        return new Operations(new Reload(source, live, check), new KeyRotation(source, live, entries, revocations));
+        return new Operations(
+                new Reload(source, live, check), new KeyRotation(source, live, entries, authorities, revocations));
     }
 }

@@ -98,11 +98,12 @@ public record AdmissionRoutes(
     }
 
     private RevocationDocument publish(ApiRequest request) throws ApiException {
-        VotingPreconditions needs = new VotingPreconditions(node);
-        needs.requireAuthority();
+        new VotingPreconditions(node).requireAuthority();
         Revocation revocation = read(request.body());
         Hasher hasher = new Hasher();
-        needs.requireSigned(authority -> revocation.isSignedBy(authority, new VoteSignatures(), hasher));
+        VotingPreconditions.requireSigned(
+                admission.authorities().all(),
+                authority -> revocation.isSignedBy(authority, new VoteSignatures(), hasher));
         if (admission.isFull() && admission.revocations().get(revocation.id(hasher)) == null) {
             throw new ApiException(Problem.of(ProblemKind.FULL, AdmissionTroubles.FULL));
         }
@@ -121,7 +122,10 @@ public record AdmissionRoutes(
     /** The signature is checked, so that a member cannot deter its own revocation by posing as an issuer. */
     private void requireNoIssuer(long id) throws ApiException {
         Delegation delegation = admission.revocations().get(id) == null ? delegations.apply(id) : null;
-        if (delegation != null && delegation.isSignedBy(admission.authority(), new VoteSignatures(), new Hasher())) {
+        if (delegation != null
+                && admission
+                        .authorities()
+                        .anySigned(key -> delegation.isSignedBy(key, new VoteSignatures(), new Hasher()))) {
             throw new ApiException(Problem.of(
                     ProblemKind.ISSUER,
                     "revoking " + Encodings.hex(id)

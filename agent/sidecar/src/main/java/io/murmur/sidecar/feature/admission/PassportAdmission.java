@@ -4,12 +4,11 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.murmur.config.Config;
 import io.murmur.protocol.host.Refusal;
-import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.host.store.Store;
 import io.murmur.sidecar.os.health.Troubles;
-import io.murmur.sidecar.trust.authority.AuthorityKey;
+import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.OwnPassport;
 import io.murmur.sidecar.trust.pair.Admission;
@@ -39,8 +38,7 @@ public final class PassportAdmission implements Admission {
 
     private final boolean required;
 
-    /** Empty in a swarm without an authority. */
-    private final Bytes authority;
+    private final Authorities authorities;
 
     private final Bytes self;
     private final InstantSource clock;
@@ -67,16 +65,16 @@ public final class PassportAdmission implements Admission {
     /** Loads the saved revocations and the agent's passport, so that both apply from the first greeting on. */
     public PassportAdmission(Config.Security security, Store store, Troubles troubles, InstantSource clock) {
         this.required = security.admission() == Config.Admission.PASSPORT;
-        this.authority = security.authority().isEmpty() ? Bytes.NONE : AuthorityKey.read(security.authority());
+        this.authorities = Authorities.read(security.authority());
         this.self = store.owner().publicKey();
         this.clock = clock;
-        this.revocations = new Revocations(authority, store.decisions(), RevocationTable.CAPACITY, () -> {
+        this.revocations = new Revocations(authorities.current(), store.decisions(), RevocationTable.CAPACITY, () -> {
             store.save();
             notifyListeners();
         });
         this.own = security.passport().isEmpty()
                 ? null
-                : new OwnPassport(Path.of(security.passport()), authority, self, security.enrols(), troubles, clock);
+                : new OwnPassport(Path.of(security.passport()), authorities, self, security.enrols(), troubles, clock);
         if (own != null) {
             var _ = own.poll();
         }
@@ -90,7 +88,7 @@ public final class PassportAdmission implements Admission {
     /** Checks passports even where none is required, so that operators can see whether they could require one. */
     @Override
     public @Nullable Refusal check(Bytes key, Bytes credential) {
-        Refusal refusal = authority.length() == 0 ? null : validate(key, credential);
+        Refusal refusal = authorities.all().isEmpty() ? null : validate(key, credential);
         return required ? refusal : null;
     }
 
@@ -102,7 +100,7 @@ public final class PassportAdmission implements Admission {
         if (presented == null || !presented.passport().key().equals(key)) {
             return Refusal.INVALID_PASSPORT;
         }
-        Passport.ValidationError error = presented.validate(authority, clock.millis(), signatures, new Hasher());
+        Passport.ValidationError error = authorities.validate(presented, clock.millis(), signatures);
         if (error != null && error != Passport.ValidationError.EXPIRED) {
             return Refusal.INVALID_PASSPORT;
         }
@@ -216,8 +214,8 @@ public final class PassportAdmission implements Admission {
         return valid;
     }
 
-    Bytes authority() {
-        return authority;
+    public Authorities authorities() {
+        return authorities;
     }
 
     public Revocations revocations() {

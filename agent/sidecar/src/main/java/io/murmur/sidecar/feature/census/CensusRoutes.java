@@ -31,7 +31,6 @@ import io.murmur.sidecar.feature.voting.DecisionDocuments.CertificateDocument;
 import io.murmur.sidecar.feature.voting.Voting;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.os.health.Trouble;
-import io.murmur.sidecar.trust.authority.AuthorityKey;
 import io.murmur.sidecar.trust.roll.CensusBoard;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.voting.census.CensusView;
@@ -59,7 +58,7 @@ public final class CensusRoutes implements Feature {
                 ? null
                 : new RollLoader(
                         Path.of(security.roll()),
-                        AuthorityKey.read(security.authority()),
+                        voting.authorities().current(),
                         voting.board().censuses(),
                         task -> Thread.ofPlatform().daemon().name("murmur-roll").start(task));
         this.requests = new CensusRequests(voting, owner, loader);

@@ -9,7 +9,7 @@ import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.admission.Revocations;
 import io.murmur.sidecar.host.node.Node;
-import io.murmur.sidecar.trust.authority.AuthorityKey;
+import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.pair.HostChannel;
@@ -59,17 +59,17 @@ public final class Enrolment implements Feature {
             Thread.ofPlatform().name("murmur-enrolment").daemon().factory());
 
     /** Starts enrolment. An agent without a passport file gets only the routes, which explain that it is no issuer. */
-    public static Feature of(Node node, OwnerKey key, Revocations revocations) {
+    public static Feature of(Node node, OwnerKey key, Authorities authorities, Revocations revocations) {
         if (!node.config().security().passport().isEmpty()) {
-            return new Enrolment(node, key, revocations);
+            return new Enrolment(node, key, authorities, revocations);
         }
         return new JoinTokenRoutes(node, null, () -> null);
     }
 
-    private Enrolment(Node node, OwnerKey key, Revocations revocations) {
+    private Enrolment(Node node, OwnerKey key, Authorities authorities, Revocations revocations) {
         Config.Security security = node.config().security();
         Trust trust = new Trust(
-                AuthorityKey.read(security.authority()),
+                authorities,
                 agent -> revocations.get(OwnerKey.idOf(agent)) != null,
                 new VoteSignatures(),
                 InstantSource.system());

@@ -2,6 +2,7 @@ package io.murmur.sidecar.feature.enrol;
 
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.authority.OwnPassport;
@@ -14,17 +15,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * What an agent judges delegations and delegated passports by. Thread-safe.
  *
- * @param authority the public key of the swarm's authority
+ * @param authorities the keys of the swarm's authority, which may change
  * @param revoked whether the authority has revoked a public key
  */
-record Trust(Bytes authority, Predicate<Bytes> revoked, SignatureCheck signatures, InstantSource clock) {
+record Trust(Authorities authorities, Predicate<Bytes> revoked, SignatureCheck signatures, InstantSource clock) {
+    /** Returns the key of the current authority. */
+    Bytes authority() {
+        return authorities.current();
+    }
+
     /** Returns why a passport is invalid now, or null. Ignores revocations. */
     Passport.@Nullable ValidationError validate(Credential credential) {
-        return credential.validate(authority, clock.millis(), signatures, new Hasher());
+        return authorities.validate(credential, clock.millis(), signatures);
     }
 
     boolean isSigned(Delegation delegation) {
-        return delegation.isSignedBy(authority, signatures, new Hasher());
+        return authorities.anySigned(key -> delegation.isSignedBy(key, signatures, new Hasher()));
     }
 
     /** Returns whether a delegation has neither ended nor been revoked. */

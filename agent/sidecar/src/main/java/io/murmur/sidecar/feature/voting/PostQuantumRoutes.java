@@ -120,7 +120,9 @@ public final class PostQuantumRoutes implements Feature {
     private AttestationDocument publish(ApiRequest request) throws ApiException {
         needs.requireAuthority();
         Attestation attestation = attestation(request.body());
-        needs.requireSigned(authority -> attestation.isSignedBy(authority, new VoteSignatures(), new Hasher()));
+        VotingPreconditions.requireSigned(
+                voting.authorities().all(),
+                authority -> attestation.isSignedBy(authority, new VoteSignatures(), new Hasher()));
         byte[] value = attestation.encode().toArray();
         if (value.length > node.config().settings().limits().valueBytesMax()) {
             throw new ApiException(Problem.of(

@@ -101,7 +101,9 @@ final class VoterRequests {
     EpochDocument found(byte[] body) throws ApiException {
         needs.requireAuthority();
         SignedEpoch founding = founding(body);
-        needs.requireSigned(authority -> founding.isSignedBy(authority, new VoteSignatures(), new Hasher()));
+        VotingPreconditions.requireSigned(
+                voting.authorities().all(),
+                authority -> founding.isSignedBy(authority, new VoteSignatures(), new Hasher()));
         Epoch epoch = founding.epoch();
         DecisionView view = voting.board().view();
         Epoch named = view.named();

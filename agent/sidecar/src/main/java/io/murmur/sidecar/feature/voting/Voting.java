@@ -4,6 +4,7 @@ import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.voting.Decisions;
 import io.murmur.voting.census.Censuses;
 import io.murmur.voting.chain.VoteOutcome;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param board the published questions and results, which stay empty in such a swarm
  */
-public record Voting(Node node, DecisionBoard board) {
+public record Voting(Node node, DecisionBoard board, Authorities authorities) {
     /** Runs a command on the decision protocol. */
     <T> CompletableFuture<T> decide(BiFunction<Decisions, Long, T> command) {
         return node.execute((agent, now) -> command.apply(running(agent, DecisionBoard.of(agent)), now));

@@ -8,7 +8,7 @@ import io.murmur.protocol.host.ValueInterner;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.host.node.Protocols;
 import io.murmur.sidecar.host.store.Store;
-import io.murmur.sidecar.trust.authority.AuthorityKey;
+import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.roll.AgentCensusHost;
 import io.murmur.sidecar.trust.security.PostQuantumKey;
 import io.murmur.sidecar.trust.security.VoteSignatures;
@@ -17,13 +17,13 @@ import io.murmur.voting.Decisions;
 import io.murmur.voting.chain.DecisionSettings;
 
 /** Adds voting and the census to an agent whose swarm has an authority, and publishes their state on a board. */
-public record VotingKernel(DecisionBoard board) implements Protocols {
+public record VotingKernel(DecisionBoard board, Authorities authorities) implements Protocols {
     @Override
     public Extension.Factory extension(Config config, Store store) {
         if (config.security().authority().isEmpty()) {
             return BASIC.extension(config, store);
         }
-        Bytes authority = AuthorityKey.read(config.security().authority());
+        Bytes authority = authorities.current();
         VoteSignatures signatures = new VoteSignatures();
         return local -> {
             Decisions decisions = new Decisions(

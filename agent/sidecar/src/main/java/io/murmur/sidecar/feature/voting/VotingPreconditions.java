@@ -5,9 +5,9 @@ import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.host.node.Node;
-import io.murmur.sidecar.trust.authority.AuthorityKey;
 import io.murmur.voting.chain.DecisionView;
 import io.murmur.voting.proof.EpochTrail;
+import java.util.List;
 import java.util.function.Predicate;
 
 /** The preconditions of the voting requests. */
@@ -30,9 +30,9 @@ public record VotingPreconditions(Node node) {
         }
     }
 
-    /** Rejects the request unless {@code isSignedBy} accepts the public key of the configured authority. */
-    public void requireSigned(Predicate<Bytes> isSignedBy) throws ApiException {
-        if (!isSignedBy.test(AuthorityKey.read(node.config().security().authority()))) {
+    /** Rejects the request unless {@code isSignedBy} accepts one of these keys. */
+    public static void requireSigned(List<Bytes> authorities, Predicate<Bytes> isSignedBy) throws ApiException {
+        if (authorities.stream().noneMatch(isSignedBy)) {
             throw new ApiException(
                     Problem.of(ProblemKind.FORGED, "its signature does not match this agent's security.authority"));
         }

@@ -2,8 +2,10 @@ package io.murmur.sidecar.trust.authority;
 
 import io.murmur.protocol.wire.Bytes;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,6 +52,15 @@ final class Armour {
      * @param file the raw bytes of the file, in any encoding
      */
     static Bytes read(String title, byte[] file) throws SwarmFileException {
+        List<Bytes> blocks = readAll(title, file);
+        if (blocks.size() > 1) {
+            throw new SwarmFileException(false, "contains more than one " + name(title) + ": give each its own file");
+        }
+        return blocks.getFirst();
+    }
+
+    /** Decodes all blocks with this title, of which there must be at least one. */
+    static List<Bytes> readAll(String title, byte[] file) throws SwarmFileException {
         // Latin-1 decodes any bytes. Dropping NULs handles UTF-16, and other non-ASCII is stripped later.
         String text = new String(file, StandardCharsets.ISO_8859_1).replace("\0", "");
         String begin = TITLE.formatted("BEGIN", title);
@@ -60,14 +71,16 @@ final class Armour {
                     ? new SwarmFileException(false, "contains a " + name(other.group(1)) + ", not a " + name(title))
                     : new SwarmFileException(false, "contains no " + name(title));
         }
-        int end = text.indexOf(TITLE.formatted("END", title), start);
-        if (end < 0) {
-            throw new SwarmFileException(true, "is truncated: its last lines are missing");
+        List<Bytes> blocks = new ArrayList<>();
+        while (start >= 0) {
+            int end = text.indexOf(TITLE.formatted("END", title), start + begin.length());
+            if (end < 0) {
+                throw new SwarmFileException(true, "is truncated: its last lines are missing");
+            }
+            blocks.add(decode(text.substring(start + begin.length(), end)));
+            start = text.indexOf(begin, end);
         }
-        if (text.indexOf(begin, start + 1) >= 0) {
-            throw new SwarmFileException(false, "contains more than one " + name(title) + ": give each its own file");
-        }
-        return decode(text.substring(start + begin.length(), end));
+        return blocks;
     }
 
     private static String name(String title) {

@@ -1,7 +1,6 @@
 package io.murmur.sidecar.trust.authority;
 
 import io.murmur.config.text.FileVersion;
-import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
@@ -34,13 +33,12 @@ public final class OwnPassport {
     private static final Logger LOG = System.getLogger("io.murmur.sidecar.authority.OwnPassport");
 
     private final Path file;
-    private final Bytes authority;
+    private final Authorities authorities;
     private final Bytes self;
     private final boolean enrols;
     private final Troubles troubles;
     private final InstantSource clock;
     private final SignatureCheck signatures = new VoteSignatures();
-    private final Hasher hasher = new Hasher();
 
     private @Nullable Reading last;
     private long nextWarningMillis;
@@ -49,13 +47,14 @@ public final class OwnPassport {
     /**
      * Creates a tracker that has not read the file yet.
      *
-     * @param authority the public key that must have signed the passport
+     * @param authorities one of them must have signed the passport
      * @param self the agent's public key
      * @param enrols whether the agent requests its first passport by itself
      */
-    public OwnPassport(Path file, Bytes authority, Bytes self, boolean enrols, Troubles troubles, InstantSource clock) {
+    public OwnPassport(
+            Path file, Authorities authorities, Bytes self, boolean enrols, Troubles troubles, InstantSource clock) {
         this.file = file;
-        this.authority = authority;
+        this.authorities = authorities;
         this.self = self;
         this.enrols = enrols;
         this.troubles = troubles;
@@ -102,7 +101,7 @@ public final class OwnPassport {
 
     private void validate(Credential credential, long nowMillis) {
         Passport passport = credential.passport();
-        Passport.ValidationError error = credential.validate(authority, nowMillis, signatures, hasher);
+        Passport.ValidationError error = authorities.validate(credential, nowMillis, signatures);
         if (error == null && passport.key().equals(self)) {
             accept(credential);
             return;

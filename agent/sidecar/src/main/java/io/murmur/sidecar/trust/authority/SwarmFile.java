@@ -30,6 +30,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -197,19 +198,33 @@ public final class SwarmFile<T> {
 
     /** Returns a file's content after verifying its checksum, without decoding it. */
     public Bytes bytes(Path file) throws SwarmFileException {
-        byte[] bytes;
+        byte[] bytes = load(file);
+        try {
+            return Armour.read(title, bytes);
+        } catch (SwarmFileException e) {
+            throw new SwarmFileException(e.isDamaged(), file + " " + e.getMessage());
+        }
+    }
+
+    private static byte[] load(Path file) throws SwarmFileException {
         try (InputStream in = Files.newInputStream(file)) {
-            bytes = in.readNBytes(BYTES_MAX);
+            byte[] bytes = in.readNBytes(BYTES_MAX);
             if (bytes.length == BYTES_MAX) {
                 throw new IOException("it is too large");
             }
+            return bytes;
         } catch (NoSuchFileException e) {
             throw new SwarmFileException(false, "there is no file " + file);
         } catch (IOException e) {
             throw new SwarmFileException(false, "cannot read " + file + reason(e));
         }
+    }
+
+    /** Reads a file that may hold several blocks of this kind. */
+    public List<T> readAll(Path file) throws SwarmFileException {
+        String text = new String(load(file), StandardCharsets.ISO_8859_1);
         try {
-            return Armour.read(title, bytes);
+            return parseAll(text);
         } catch (SwarmFileException e) {
             throw new SwarmFileException(e.isDamaged(), file + " " + e.getMessage());
         }
@@ -231,6 +246,14 @@ public final class SwarmFile<T> {
 
     public T parse(String text) throws SwarmFileException {
         return decodeOrThrow(Armour.read(title, text.getBytes(StandardCharsets.UTF_8)), "the text");
+    }
+
+    public List<T> parseAll(String text) throws SwarmFileException {
+        List<T> all = new ArrayList<>();
+        for (Bytes block : Armour.readAll(title, text.getBytes(StandardCharsets.UTF_8))) {
+            all.add(decodeOrThrow(block, "a block"));
+        }
+        return all;
     }
 
     private T decodeOrThrow(Bytes bytes, String source) throws SwarmFileException {

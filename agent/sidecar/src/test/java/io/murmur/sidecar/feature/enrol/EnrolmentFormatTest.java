@@ -15,6 +15,7 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.testing.TestSwarm;
+import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.authority.Authority;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.Delegation;
@@ -46,7 +47,7 @@ class EnrolmentFormatTest {
 
     private final InstantSource clock = InstantSource.fixed(Instant.ofEpochMilli(NOW));
     private final Authority authority = new Authority(key(1), clock, new SecureRandom());
-    private final Trust trust = new Trust(key(1).publicKey(), _ -> false, new VoteSignatures(), clock);
+    private final Trust trust = new Trust(Authorities.of(key(1).publicKey()), _ -> false, new VoteSignatures(), clock);
     private final Delegation delegation = authority.delegate(key(2).publicKey(), "fleet", MONTH.multipliedBy(2), MONTH);
     private final Credential credential =
             Credential.issue(key(2), delegation, key(3).publicKey(), "ada", List.of(key(5).publicKey()), NOW);

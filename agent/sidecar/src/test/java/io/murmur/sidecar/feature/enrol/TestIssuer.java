@@ -12,6 +12,7 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.os.transport.Addresses;
+import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.authority.Authority;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.SwarmFile;
@@ -42,7 +43,8 @@ final class TestIssuer {
         final InstantSource clock = () -> now;
         private final OwnerKey authorityKey = newKey();
         final Authority authority = new Authority(authorityKey, clock, new SecureRandom());
-        final Trust trust = new Trust(authorityKey.publicKey(), revoked::contains, new VoteSignatures(), clock);
+        final Trust trust =
+                new Trust(Authorities.of(authorityKey.publicKey()), revoked::contains, new VoteSignatures(), clock);
 
         void advanceDays(int days) {
             now = now.plus(Duration.ofDays(days));

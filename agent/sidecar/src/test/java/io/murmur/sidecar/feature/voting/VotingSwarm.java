@@ -11,7 +11,7 @@ import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.testing.Topology;
-import io.murmur.sidecar.trust.authority.AuthorityKey;
+import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.voting.agreement.QuestionResult;
 import io.murmur.voting.proof.Certificate;
 import java.io.IOException;
@@ -61,7 +61,7 @@ public final class VotingSwarm implements AutoCloseable {
 
     /** Returns the authority's public key. */
     Bytes authority() {
-        return AuthorityKey.read(authorityFile().toString());
+        return Authorities.read(authorityFile().toString()).current();
     }
 
     private Path store(int agent) {
