@@ -9,7 +9,7 @@ import java.util.Locale;
  * The heap budget: the configured limits, reduced to fit the memory of this process. The rest of the heap is left for
  * work in progress and for the garbage collector.
  *
- * @param heapBytes the maximum heap size
+ * @param heapBytes the maximum heap size, or {@code limits.heap} if that is lower
  * @param entries the limits for replicated entries
  * @param home the limits for entries of scope agent
  * @param contentBytes the budget for large values
@@ -32,7 +32,9 @@ public record HeapShares(long heapBytes, Limits entries, Limits home, long conte
     }
 
     /** Budgets a heap of the given size. Five eighths of it are for long-lived data. */
-    static HeapShares of(Config config, long heapBytes) {
+    static HeapShares of(Config config, long ownBytes) {
+        long commonBytes = config.limits().heap().bytes();
+        long heapBytes = commonBytes == 0 ? ownBytes : Math.min(ownBytes, commonBytes);
         long share = Math.max(2 * MEBI, heapBytes * 5 / 8 - AGENT_BYTES) / 8;
         long contents = Math.min(config.limits().contents().bytes(), 2 * share);
         Limits limits = config.limits().limits();
@@ -50,10 +52,12 @@ public record HeapShares(long heapBytes, Limits entries, Limits home, long conte
         return (int) Math.min(wanted, historyBytes / SEAL_BYTES);
     }
 
-    /** Returns whether the heap is too small for the configured limits. */
+    /** Returns whether the heap is too small for the configured limits, unless {@code limits.heap} asks for that. */
     public boolean isTooSmallFor(Config config) {
-        return entries.memoryBytesMax() < config.limits().state().bytes()
-                || contentBytes < config.limits().contents().bytes();
+        LimitConfig limits = config.limits();
+        return heapBytes != limits.heap().bytes()
+                && (entries.memoryBytesMax() < limits.state().bytes()
+                        || contentBytes < limits.contents().bytes());
     }
 
     /** Describes the agent's capacity and how to raise it, for the log. */
@@ -61,7 +65,7 @@ public record HeapShares(long heapBytes, Limits entries, Limits home, long conte
     public String toString() {
         return String.format(
                 Locale.ROOT,
-                "a heap of %d MiB fits %d MiB of entries and %d MiB of large values; raise it with -Xmx in MURMUR_JAVA_OPTS",
+                "a heap of %d MiB fits %d MiB of entries and %d MiB of large values; raise it with -Xmx in MURMUR_JAVA_OPTS, and limits.heap if it is set",
                 heapBytes / MEBI,
                 Math.min(entries.memoryBytesMax(), entries.stateBytesMax()) / MEBI,
                 contentBytes / MEBI);

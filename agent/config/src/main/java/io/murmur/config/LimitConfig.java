@@ -10,14 +10,17 @@ import io.murmur.protocol.state.Limits;
  * @param entries the maximum number of entries, including tombstones
  * @param state the maximum total size of all entries
  * @param contents the maximum total size of large values, which entries refer to by hash
+ * @param heap the largest heap from which the agent derives its capacity; 0 for its own
  */
-public record LimitConfig(Size key, Size value, int entries, Size state, Size contents) implements Config.Section {
+public record LimitConfig(Size key, Size value, int entries, Size state, Size contents, Size heap)
+        implements Config.Section {
     static final LimitConfig DEFAULT = new LimitConfig(
             new Size(Limits.DEFAULT.keyBytesMax()),
             new Size(Limits.DEFAULT.valueBytesMax()),
             Limits.DEFAULT.entriesMax(),
             new Size(Limits.DEFAULT.stateBytesMax()),
-            Size.parse("64MiB"));
+            Size.parse("64MiB"),
+            new Size(0));
 
     public LimitConfig {
         limits(key, value, entries, state);

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.config.text.ConfigException;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class HeapSharesTest {
@@ -27,6 +29,15 @@ class HeapSharesTest {
         HeapShares shares = HeapShares.of(Config.DEFAULT, 1_024 * MEBI);
         assertFalse(shares.isTooSmallFor(Config.DEFAULT));
         assertEquals(64 * MEBI, shares.contentBytes());
+    }
+
+    @Test
+    void agentsWithACommonHeapLimitHaveTheSameCapacity() throws ConfigException {
+        Config common = ConfigReader.read("test", "limits: {heap: 64MiB}", Map.of());
+        HeapShares large = HeapShares.of(common, 512 * MEBI);
+        assertEquals(HeapShares.of(Config.DEFAULT, 64 * MEBI), large);
+        assertFalse(large.isTooSmallFor(common));
+        assertTrue(HeapShares.of(common, 32 * MEBI).isTooSmallFor(common));
     }
 
     @Test
