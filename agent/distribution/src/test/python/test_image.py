@@ -64,9 +64,29 @@ class ImageTest(WorkspaceTest):
 
     def test_the_heap_is_a_quarter_of_a_small_memory_unless_an_option_sets_it(self) -> None:
         container = self.container()
-        for options, mebibytes in ("-XX:MaxRAM=256m", 64), ("-XX:MaxRAM=1g", 256), ("-XX:MaxRAM=1g -Xmx512m", 512):
+        for options, mebibytes in {
+            "-XX:MaxRAM=256m": 64,
+            "-XX:MaxRAM=256m -XX:MinRAMPercentage=37.5": 96,
+            "-XX:MaxRAM=1g": 256,
+            "-XX:MaxRAM=1g -Xmx512m": 512,
+            "-XX:MaxRAM=1g -XX:MaxRAMPercentage=75": 768,
+        }.items():
             env = container.env | {"JDK_JAVA_OPTIONS": f"{options} -XX:+PrintCommandLineFlags"}
             flags = run(*container.entry_point(["agent", "--check-config"]), env=env)
+            self.assertIn(f"-XX:MaxHeapSize={mebibytes << 20} ", flags)
+
+    def test_an_option_selects_another_collector_for_the_agent_and_its_commands(self) -> None:
+        container = self.container()
+        for options, collector in ("", "G1"), ("-XX:+UseSerialGC", "Serial"), ("-XX:+UseParallelGC", "Parallel"):
+            env = container.env | {"JDK_JAVA_OPTIONS": f"-XX:ActiveProcessorCount=1 {options} -Xlog:gc"}
+            self.assertIn(f"Using {collector}", run(*container.entry_point(["--version"]), env=env))
+            run(*container.command("java", "@/murmur", "--version"), env=env)
+
+    def test_the_simulators_heap_is_three_quarters_of_the_memory_unless_an_option_sets_it(self) -> None:
+        container = self.container()
+        for options, mebibytes in ("", 768), ("-XX:MaxRAMPercentage=50", 512):
+            env = container.env | {"JDK_JAVA_OPTIONS": f"-XX:MaxRAM=1g {options} -XX:+PrintCommandLineFlags"}
+            flags = run(*container.command("java", "@/murmur-sim", "--help"), env=env)
             self.assertIn(f"-XX:MaxHeapSize={mebibytes << 20} ", flags)
 
     def test_it_warns_that_the_launchers_variable_has_no_effect(self) -> None:
