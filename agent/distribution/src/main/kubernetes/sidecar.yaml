@@ -34,7 +34,8 @@ spec:
           ports:
             - {name: gossip, containerPort: 7946, protocol: UDP}
             - {name: health, containerPort: 7948}
-          startupProbe: {httpGet: {path: /v1/health/ready, port: health}, periodSeconds: 1, failureThreshold: 30}
+          # The application starts once the agent has the swarm's entries.
+          startupProbe: {httpGet: {path: /v1/health/ready, port: health}, periodSeconds: 1, failureThreshold: 300}
           livenessProbe: {httpGet: {path: /v1/health/live, port: health}}
           resources:
             requests: {cpu: 20m, memory: 96Mi}

@@ -18,6 +18,8 @@ MODULE = Path(__file__).resolve().parents[3]
 SOURCES = MODULE / "src/main"
 # No locale, no Java and no settings: the environment of cron or a container.
 BARE = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin"}
+# The tests' own address on their bridge, which leads nowhere else.
+GATEWAY = "10.244.0.1"
 
 T = TypeVar("T")
 Word = str | Path
@@ -116,6 +118,24 @@ def certificate(name: str, *key_options: str) -> None:
     run(openssl, "req", "-x509", "-key", f"{name}.key", "-out", f"{name}.pem", *subject)
 
 
+def on_bridge(address: str, *words: Word) -> list[Word]:
+    """Returns a command that runs `words` in a new network namespace, with this address on the test's bridge."""
+    link = "host" + address.split(".")[-1]
+    network = f"""
+        ip link add eth0 type veth peer name {link} netns {os.getpid()}
+        nsenter --target {os.getpid()} --net ip link set {link} master hosts up
+        ip address add {address}/24 dev eth0 && ip link set eth0 up && ip link set lo up
+        ip route add default via {GATEWAY}
+    """
+    script = f'(set -e; PATH={BARE["PATH"]}; {network}) && exec "$@"'
+    return ["/usr/bin/unshare", "--net", "/bin/sh", "-c", script, "sh", *words]
+
+
+def beside(process: subprocess.Popen[bytes], *words: Word) -> list[Word]:
+    """Returns a command that runs `words` in the network namespace of a process."""
+    return ["nsenter", "--target", str(process.pid), "--net", *words]
+
+
 def stop(process: subprocess.Popen[bytes]) -> int:
     process.terminate()
     try:
@@ -155,6 +175,14 @@ class WorkspaceTest(unittest.TestCase):
             )
         cls.addClassCleanup(stop, process)
         return process
+
+    @classmethod
+    def add_bridge(cls) -> None:
+        """Creates the network of `on_bridge`."""
+        require_isolation()
+        run("ip", "link", "add", "hosts", "up", "type", "bridge")
+        cls.addClassCleanup(run, "ip", "link", "delete", "hosts")
+        run("ip", "address", "add", f"{GATEWAY}/24", "dev", "hosts")
 
     @classmethod
     def print_logs(cls) -> None:

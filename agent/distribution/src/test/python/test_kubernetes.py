@@ -5,30 +5,13 @@ import json
 import os
 import re
 from pathlib import Path
-from typing import Any, ClassVar
 
 import yaml
 
-from container import Container, Image
-from support import (
-    MODULE,
-    SOURCES,
-    Word,
-    WorkspaceTest,
-    certificate,
-    program,
-    request,
-    require_isolation,
-    run,
-    stop,
-    swarm_key,
-    until,
-    write,
-)
+from cluster import CHART, ClusterTest, Json
+from container import Container
+from support import MODULE, SOURCES, Word, request, run, until, write
 
-CHART = SOURCES / "helm/murmur"
-API_SERVER = "https://127.0.0.1:16443"
-ADMIN = swarm_key()
 PATHS = {"Service": "api/v1", "DaemonSet": "apis/apps/v1", "Deployment": "apis/apps/v1"}
 
 # Every value that is off or empty by default.
@@ -90,113 +73,8 @@ public class Steps implements Program {
 }
 """
 
-Json = dict[str, Any]
 
-
-class Pod:
-    """A pod as the kubelet would run it: a network namespace on the test's bridge, and the agent's container."""
-
-    addresses = (f"10.244.0.{host}" for host in range(2, 255))
-
-    def __init__(self, name: str, spec: Json, container: Container) -> None:
-        self.name, self.spec, self.container = name, spec, container
-        self.agent: Json = (spec.get("initContainers") or spec["containers"])[0]
-        self.address = next(self.addresses)
-
-    def configure(self, files: dict[str, dict[str, str]], hosts: str) -> None:
-        """`files` has the content of each Secret and ConfigMap, and `hosts` stands in for the cluster's DNS."""
-        fields = {"metadata.name": self.name, "spec.nodeName": f"node-of-{self.name}", "status.podIP": self.address}
-        for variable in self.agent["env"]:
-            value = variable.get("value") or fields[variable["valueFrom"]["fieldRef"]["fieldPath"]]
-            self.container.env[variable["name"]] = value
-        volumes = {volume["name"]: volume for volume in self.spec["volumes"]}
-        for mount in self.agent["volumeMounts"]:
-            volume = volumes.get(mount["name"], {})
-            if source := volume.get("secret") or volume.get("configMap"):
-                content = files[source.get("secretName") or source["name"]]
-                self.container.volume(mount["mountPath"], content, source["defaultMode"])
-            else:
-                self.container.volume(mount["mountPath"])
-        write(self.container.root / "etc/hosts", f"127.0.0.1 localhost\n{hosts}", 0o644)
-
-    def command(self) -> list[Word]:
-        link = "pod" + self.address.split(".")[-1]
-        network = f"""
-            ip link add eth0 type veth peer name {link} netns {os.getpid()}
-            nsenter --target {os.getpid()} --net ip link set {link} master pods up
-            ip address add {self.address}/24 dev eth0 && ip link set eth0 up && ip link set lo up
-        """
-        script = f'(set -e; PATH=/usr/sbin:/usr/bin:/sbin:/bin; {network}) && exec "$@"'
-        entry_point = self.container.entry_point(self.agent.get("args"))
-        return ["/usr/bin/unshare", "--net", "/bin/sh", "-c", script, "sh", *entry_point]
-
-    def url(self, port_name: str, path: str) -> str:
-        (port,) = (port["containerPort"] for port in self.agent["ports"] if port["name"] == port_name)
-        return f"http://{self.address}:{port}{path}"
-
-    def passes_probes(self) -> bool:
-        probes = [probe["httpGet"] for name, probe in self.agent.items() if name.endswith("Probe")]
-        return all(request(self.url(probe["port"], probe["path"]))[0] == 200 for probe in probes)
-
-
-class KubernetesTest(WorkspaceTest):
-    image: ClassVar[Image]
-    launcher: ClassVar[Path]
-    secret: ClassVar[dict[str, str]]
-    token: ClassVar[dict[str, str]]
-
-    @classmethod
-    def prepare(cls) -> None:
-        require_isolation()
-        program("helm")
-        cls.start_api_server()
-        cls.image = Image(cls.work)
-        cls.launcher = cls.image.root / "usr/lib/murmur/bin/murmur"
-        cls.token = {"Authorization": "Bearer " + run(cls.launcher, "token", "apps", "write")}
-        cls.secret = {"swarm.key": swarm_key(), "murmur.tokens": Path("murmur.tokens").read_text()}
-        run("ip", "link", "add", "pods", "up", "type", "bridge")
-        cls.addClassCleanup(run, "ip", "link", "delete", "pods")
-        run("ip", "address", "add", "10.244.0.1/24", "dev", "pods")
-        until(lambda: cls.api("GET", "readyz")[0] == 200)
-
-    @classmethod
-    def start_api_server(cls) -> None:
-        etcd, peer = "http://127.0.0.1:12379", "http://127.0.0.1:12380"
-        urls = [f"--listen-client-urls={etcd}", f"--advertise-client-urls={etcd}", f"--listen-peer-urls={peer}"]
-        cls.start("etcd", program("etcd"), "--data-dir=etcd", *urls)
-        certificate("server", "genrsa", "2048")
-        write(Path("tokens.csv"), f"{ADMIN},admin,admin,system:masters\n")
-        options = f"""
-            --etcd-servers={etcd} --bind-address=127.0.0.1 --advertise-address=127.0.0.1 --secure-port=16443
-            --endpoint-reconciler-type=none --service-cluster-ip-range=10.96.0.0/24 --token-auth-file=tokens.csv
-            --tls-cert-file=server.pem --tls-private-key-file=server.key --disable-admission-plugins=ServiceAccount
-            --service-account-issuer=test --service-account-key-file=server.key
-            --service-account-signing-key-file=server.key
-        """
-        server = cls.start("kube-apiserver", program("kube-apiserver"), *options.split())
-        cls.addClassCleanup(server.kill)  # it would drain connections for a minute
-
-    @classmethod
-    def api(cls, method: str, path: str, body: Json | None = None) -> tuple[int, str]:
-        headers = {"Authorization": f"Bearer {ADMIN}", "Content-Type": "application/json"}
-        return request(f"{API_SERVER}/{path}", method, json.dumps(body) if body else None, headers, Path("server.pem"))
-
-    def helm(self, *words: Word, code: int = 0) -> str:
-        env = {"HELM_KUBEAPISERVER": API_SERVER, "HELM_KUBETOKEN": ADMIN, "HELM_KUBECAFILE": "server.pem"}
-        return run(program("helm"), *words, env=env | {"HOME": str(self.work)}, code=code)
-
-    def create(self, path: str, body: Json, query: str = "") -> Json:
-        status, text = self.api("POST", f"{path}?fieldValidation=Strict{query}", body)
-        self.assertEqual(201, status, text)
-        return dict(json.loads(text))
-
-    def namespace(self, name: str, level: str) -> None:
-        labels = {"pod-security.kubernetes.io/enforce": level}
-        self.create("api/v1/namespaces", {"metadata": {"name": name, "labels": labels}})
-
-    def items(self, path: str) -> list[Json]:
-        return list(json.loads(self.api("GET", path)[1])["items"])
-
+class KubernetesTest(ClusterTest):
     def apply(self, namespace: str, manifest: str) -> Json:
         """Creates the objects of a manifest, and returns its workload."""
         stored = [
@@ -204,39 +82,6 @@ class KubernetesTest(WorkspaceTest):
             for item in yaml.safe_load_all((SOURCES / "kubernetes" / manifest).read_text())
         ]
         return next(item for item in stored if item["kind"] != "Service")
-
-    def admit(self, namespace: str, workload: Json, count: int) -> list[tuple[Json, Json]]:
-        """Does the work of a controller. Pod security is enforced only for pods. Returns metadata and specs."""
-        template = json.loads(json.dumps(workload["spec"]["template"]))
-        for claim in workload["spec"].get("volumeClaimTemplates", []):
-            template["spec"]["volumes"].append({"name": claim["metadata"]["name"], "emptyDir": {}})
-        pods = []
-        for ordinal in range(count):
-            template["metadata"]["name"] = f"{workload['metadata']['name']}-{ordinal}"
-            pod = self.create(f"api/v1/namespaces/{namespace}/pods", template, "&dryRun=All")
-            pods.append((pod["metadata"], pod["spec"]))
-        return pods
-
-    def run_pods(self, namespace: str, admitted: list[tuple[Json, Json]]) -> list[Pod]:
-        """Does the work of the kubelet and the cluster's DNS, and waits for the probes."""
-        pods, hosts = [], ""
-        services = self.items(f"api/v1/namespaces/{namespace}/services")
-        for metadata, spec in admitted:
-            root = self.work / f"{namespace}-{metadata['name']}"
-            pods.append(Pod(metadata["name"], spec, Container(self.image, root)))
-            for service in services:
-                headless = service["spec"]["clusterIP"] == "None"
-                if headless and service["spec"]["selector"].items() <= metadata["labels"].items():
-                    hosts += f"{pods[-1].address} {service['metadata']['name']}\n"
-        maps = {
-            item["metadata"]["name"]: item["data"] for item in self.items(f"api/v1/namespaces/{namespace}/configmaps")
-        }
-        for pod in pods:
-            pod.configure(maps | {"murmur": self.secret}, hosts)
-            write(pod.container.root / "etc/host.conf", "multi on\n", 0o644)
-            self.addCleanup(stop, self.start(pod.name, *pod.command(), env=pod.container.env))
-        until(lambda: all(pod.passes_probes() for pod in pods))
-        return pods
 
     def run_job_pod(self, namespace: str, job: Json, container: Container, index: int, code: int = 0) -> str:
         """Does the work of the Job controller and the kubelet for one pod. Its container keeps the claim's files."""
@@ -267,11 +112,6 @@ class KubernetesTest(WorkspaceTest):
         run(jdk / "javac", "-cp", self.launcher.parents[1] / "lib/murmur.jar", source)
         run(jdk / "jar", "--create", "--file", "steps.jar", "Steps.class")
         return Path("steps.jar")
-
-    def assert_serves_with_a_token(self, writer: Pod, reader: Pod, path: str) -> None:
-        self.assertEqual(401, request(writer.url("api", path), "PUT", "hello")[0])
-        until(lambda: request(writer.url("api", path), "PUT", "hello", self.token)[0] == 200)
-        until(lambda: "hello" in request(reader.url("api", path), headers=self.token)[1])
 
     def test_the_daemonset_serves_the_pods_of_its_node(self) -> None:
         self.namespace("daemonset", "privileged")
@@ -312,6 +152,54 @@ class KubernetesTest(WorkspaceTest):
         self.assertEqual(5, after["spec"]["replicas"])
         self.assertEqual(before["spec"]["template"], after["spec"]["template"])
         self.admit("upgrade", after, 1)
+
+    def test_an_upgrade_from_the_chart_of_release_0_3_changes_no_security_setting(self) -> None:
+        chart = CHART.relative_to(MODULE.parents[1])
+        run("git", "-C", MODULE.parents[1], "archive", "--output", self.work / "earlier.tar", f"1bb1b2e:{chart}")
+        Path("earlier").mkdir()
+        run("tar", "-xf", "earlier.tar", "-C", "earlier")
+        self.namespace("earlier", "restricted")
+        options = ["--namespace", "earlier", "--set", "ledger.enabled=true"]
+
+        def security() -> list[object]:
+            maps = self.items("api/v1/namespaces/earlier/configmaps")
+            configs = [yaml.safe_load(item["data"]["murmur.yaml"]) for item in maps]
+            found: list[object] = [[config.get(name) for name in ("swarm", "security", "api")] for config in configs]
+            for kind in "daemonsets", "statefulsets":
+                for workload in self.items(f"apis/apps/v1/namespaces/earlier/{kind}"):
+                    spec = workload["spec"]["template"]["spec"]
+                    found += [spec["volumes"], *(spec["containers"][0][name] for name in ("args", "env"))]
+            return found
+
+        self.helm("install", "murmur", "./earlier", *options)
+        before = security()
+        for values in "--reuse-values", "--reset-values":
+            self.helm("upgrade", "murmur", CHART, values, *options)
+            self.assertEqual(before, security())
+        refusal = self.helm("upgrade", "murmur", CHART, *options, "--set", "issuer.enabled=true", code=1)
+        self.assertIn("issuer.enabled must stay false", refusal)
+
+    def ledger_object(self, kind: str, *options: str) -> Json:
+        rendered = yaml.safe_load_all(self.helm("template", "murmur", CHART, "--set=ledger.enabled=true", *options))
+        (found,) = (item for item in rendered if (item["kind"], item["metadata"]["name"]) == (kind, "murmur-ledger"))
+        return dict(found)
+
+    def test_readiness_spaces_the_ledgers_restarts_where_kubernetes_ignores_min_ready_seconds(self) -> None:
+        for version, delay in ("1.26.0", 30), ("1.33.5-gke.1", 30), ("1.34.1", None):
+            spec = self.ledger_object("StatefulSet", "--kube-version", version)["spec"]["template"]["spec"]
+            self.assertEqual(delay, spec["containers"][0]["readinessProbe"].get("initialDelaySeconds"))
+
+    def test_ledger_agents_store_no_more_than_fits_in_the_heap_of_a_nodes_agent(self) -> None:
+        for value, heap in {
+            "metrics=false": "65536KiB",
+            "agent.resources.limits.memory=1Gi": "262144KiB",
+            "agent.javaOptions=-Xmx96m": "96MiB",
+            "agent.javaOptions=-XX:MaxRAMPercentage=50": None,
+            "agent.enabled=false": None,
+            "config.limits.heap=0B": "0B",
+        }.items():
+            config = yaml.safe_load(self.ledger_object("ConfigMap", "--set", value)["data"]["murmur.yaml"])
+            self.assertEqual(heap, config.get("limits", {}).get("heap"), value)
 
     def test_the_chart_runs_a_sweep_in_parts_and_merges_them(self) -> None:
         self.namespace("sweep", "restricted")
@@ -354,27 +242,8 @@ class KubernetesTest(WorkspaceTest):
             [False, False], [s["spec"]["selector"].items() <= metadata["labels"].items() for s in services]
         )
 
-    def test_the_manuals_values_for_join_tokens_give_a_valid_configuration(self) -> None:
-        page = (MODULE.parents[1] / "docs/operate/admission.md").read_text()
-        (example,) = re.findall(r"```yaml\n(config:.*?)```", page, re.DOTALL)
-        values = write(Path("enrolment.yaml"), example)
-        rendered = self.helm("template", CHART, "--values", values, "--set", "ledger.enabled=true")
-        configs = [item["data"]["murmur.yaml"] for item in yaml.safe_load_all(rendered) if item["kind"] == "ConfigMap"]
-        self.assertEqual(2, len(configs))
-
-        secret = self.work / "secret"
-        for name, text in self.secret.items():
-            write(secret / name, text, 0o440)
-        run(self.launcher, "ca", "init", "--out", secret)
-        env = {"MURMUR_STORE_DATA_DIR": str(self.work)}  # the image sets it
-        for config in configs:
-            self.assertIn("joinTokenFile", config)
-            file = write(Path("enrolling.yaml"), re.sub("/(etc|run)/murmur", str(self.work), config))
-            result = run(self.launcher, "agent", "--check-config", "--config", file, env=env)
-            self.assertEqual("the configuration is valid", result)
-
     def test_the_chart_passes_lint_and_rejects_invalid_values(self) -> None:
-        self.helm("lint", "--strict", CHART, "--set", "ledger.enabled=true")
+        self.helm("lint", "--strict", CHART, "--set", "ledger.enabled=true,issuer.enabled=true")
         self.assertIn("enable", self.helm("template", CHART, "--set", "ledger.enable=true", code=1))
         self.helm("lint", "--strict", CHART, "--values", write(Path("sweep.yaml"), SWEEP))
         self.assertNotIn("kind: Job", self.helm("template", CHART))

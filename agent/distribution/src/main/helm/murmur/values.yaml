@@ -4,14 +4,16 @@ image:
   pullPolicy: IfNotPresent
   pullSecrets: []                # such as [{name: registry}]
 
-# An existing Secret with the files swarm.key and murmur.tokens. It is mounted at /etc/murmur/secret, so `config` can refer to its
-# other files. The chart generates no key: one that changed at an upgrade would split the swarm.
+# An existing Secret with murmur.tokens, and with the files of `murmur init --secret` or, without issuers, swarm.key. It is mounted
+# at /etc/murmur/secret. The chart generates no key: one that changed at an upgrade would split the swarm.
 secret: murmur
+# The Secret's other files to which `config` refers, such as [api.pem, api.key]. Without issuers, pods mount all its files.
+secretFiles: []
 
 # Settings of all agents, as in murmur.yaml. Write the key "on" of a handler in quotes, or Helm reads it as true.
 config:
   security:
-    envelopeMin: 2   # 3 lets no member send in another's name
+    envelopeMin: 2   # 3 lets no member send in another's name; with issuers it is always 3
 
 # Whether agents serve metrics for Prometheus, at the port named "metrics" (9464).
 metrics: false
@@ -22,6 +24,21 @@ observe:
   rules: false        # a PrometheusRule; it needs the Prometheus Operator
   collector: false    # a ConfigMap with collector.yaml and container.yaml, to give to a Collector in this order
   labels: {}          # more labels for dashboards and rules, such as the one that your Prometheus selects rules by
+
+# Agents with persistent volumes that admit the others. With them, the swarm is a tree with passports, as that of `murmur init`.
+# They have the resources and javaOptions of `agent`, because they hold the same entries.
+issuer:
+  enabled: false   # fixed at the installation
+  agents: 2        # at most the --issuers of `murmur init --secret`
+  storage:         # Kubernetes rejects later changes to these
+    size: 1Gi
+    className: ""
+  config: {}
+  podAnnotations: {}
+  priorityClassName: ""
+  nodeSelector: {}
+  tolerations: []
+  affinity: {}   # empty to prefer different nodes and zones
 
 # One agent on every node. Pods reach their node's agent at http://RELEASE-murmur:7947.
 agent:

@@ -30,11 +30,18 @@ securityContext:
   capabilities: {drop: [ALL]}
 {{- end }}
 
-{{/* The pod template of a component. Takes `root` and `component`, which is "agent" or "ledger". */}}
+{{/* The pod template of a component. Takes `root` and `component`, which is "agent", "ledger" or "issuer". */}}
 {{- define "murmur.pod" -}}
 {{- $values := .root.Values }}
 {{- $own := get $values .component }}
-{{- $ledger := eq .component "ledger" -}}
+{{- $name := include "murmur.name" .root }}
+{{- $enrols := include "murmur.hasIssuers" .root }}
+{{- $ledger := eq .component "ledger" }}
+{{- $issuer := eq .component "issuer" }}
+{{- $stateful := or $ledger $issuer }}
+{{- if $issuer }}
+{{- $own = merge (pick $values.agent "resources" "javaOptions") $own }}
+{{- end -}}
 metadata:
   labels:
     {{- include "murmur.labels" .root | nindent 4 }}
@@ -47,7 +54,7 @@ metadata:
     {{- end }}
 spec:
   {{- include "murmur.podSettings" (dict "image" $values.image "own" $own) | nindent 2 }}
-  {{- if and $ledger (not $own.affinity) }}
+  {{- if and $stateful (not $own.affinity) }}
   affinity:
     podAntiAffinity:
       preferredDuringSchedulingIgnoredDuringExecution:
@@ -58,16 +65,26 @@ spec:
             labelSelector:
               matchLabels:
                 {{- include "murmur.selector" $.root | nindent 16 }}
-                app.kubernetes.io/component: ledger
+                app.kubernetes.io/component: {{ $.component }}
         {{- end }}
   {{- end }}
   containers:
     - name: agent
       {{- include "murmur.containerSettings" (dict "root" .root "own" $own) | nindent 6 }}
+      {{- if $enrols }}
+      args:
+        - join   # with a volume that has joined, this only starts the agent
+        - --token-file={{ ternary "/etc/murmur/issuer.token" "/etc/murmur/secret/join.token" $issuer }}
+        - --join={{ $name }}-issuer:7946
+        - --dir=/var/lib/murmur
+        - --config=/etc/murmur/config/murmur.yaml
+        - --timeout=0
+      {{- else }}
       args: [agent, --config, /etc/murmur/config/murmur.yaml]
+      {{- end }}
       env:
         - name: MURMUR_AGENT_NAME
-          valueFrom: {fieldRef: {fieldPath: {{ ternary "metadata.name" "spec.nodeName" $ledger }}}}
+          valueFrom: {fieldRef: {fieldPath: {{ ternary "metadata.name" "spec.nodeName" $stateful }}}}
         - name: MURMUR_AGENT_ADVERTISE
           valueFrom: {fieldRef: {fieldPath: status.podIP}}
         # Commands run by `kubectl exec` use the socket, which needs no token.
@@ -77,11 +94,13 @@ spec:
         {{- end }}
       ports:
         - {name: gossip, containerPort: 7946, protocol: UDP}
+        {{- if not $issuer }}
         - name: api
           containerPort: 7947
           {{- with $own.hostPort }}
           hostPort: {{ . }}
           {{- end }}
+        {{- end }}
         {{- if $ledger }}
         - {name: ledger, containerPort: 7948}
         {{- end }}
@@ -91,18 +110,48 @@ spec:
         {{- end }}
       startupProbe: {httpGet: {path: /v1/health/live, port: health}, periodSeconds: 1, failureThreshold: 300}
       livenessProbe: {httpGet: {path: /v1/health/live, port: health}, timeoutSeconds: 5}
-      readinessProbe: {httpGet: {path: /v1/health/ready, port: health}, timeoutSeconds: 5}
+      readinessProbe:
+        httpGet: {path: /v1/health/ready, port: health}
+        timeoutSeconds: 5
+        {{- if and $ledger (semverCompare "<1.34.0-0" .root.Capabilities.KubeVersion.Version) }}
+        # These versions ignore minReadySeconds when they update a StatefulSet whose pods start in parallel.
+        initialDelaySeconds: {{ $own.minReadySeconds }}
+        {{- end }}
       volumeMounts:
         - {name: data, mountPath: /var/lib/murmur}
         - {name: run, mountPath: /run/murmur}
         - {name: config, mountPath: /etc/murmur/config, readOnly: true}
         - {name: secret, mountPath: /etc/murmur/secret, readOnly: true}
+        {{- if $issuer }}
+        - {name: issuers, mountPath: /etc/murmur/issuer.token, subPathExpr: $(MURMUR_AGENT_NAME), readOnly: true}
+        {{- end }}
   volumes:
-    {{- if not $ledger }}
+    {{- if not $stateful }}
     # A new pod is a new member, and gets the entries from the others.
     - {name: data, emptyDir: {}}
     {{- end }}
     - {name: run, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
-    - {name: config, configMap: {name: {{ include "murmur.name" .root }}-{{ .component }}}}
-    - {name: secret, secret: {secretName: {{ quote $values.secret }}, defaultMode: 0440}}
+    - {name: config, configMap: {name: {{ $name }}-{{ .component }}}}
+    - name: secret
+      secret:
+        secretName: {{ quote $values.secret }}
+        defaultMode: 0440
+        {{- if $enrols }}
+        # An issuer's token has its private key, so a pod gets only the files that it needs.
+        items:
+          {{- range concat (list "murmur.tokens") (ternary list (list "join.token") $issuer) $values.secretFiles | uniq }}
+          - {key: {{ quote . }}, path: {{ quote . }}}
+          {{- end }}
+        {{- end }}
+    {{- if $issuer }}
+    # The container mounts only the file with its pod's name.
+    - name: issuers
+      secret:
+        secretName: {{ quote $values.secret }}
+        defaultMode: 0440
+        items:
+          {{- range until (int $own.agents) }}
+          - {key: issuer-{{ . }}.token, path: {{ $name }}-issuer-{{ . }}}
+          {{- end }}
+    {{- end }}
 {{- end }}

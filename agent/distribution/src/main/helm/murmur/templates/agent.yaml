@@ -1,15 +1,7 @@
 {{- if .Values.agent.enabled }}
 {{- $name := include "murmur.name" . }}
 {{- $component := dict "root" . "component" "agent" }}
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: {{ $name }}-agent
-  labels:
-    {{- include "murmur.labels" . | nindent 4 }}
-data:
-  murmur.yaml: |
-    {{- include "murmur.config" $component | nindent 4 }}
+{{ include "murmur.configMap" $component }}
 ---
 apiVersion: v1
 kind: Service

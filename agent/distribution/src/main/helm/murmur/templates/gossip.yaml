@@ -1,4 +1,4 @@
-{{- if or .Values.agent.enabled .Values.ledger.enabled }}
+{{- if or .Values.agent.enabled .Values.ledger.enabled (include "murmur.hasIssuers" .) }}
 # The seeds: this name resolves to every agent.
 apiVersion: v1
 kind: Service

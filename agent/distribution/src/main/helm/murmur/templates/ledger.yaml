@@ -4,15 +4,7 @@
 {{- end }}
 {{- $name := include "murmur.name" . }}
 {{- $component := dict "root" . "component" "ledger" }}
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: {{ $name }}-ledger
-  labels:
-    {{- include "murmur.labels" . | nindent 4 }}
-data:
-  murmur.yaml: |
-    {{- include "murmur.config" $component | nindent 4 }}
+{{ include "murmur.configMap" $component }}
 ---
 apiVersion: v1
 kind: Service
@@ -46,25 +38,7 @@ spec:
   template:
     {{- include "murmur.pod" $component | nindent 4 }}
   volumeClaimTemplates:
-    - metadata: {name: data}
-      spec:
-        accessModes: [ReadWriteOnce]
-        {{- with .Values.ledger.storage.className }}
-        storageClassName: {{ quote . }}
-        {{- end }}
-        resources:
-          requests: {storage: {{ quote .Values.ledger.storage.size }}}
+    - {{ include "murmur.claim" .Values.ledger.storage | indent 6 | trim }}
 ---
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: {{ $name }}-ledger
-  labels:
-    {{- include "murmur.labels" . | nindent 4 }}
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      {{- include "murmur.selector" . | nindent 6 }}
-      app.kubernetes.io/component: ledger
+{{ include "murmur.disruptionBudget" $component }}
 {{- end }}

@@ -1,5 +1,5 @@
 {{- $name := include "murmur.name" . }}
-{{- if .Values.observe.dashboards }}
+{{- if (.Values.observe).dashboards }}
 {{- range $path, $_ := .Files.Glob "files/dashboards/*.json" }}
 ---
 # One for each dashboard, because `kubectl apply` limits an object to 256 kB.
@@ -14,7 +14,7 @@ data:
   murmur-{{ base $path }}: {{ $.Files.Get $path | quote }}
 {{- end }}
 {{- end }}
-{{- if .Values.observe.rules }}
+{{- if (.Values.observe).rules }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
@@ -28,7 +28,7 @@ metadata:
 spec:
   {{- .Files.Get "files/murmur.rules.yaml" | nindent 2 }}
 {{- end }}
-{{- if .Values.observe.collector }}
+{{- if (.Values.observe).collector }}
 ---
 apiVersion: v1
 kind: ConfigMap
