@@ -24,6 +24,7 @@ import io.murmur.sidecar.feature.census.CensusRoutes;
 import io.murmur.sidecar.feature.dns.DnsServer;
 import io.murmur.sidecar.feature.enrol.Enrolment;
 import io.murmur.sidecar.feature.enrol.IssuerDirectory;
+import io.murmur.sidecar.feature.enrol.IssuerEntries;
 import io.murmur.sidecar.feature.event.EventRoutes;
 import io.murmur.sidecar.feature.event.Handlers;
 import io.murmur.sidecar.feature.event.QuestionHandlers;
@@ -90,6 +91,7 @@ final class Features {
 
     // Observers exist before the agent starts, so that they miss no event.
     private final KeyEntries keyEntries = new KeyEntries();
+    private final IssuerEntries issuerEntries = new IssuerEntries();
     private final Catalogue catalogue = new Catalogue();
     private final RemoteAgents remoteAgents = new RemoteAgents();
     private final Handlers handlers = new Handlers();
@@ -134,6 +136,7 @@ final class Features {
         List<Observer> observers = new ArrayList<>(List.of(
                 feed, isolation, memory, refusals, revocationEntries, keyEntries, remoteAgents, catalogue, handlers));
         observers.add(censusLog);
+        observers.add(issuerEntries);
         observers.add(collection);
         if (ledgerGossip != null) {
             observers.add(ledgerGossip);
@@ -199,7 +202,8 @@ final class Features {
         startHealthChecks(node);
         add(Feature.every(LOAD_REPORT_SECONDS, new LoadReport(node)::publish));
         startVoting(voting, store, telemetry);
-        add(Enrolment.of(node, store.owner(), admission.authorities(), admission.revocations()));
+        add(issuerEntries.start(node));
+        add(Enrolment.of(node, store.owner(), admission.authorities(), admission.revocations(), issuerEntries));
 
         if (telemetry != null) {
             telemetry.observeApplications(registrations, handlers, dns);

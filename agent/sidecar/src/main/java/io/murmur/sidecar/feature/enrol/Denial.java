@@ -15,7 +15,9 @@ enum Denial {
     NO_DELEGATION(7, null, "the issuer has no valid delegation"),
     DELEGATION_ENDS(8, null, "the issuer's delegation does not outlast the passport"),
     DISK(9, null, "the issuer cannot write to its disk"),
-    OTHER_AUTHORITY(10, Refusal.JOIN_TOKEN, "the agent and the issuer have different keys in security.authority");
+    OTHER_AUTHORITY(10, Refusal.JOIN_TOKEN, "the agent and the issuer have different keys in security.authority"),
+    DELETED_TOKEN(11, Refusal.JOIN_TOKEN, "the join token was deleted, or its authority was replaced"),
+    STARTING(12, null, "the issuer has just started, and is waiting to hear which join tokens are spent");
 
     /** Its number in a response. */
     final int code;

@@ -11,7 +11,6 @@ import io.murmur.sidecar.feature.admission.Revocations;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.authority.Credential;
-import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.pair.HostChannel;
 import io.murmur.sidecar.trust.pair.SourceLimit;
 import io.murmur.sidecar.trust.security.OwnerKey;
@@ -43,11 +42,9 @@ public final class Enrolment implements Feature {
 
     private final Node node;
     private final HostChannel channel;
-    private final IssuerDirectory directory;
+    private final Issuing issuing;
     private final Applicant applicant;
-    private final @Nullable OwnDelegation delegation;
-    private final @Nullable JoinTokens tokens;
-    private final @Nullable Issuer issuer;
+    private final Issuer issuer;
     private final SourceLimit limit = new SourceLimit(PER_SOURCE, IN_ALL);
     private final AtomicBoolean tickQueued = new AtomicBoolean();
     private final ThreadPoolExecutor worker = new ThreadPoolExecutor(
@@ -59,14 +56,16 @@ public final class Enrolment implements Feature {
             Thread.ofPlatform().name("murmur-enrolment").daemon().factory());
 
     /** Starts enrolment. An agent without a passport file gets only the routes, which explain that it is no issuer. */
-    public static Feature of(Node node, OwnerKey key, Authorities authorities, Revocations revocations) {
+    public static Feature of(
+            Node node, OwnerKey key, Authorities authorities, Revocations revocations, IssuerEntries entries) {
         if (!node.config().security().passport().isEmpty()) {
-            return new Enrolment(node, key, authorities, revocations);
+            return new Enrolment(node, key, authorities, revocations, entries);
         }
-        return new JoinTokenRoutes(node, null, () -> null);
+        return new JoinTokenRoutes(node, null);
     }
 
-    private Enrolment(Node node, OwnerKey key, Authorities authorities, Revocations revocations) {
+    private Enrolment(
+            Node node, OwnerKey key, Authorities authorities, Revocations revocations, IssuerEntries entries) {
         Config.Security security = node.config().security();
         Trust trust = new Trust(
                 authorities,
@@ -75,17 +74,8 @@ public final class Enrolment implements Feature {
                 InstantSource.system());
         this.node = node;
         this.channel = node.channel();
-        this.directory = new IssuerDirectory(node, trust);
-        if (security.delegation().isEmpty()) {
-            delegation = null;
-            tokens = null;
-            issuer = null;
-        } else {
-            delegation = new OwnDelegation(Path.of(security.delegation()), key.publicKey(), trust, node.troubles());
-            tokens = new JoinTokens(Path.of(node.config().store().dataDir(), "join-tokens"));
-            issuer = new Issuer(key, delegation, tokens, trust, this::refuse);
-            delegation.poll();
-        }
+        issuing = new Issuing(node, trust, entries, id -> revocations.get(id) != null);
+        issuer = new Issuer(key, issuing.delegation(), issuing.tokens(), trust, this::refuse);
         applicant = new Applicant(
                 key,
                 node.self().name(),
@@ -99,8 +89,8 @@ public final class Enrolment implements Feature {
     }
 
     private void onRequest(Address from, Bytes body) {
-        Issuer own = issuer;
-        if (own != null && !(limit.tryAcquire(from, System.nanoTime()) && submit(() -> respond(own, from, body)))) {
+        if (issuing.delegation().isIssuer()
+                && !(limit.tryAcquire(from, System.nanoTime()) && submit(() -> respond(issuer, from, body)))) {
             refuse(Refusal.RATE);
         }
     }
@@ -144,20 +134,13 @@ public final class Enrolment implements Feature {
 
     private void tickOnWorker() {
         tickQueued.set(false);
-        if (delegation != null) {
-            delegation.poll();
-        }
-        directory.publish(currentDelegation());
+        issuing.tick();
         applicant.tick();
-    }
-
-    private @Nullable Delegation currentDelegation() {
-        return delegation == null ? null : delegation.current();
     }
 
     @Override
     public List<Route> routes() {
-        return new JoinTokenRoutes(node, tokens, this::currentDelegation).routes();
+        return new JoinTokenRoutes(node, issuing).routes();
     }
 
     /** Waits for the current task, so that a successor on the same data directory sees every use of a token. */
@@ -175,7 +158,7 @@ public final class Enrolment implements Feature {
     private final class NodeEnvironment implements Applicant.Environment {
         @Override
         public boolean enrols() {
-            return node.config().security().enrols();
+            return node.config().security().enrols() || issuing.delegation().isIssuer();
         }
 
         @Override
@@ -185,12 +168,12 @@ public final class Enrolment implements Feature {
 
         @Override
         public @Nullable Credential issueOwn() {
-            return issuer == null ? null : issuer.issueOwn(node.self().name());
+            return issuer.issueOwn(node.self().name());
         }
 
         @Override
         public List<Address> issuersFor(Credential credential) {
-            return directory.issuersFor(credential);
+            return issuing.directory().issuersFor(credential);
         }
 
         @Override

@@ -2,9 +2,9 @@ package io.murmur.sidecar.feature.enrol;
 
 import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Kind;
-import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
@@ -14,20 +14,36 @@ import io.murmur.sidecar.host.publish.PublishedIndex;
 import io.murmur.sidecar.host.publish.Publisher;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.Delegation;
+import io.murmur.sidecar.trust.security.LruMap;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The entries in which issuers publish their delegation and address, so that agents can renew at any of them. */
 public final class IssuerDirectory {
-    private static final String NAME = OwnedName.RESERVED + "issuer";
+    private static final String NAME = IssuerEntries.LISTING;
+    private static final int VERIFIED_MAX = 1_024;
 
     private final Node node;
     private final Trust trust;
+    private final IssuerEntries entries;
     private final Publisher publisher;
+    private final Map<Claim, Boolean> verified = new LruMap<>(VERIFIED_MAX);
 
-    private record Listing(Delegation delegation, Address address) {
+    /** That one of some authorities signed a delegation. */
+    private record Claim(Delegation delegation, List<Bytes> authorities) {}
+
+    /** An issuer, as it lists itself. */
+    record Listing(Delegation delegation, Address address) {
+        long id() {
+            return OwnerKey.idOf(delegation.issuer());
+        }
+
         Bytes encode() {
             return new RecordWriter()
                     .sized(delegation.encode())
@@ -53,9 +69,10 @@ public final class IssuerDirectory {
         }
     }
 
-    IssuerDirectory(Node node, Trust trust) {
+    IssuerDirectory(Node node, Trust trust, IssuerEntries entries) {
         this.node = node;
         this.trust = trust;
+        this.entries = entries;
         this.publisher = new Publisher(node);
     }
 
@@ -78,21 +95,42 @@ public final class IssuerDirectory {
                 : publisher.publish(NAME, new Listing(own, node.self().address()).encode(), Lifetime.FOREVER);
     }
 
-    /** Returns the issuers that can renew a passport, its own issuer first. Scans the whole state. */
+    /** Returns the issuers whose delegations are valid: this agent, the live ones, other groups', and the rest. */
+    List<Listing> all() {
+        Map<Long, Integer> ranks = new HashMap<>();
+        return entries.find(node.view(), NAME, _ -> true)
+                .flatMap(entry -> Stream.ofNullable(Listing.of(entry)))
+                .filter(listing -> trust.isInForce(listing.delegation) && isSigned(listing.delegation))
+                .sorted(Comparator.<Listing>comparingInt(listing -> ranks.computeIfAbsent(listing.id(), this::rank))
+                        .thenComparingLong(Listing::id))
+                .toList();
+    }
+
+    private int rank(long id) {
+        Member member = node.view().roster().find(id);
+        if (member == null) {
+            return 2;
+        }
+        return id == node.self().id() ? 0 : member.status().live() ? 1 : 3;
+    }
+
+    private synchronized boolean isSigned(Delegation delegation) {
+        return verified.computeIfAbsent(
+                new Claim(delegation, trust.authorities().all()), _ -> trust.isSigned(delegation));
+    }
+
+    /** Returns the valid issuers of a principal, in the order of {@link #all}. */
+    List<Listing> of(String principal) {
+        return all().stream()
+                .filter(listing -> listing.delegation.principal().equals(principal))
+                .toList();
+    }
+
+    /** Returns the issuers that can renew a passport, its own issuer first. */
     List<Address> issuersFor(Credential credential) {
-        List<Address> found = new ArrayList<>();
-        node.view().state().forEach(Scope.SWARM, entry -> {
-            Listing listing = Listing.of(entry);
-            if (listing != null
-                    && listing.delegation
-                            .principal()
-                            .equals(credential.passport().principal())
-                    && trust.isInForce(listing.delegation)
-                    && trust.isSigned(listing.delegation)) {
-                boolean own = credential.issuers().indexOf(listing.delegation.issuer()) == 0;
-                found.add(own ? 0 : found.size(), listing.address);
-            }
-        });
-        return found;
+        return of(credential.passport().principal()).stream()
+                .sorted(Comparator.comparing(listing -> credential.issuers().indexOf(listing.delegation.issuer()) != 0))
+                .map(Listing::address)
+                .toList();
     }
 }

@@ -25,26 +25,29 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The routes that create, list and delete an issuer's join tokens.
  *
- * @param tokens null unless {@code security.delegation} is set
- * @param delegation supplies the delegation that is in force, or null
+ * @param issuing null unless {@code security.passport} is set
  */
-record JoinTokenRoutes(Node node, @Nullable JoinTokens tokens, Supplier<@Nullable Delegation> delegation)
-        implements Feature {
+record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature {
     private static final String PATH = "/v1/join-tokens";
+    private static final String UNLIMITED = "unlimited";
+    private static final String NEVER = "never";
     private static final Parameter USES = new Parameter(
-            "uses", false, "How many agents the token may enrol.", new Parameter.Range(1, JoinTokens.USES_MAX), "1");
-    private static final Parameter TTL = Parameter.duration(
-            "ttl",
-            "How long the token is valid, from `1s` to `365d`.",
-            Duration.ofSeconds(1),
-            Duration.ofDays(Delegation.DAYS_MAX),
-            "1d");
+            "uses",
+            false,
+            "How many agents the token may enrol: 1 to " + JoinTokens.USES_MAX + ", or `unlimited`.",
+            Parameter.Text.ANY,
+            "1");
+    private static final Parameter TTL = new Parameter(
+            "ttl", false, "How long the token is valid: `1s` to `365d`, or `never` to end.", Parameter.Text.ANY, "1d");
+    private static final Parameter LIMITED_USES =
+            new Parameter("uses", false, "", new Parameter.Range(1, JoinTokens.USES_MAX), "1");
+    private static final Parameter LIMITED_TTL =
+            Parameter.duration("ttl", "", Duration.ofSeconds(1), Duration.ofDays(Delegation.DAYS_MAX), "1d");
     private static final Parameter ADDRESS = Parameter.query(
             "address",
             "The host and gossip port at which new agents reach this one. By default, its advertised address.");
@@ -71,23 +74,26 @@ record JoinTokenRoutes(Node node, @Nullable JoinTokens tokens, Supplier<@Nullabl
     }
 
     private ApiResponse create(ApiRequest request) throws ApiException {
-        int uses = request.number(USES);
-        Duration ttl = request.duration(TTL);
+        long nowMillis = System.currentTimeMillis();
+        int uses = UNLIMITED.equals(request.sent(USES)) ? TokenTerms.UNLIMITED : request.number(LIMITED_USES);
+        long untilMillis = NEVER.equals(request.sent(TTL))
+                ? TokenTerms.NEVER
+                : nowMillis + request.duration(LIMITED_TTL).toMillis();
         JoinToken token = new JoinToken(OwnerKey.generate(new SecureRandom(), new Hasher()), address(request));
-        JoinTokens store = store();
-        if (delegation.get() == null) {
+        Issuing own = issuer();
+        if (own.delegation().current() == null) {
             throw new ApiException(Problem.of(
                     ProblemKind.NOT_AN_ISSUER, "this agent has no valid delegation; `murmur health` shows why"));
         }
-        long nowMillis = System.currentTimeMillis();
         try {
-            JoinTokens.Status added = store.add(token.key().publicKey(), nowMillis + ttl.toMillis(), uses, nowMillis);
+            JoinTokens.Status added = own.tokens().add(token.key().publicKey(), untilMillis, uses, nowMillis);
             if (added == null) {
                 throw new ApiException(Problem.of(
                         ProblemKind.FULL,
                         "an issuer keeps at most " + JoinTokens.TOKENS_MAX + " join tokens, with " + JoinTokens.USES_MAX
                                 + " uses in all; delete one"));
             }
+            own.share();
             return ApiResponse.json(200, JoinTokenDocument.of(added, token.text()))
                     .withHeader("Cache-Control", "no-store");
         } catch (IOException e) {
@@ -112,32 +118,34 @@ record JoinTokenRoutes(Node node, @Nullable JoinTokens tokens, Supplier<@Nullabl
     private ApiResponse list() throws ApiException {
         return ApiResponse.json(
                 200,
-                new JoinTokensDocument(store().list().stream()
+                new JoinTokensDocument(issuer().tokens().list().stream()
                         .map(token -> JoinTokenDocument.of(token, null))
                         .toList()));
     }
 
     private ApiResponse delete(ApiRequest request) throws ApiException {
         String id = new String(request.key(), StandardCharsets.UTF_8);
-        JoinTokens store = store();
+        Issuing own = issuer();
         try {
-            JoinTokens.Status deleted =
-                    id.matches("\\p{XDigit}{16}") ? store.delete(HexFormat.fromHexDigitsToLong(id)) : null;
+            JoinTokens.Status deleted = id.matches("\\p{XDigit}{16}")
+                    ? own.tokens().delete(HexFormat.fromHexDigitsToLong(id), System.currentTimeMillis())
+                    : null;
             if (deleted == null) {
                 throw new ApiException(Problem.notFound("this agent has no join token with that id"));
             }
+            own.share();
             return ApiResponse.json(200, JoinTokenDocument.of(deleted, null));
         } catch (IOException e) {
             throw notSaved(e);
         }
     }
 
-    private JoinTokens store() throws ApiException {
-        if (tokens == null) {
+    private Issuing issuer() throws ApiException {
+        if (issuing == null || !issuing.delegation().isIssuer()) {
             throw new ApiException(Problem.of(
                     ProblemKind.NOT_AN_ISSUER, "this agent is not an issuer: security.delegation is not set"));
         }
-        return tokens;
+        return issuing;
     }
 
     private static ApiException notSaved(IOException cause) {

@@ -1,190 +1,327 @@
 package io.murmur.sidecar.feature.enrol;
 
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.protocol.wire.RecordReader;
-import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import io.murmur.voting.epoch.EpochVoter;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.System.Logger;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An issuer's join tokens. Every change is on disk before its method returns. Thread-safe.
- *
- * <pre>
- * file ID.token   format u8, public key 32 bytes, end u64, uses u32, then the id (u64) of each enrolled agent
- * </pre>
+ * The join tokens that an issuer redeems: its own, and those that other issuers report. Every change is on disk before
+ * its method returns. Thread-safe.
  */
-final class JoinTokens {
+public final class JoinTokens {
+    /** The directory of the tokens within the data directory. */
+    static final String DIRECTORY = "join-tokens";
+
+    /** The limit for the valid tokens from one issuer. */
     static final int TOKENS_MAX = 256;
 
-    /** The limit for all tokens together. Each use takes about 60 bytes of memory. */
+    /** The limit for all tokens, including the deleted and expired ones. */
+    static final int RECORDS_MAX = 1_024;
+
+    /** The limit for an issuer's valid tokens together. Each use takes about 80 bytes of memory. */
     static final int USES_MAX = 100_000;
 
+    /** For this long, an applicant is told that its token has expired, and a clock that is ahead loses no token. */
+    static final long EXPIRED_RETENTION_MILLIS = TimeUnit.DAYS.toMillis(30);
+
+    /** Outlasts the delegation of an issuer that stopped before the deletion, and whose report still counts. */
+    static final long DELETED_RETENTION_MILLIS = TimeUnit.DAYS.toMillis(Delegation.DAYS_MAX + 35);
+
     private static final Logger LOG = System.getLogger("io.murmur.sidecar.enrol.JoinTokens");
-    private static final int FORMAT = 1;
-    private static final int HEADER_BYTES = 1 + EpochVoter.KEY_BYTES + Long.BYTES + Integer.BYTES;
-    private static final String SUFFIX = ".token";
 
     private final Path directory;
-    private final Map<Long, Stored> tokens = new HashMap<>();
+    private final long self;
+    private final Supplier<Bytes> authority;
+    private final Map<Long, StoredToken> tokens = new HashMap<>();
+
+    /** The tokens whose files may come from a backup, until {@link #confirm}. */
+    private final Set<Long> unconfirmed = new HashSet<>();
+
+    /** By token, the agents that issuers report as recent. */
+    private Map<Long, Set<Long>> reported = Map.of();
 
     /**
      * What the issuer knows of a token.
      *
      * @param key verifies the requests that were signed with the token
-     * @param untilMillis its end, exclusive, in milliseconds since 1970
-     * @param uses how many agents it may enrol
-     * @param used how many it has enrolled
+     * @param untilMillis its end, exclusive, in milliseconds since 1970, or {@link TokenTerms#NEVER}
+     * @param uses how many agents it may enrol, or {@link TokenTerms#UNLIMITED}
+     * @param used how many it has enrolled at all issuers; 0 if its uses are unlimited
+     * @param deliversKeys whether its holder may receive the swarm's keys
+     * @param deleted whether it was deleted, or its authority was replaced
      */
-    record Status(long id, Bytes key, long untilMillis, int uses, int used) {}
+    record Status(long id, Bytes key, long untilMillis, int uses, int used, boolean deliversKeys, boolean deleted) {}
 
-    private record Stored(Bytes key, long untilMillis, int uses, Set<Long> agents) {
-        Status status() {
-            return new Status(OwnerKey.idOf(key), key, untilMillis, uses, agents.size());
-        }
-    }
-
-    /** Loads the tokens in a directory, which need not exist. A token whose file is unreadable enrols nobody. */
-    JoinTokens(Path directory) {
+    /**
+     * Loads the tokens in a directory, which need not exist. A token whose files are unreadable enrols nobody.
+     *
+     * @param self the issuer's id
+     * @param authority supplies the public key of the current authority
+     */
+    JoinTokens(Path directory, long self, Supplier<Bytes> authority) {
         this.directory = directory;
+        this.self = self;
+        this.authority = authority;
         if (Files.notExists(directory)) {
             return;
         }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*" + SUFFIX)) {
-            files.forEach(this::load);
-        } catch (IOException | DirectoryIteratorException e) {
+        try (Stream<Path> files = Files.list(directory)) {
+            List<String> names = files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith(StoredToken.SNAPSHOT) || name.endsWith(StoredToken.LOG))
+                    .map(name -> name.substring(0, name.lastIndexOf('.')))
+                    .distinct()
+                    .toList();
+            names.forEach(this::load);
+        } catch (IOException | UncheckedIOException e) {
             LOG.log(Logger.Level.WARNING, "cannot read the join tokens in " + directory + ": " + e);
         }
     }
 
-    private void load(Path file) {
+    /** Gives a token to the issuer that will start in a data directory. Leaves a token that it knows as it is. */
+    public static void install(Path dataDirectory, TokenTerms terms) throws IOException {
+        Path directory = dataDirectory.resolve(DIRECTORY);
+        if (Files.notExists(directory.resolve(Encodings.hex(terms.id()) + StoredToken.SNAPSHOT))) {
+            var _ = StoredToken.create(directory, TokenRecord.of(terms));
+        }
+    }
+
+    private void load(String name) {
         try {
-            byte[] bytes = Files.readAllBytes(file);
-            RecordReader from = new RecordReader(Bytes.of(bytes));
-            from.check(from.u8() == FORMAT);
-            Stored token = new Stored(from.bytes(EpochVoter.KEY_BYTES), from.u64(), from.u32(), new HashSet<>());
-            token.agents.addAll(from.list((bytes.length - HEADER_BYTES) / Long.BYTES, RecordReader::u64));
-            // A crash can leave part of an id. No passport was returned for it, and the next use overwrites it.
-            Bytes _ = from.bytes((bytes.length - HEADER_BYTES) % Long.BYTES);
-            if (!from.isComplete() || !file.equals(file(OwnerKey.idOf(token.key)))) {
-                throw new IOException("it is damaged");
-            }
-            tokens.put(OwnerKey.idOf(token.key), token);
+            StoredToken token = StoredToken.load(directory, name, self, authorityId());
+            tokens.put(token.record().terms().id(), token);
         } catch (IOException e) {
-            LOG.log(Logger.Level.WARNING, "ignored the join token in " + file + ": " + e.getMessage());
+            LOG.log(Logger.Level.WARNING, "ignored the join token " + directory.resolve(name) + ": " + e);
         }
     }
 
-    /** Adds a token, and removes the expired ones. Returns null if that would exceed a limit. */
-    synchronized @Nullable Status add(Bytes key, long untilMillis, int uses, long nowMillis) throws IOException {
-        for (Status token : list()) {
-            if (token.untilMillis <= nowMillis) {
-                var _ = delete(token.id);
+    private long authorityId() {
+        return OwnerKey.idOf(authority.get());
+    }
+
+    /** Neither redeems nor reports the present tokens until {@link #confirm}. */
+    synchronized void distrust() {
+        unconfirmed.addAll(tokens.keySet());
+    }
+
+    synchronized void confirm() {
+        unconfirmed.clear();
+    }
+
+    /** Adds a token that delivers no keys. Returns null if that would exceed a limit. */
+    @Nullable
+    Status add(Bytes key, long untilMillis, int uses, long nowMillis) throws IOException {
+        return add(key, untilMillis, uses, false, nowMillis);
+    }
+
+    /** Adds a token of the current authority. Returns null if that would exceed a limit. */
+    synchronized @Nullable Status add(Bytes key, long untilMillis, int uses, boolean deliversKeys, long nowMillis)
+            throws IOException {
+        TokenTerms terms = new TokenTerms(key, authorityId(), untilMillis, uses, deliversKeys);
+        long allUses = Stream.concat(validFrom(self, nowMillis), Stream.of(terms))
+                .filter(TokenTerms::isLimited)
+                .mapToLong(TokenTerms::uses)
+                .sum();
+        return allUses <= USES_MAX && insert(TokenRecord.of(terms), nowMillis) ? find(terms.id()) : null;
+    }
+
+    private Stream<TokenTerms> validFrom(long source, long nowMillis) {
+        return tokens.values().stream()
+                .map(StoredToken::record)
+                .filter(token -> source(token) == source && !token.isDeleted())
+                .map(TokenRecord::terms)
+                .filter(terms -> nowMillis < terms.untilMillis());
+    }
+
+    private long source(TokenRecord token) {
+        return token.sources().isEmpty() ? self : token.sources().getLast();
+    }
+
+    /** Only an expired token makes room: a deleted one could return. */
+    private boolean insert(TokenRecord token, long nowMillis) throws IOException {
+        if (!token.isDeleted() && validFrom(source(token), nowMillis).count() >= TOKENS_MAX) {
+            return false;
+        }
+        if (tokens.size() >= RECORDS_MAX) {
+            TokenTerms first = tokens.values().stream()
+                    .map(each -> each.record().terms())
+                    .min(Comparator.comparingLong(TokenTerms::untilMillis))
+                    .orElseThrow();
+            if (nowMillis < first.untilMillis()) {
+                return false;
             }
+            tokens.remove(first.id()).erase();
         }
-        if (tokens.size() >= TOKENS_MAX
-                || tokens.values().stream().mapToLong(Stored::uses).sum() + uses > USES_MAX) {
-            return null;
-        }
-        long id = OwnerKey.idOf(key);
-        Files.createDirectories(directory);
-        sync(directory.resolve(".."));
-        Path temporary = directory.resolve("new");
-        Files.write(
-                temporary,
-                new RecordWriter()
-                        .u8(FORMAT)
-                        .bytes(key)
-                        .u64(untilMillis)
-                        .u32(uses)
-                        .toArray(),
-                StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.SYNC);
-        Files.move(temporary, file(id), StandardCopyOption.ATOMIC_MOVE);
-        sync(directory);
-        tokens.put(id, new Stored(key, untilMillis, uses, new HashSet<>()));
-        return find(id);
+        tokens.put(token.terms().id(), StoredToken.create(directory, token));
+        return true;
     }
 
+    /** Returns a token, even a deleted or expired one, or null. */
     synchronized @Nullable Status find(long id) {
-        Stored token = tokens.get(id);
-        return token == null ? null : token.status();
+        StoredToken token = tokens.get(id);
+        return token == null ? null : status(token.record());
     }
 
-    /** Returns all tokens, the first to expire first. */
+    private Status status(TokenRecord token) {
+        TokenTerms terms = token.terms();
+        return new Status(
+                terms.id(),
+                terms.key(),
+                terms.untilMillis(),
+                terms.uses(),
+                token.used(),
+                terms.deliversKeys(),
+                token.isDeleted() || terms.authority() != authorityId());
+    }
+
+    /** Returns the tokens that are not deleted, the first to expire first. */
     synchronized List<Status> list() {
         return tokens.values().stream()
-                .map(Stored::status)
+                .map(token -> status(token.record()))
+                .filter(token -> !token.deleted)
                 .sorted(Comparator.comparingLong(Status::untilMillis))
                 .toList();
     }
 
     /** Deletes a token and returns it, or null if there is none. */
-    synchronized @Nullable Status delete(long id) throws IOException {
-        Status token = find(id);
-        if (token != null) {
-            Files.deleteIfExists(file(id));
-            sync(directory);
-            tokens.remove(id);
+    synchronized @Nullable Status delete(long id, long nowMillis) throws IOException {
+        StoredToken token = tokens.get(id);
+        if (token == null || token.record().isDeleted()) {
+            return null;
         }
-        return token;
+        token.update(token.record().deleted(nowMillis));
+        unconfirmed.remove(id);
+        return find(id);
     }
 
     /** Records that an agent uses a token, or returns why it may not. An agent counts once, however often it retries. */
     synchronized @Nullable Denial use(long id, long agent, long nowMillis) throws IOException {
-        Stored token = tokens.get(id);
+        StoredToken token = tokens.get(id);
         if (token == null) {
             return Denial.UNKNOWN_TOKEN;
         }
-        if (nowMillis >= token.untilMillis) {
+        TokenRecord record = token.record();
+        if (status(record).deleted) {
+            return Denial.DELETED_TOKEN;
+        }
+        if (nowMillis >= record.terms().untilMillis()) {
             return Denial.EXPIRED_TOKEN;
         }
-        if (token.agents.contains(agent)) {
-            return null;
-        }
-        if (token.agents.size() >= token.uses) {
+        boolean counted =
+                token.hasEnrolled(agent) || reported.getOrDefault(id, Set.of()).contains(agent);
+        if (!counted && record.isSpent()) {
             return Denial.EXHAUSTED_TOKEN;
         }
-        try (FileChannel file = FileChannel.open(file(id), StandardOpenOption.WRITE)) {
-            file.position(HEADER_BYTES + (long) token.agents.size() * Long.BYTES);
-            ByteBuffer bytes = ByteBuffer.allocate(Long.BYTES).putLong(0, agent);
-            while (bytes.hasRemaining()) {
-                file.write(bytes);
-            }
-            file.force(true);
+        if (unconfirmed.contains(id)) {
+            return Denial.STARTING;
         }
-        token.agents.add(agent);
+        if (!counted && record.terms().isLimited()) {
+            token.take(self, agent, hasRoomForAgent(nowMillis));
+        }
         return null;
     }
 
-    private Path file(long id) {
-        return directory.resolve(Encodings.hex(id) + SUFFIX);
+    private boolean hasRoomForAgent(long nowMillis) throws IOException {
+        if (logged() >= USES_MAX) {
+            for (StoredToken token : tokens.values()) {
+                if (nowMillis >= token.record().terms().untilMillis()) {
+                    token.dropLog();
+                }
+            }
+        }
+        return logged() < USES_MAX;
     }
 
-    /** Without this, a power failure could bring back a deleted token. Not every system can sync a directory. */
-    private static void sync(Path directory) {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        } catch (IOException unsupported) {
-            return;
+    private int logged() {
+        return tokens.values().stream().mapToInt(StoredToken::logged).sum();
+    }
+
+    /**
+     * Merges what valid issuers report, and drops the tokens that are no longer needed.
+     *
+     * @param reports includes this issuer's own, which are newer than its files after a restore
+     * @param revoked whether the authority has revoked the agent with an id
+     */
+    synchronized void merge(List<TokenReport> reports, LongPredicate revoked, long nowMillis) throws IOException {
+        long current = authorityId();
+        List<TokenReport> accepted = reports.stream()
+                .filter(report -> report.token().terms().authority() == current)
+                // the shortest path makes a token depend on the fewest issuers
+                .sorted(Comparator.comparingInt(
+                        report -> report.token().sources().size()))
+                .toList();
+        Map<Long, Set<Long>> recent = new HashMap<>();
+        for (TokenReport report : accepted) {
+            merge(report, revoked, nowMillis);
+            recent.computeIfAbsent(report.token().terms().id(), _ -> new HashSet<>())
+                    .addAll(report.recent());
         }
+        reported = recent;
+        for (StoredToken token : new ArrayList<>(tokens.values())) {
+            TokenRecord record = token.record();
+            if (!isKept(record, revoked, nowMillis)) {
+                token.erase();
+                tokens.remove(record.terms().id());
+            } else if (record.terms().authority() != current) {
+                token.update(record.deleted(nowMillis));
+            }
+        }
+    }
+
+    private void merge(TokenReport report, LongPredicate revoked, long nowMillis) throws IOException {
+        TokenRecord heard =
+                report.issuer() == self ? report.token() : report.token().via(report.issuer());
+        // A deletion that is dated ahead would be kept for too long.
+        heard = heard.isDeleted() ? heard.deleted(nowMillis) : heard;
+        StoredToken known = tokens.get(heard.terms().id());
+        if (known == null) {
+            if (nowMillis < heard.terms().untilMillis()
+                    && heard.sources().size() <= TokenRecord.SOURCES_MAX
+                    && isKept(heard, revoked, nowMillis)) {
+                var _ = insert(heard, nowMillis);
+            }
+        } else if (known.record().terms().key().equals(heard.terms().key())) {
+            known.update(known.record().merge(heard));
+            // Of two issuers that have counted one agent, the one with the higher id returns the use.
+            if (report.issuer() < self) {
+                for (long agent : report.recent()) {
+                    known.giveBack(self, agent);
+                }
+            }
+        }
+    }
+
+    /** A stolen issuer may have made up a token, so its revocation ends all that came through it. */
+    private static boolean isKept(TokenRecord token, LongPredicate revoked, long nowMillis) {
+        return nowMillis - token.terms().untilMillis() < EXPIRED_RETENTION_MILLIS
+                && nowMillis - token.deletedMillis() < DELETED_RETENTION_MILLIS
+                && token.sources().stream().noneMatch(revoked::test);
+    }
+
+    /** Returns what to publish: the confirmed tokens that have not expired. */
+    synchronized List<TokenReport> reports(long nowMillis) {
+        return tokens.entrySet().stream()
+                .filter(each -> !unconfirmed.contains(each.getKey()))
+                .map(Map.Entry::getValue)
+                .filter(token -> nowMillis < token.record().terms().untilMillis())
+                .map(token -> new TokenReport(self, token.record(), token.recent()))
+                .toList();
     }
 }

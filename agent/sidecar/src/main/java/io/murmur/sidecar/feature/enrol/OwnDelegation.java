@@ -5,34 +5,53 @@ import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.trust.authority.Delegation;
-import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.authority.DelegationFile;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import java.lang.System.Logger;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks this agent's delegation file, which operators replace while the agent runs. An invalid file does not
- * invalidate the delegation that was loaded earlier. One thread polls, and any may read.
+ * Tracks this agent's delegation file, which operators and {@code murmur delegate} replace while the agent runs. An
+ * invalid file does not invalidate the delegation that was loaded earlier. One thread polls, and any may read.
  */
 final class OwnDelegation {
-    /** A week before the alert about passports that end, which every enrolled agent would raise. */
-    private static final Duration WARNING = Duration.ofDays(14);
+    /** A renewal needs the offline key. */
+    static final Duration WARNING = Duration.ofDays(30);
 
     private static final Logger LOG = System.getLogger("io.murmur.sidecar.enrol.OwnDelegation");
 
-    private final Path file;
+    private final List<Path> files;
+    private final boolean configured;
     private final Bytes self;
     private final Trust trust;
     private final Troubles troubles;
-    private volatile @Nullable Delegation loaded;
+    private volatile @Nullable DelegationFile loaded;
+
+    /** Why the last offer could not be saved, or empty. */
+    private String unsaved = "";
 
     OwnDelegation(Path file, Bytes self, Trust trust, Troubles troubles) {
-        this.file = file;
+        this(List.of(file), true, self, trust, troubles);
+    }
+
+    /**
+     * Creates the tracker, without reading a file.
+     *
+     * @param files where the delegation may be. An offer is saved in the first that can be written
+     * @param configured whether the agent is meant to be an issuer, so that a missing file is a trouble
+     */
+    OwnDelegation(List<Path> files, boolean configured, Bytes self, Trust trust, Troubles troubles) {
+        this.files = files;
+        this.configured = configured;
         this.self = self;
         this.trust = trust;
         this.troubles = troubles;
@@ -41,50 +60,119 @@ final class OwnDelegation {
     /** Returns the delegation that is in force, or null. */
     @Nullable
     Delegation current() {
-        Delegation delegation = loaded;
-        return delegation != null && trust.isInForce(delegation) ? delegation : null;
+        DelegationFile file = loaded;
+        return file != null && trust.isInForce(file.delegation()) ? file.delegation() : null;
+    }
+
+    /** Returns whether the agent is or was meant to be an issuer, even if its delegation has ended. */
+    boolean isIssuer() {
+        return configured || loaded != null;
+    }
+
+    /** Returns whether the delegation comes with a permit to change the swarm's keys. */
+    boolean changesKeys() {
+        DelegationFile file = loaded;
+        return file != null && file.permit() != null;
+    }
+
+    /** Saves a delegation that arrived through the swarm, unless it is invalid or a replay of an older one. */
+    void offer(DelegationFile offered) {
+        DelegationFile held = loaded;
+        if (offered.equals(held)
+                || !problem(offered).isEmpty()
+                || (held != null && order().compare(offered, held) <= 0)) {
+            return;
+        }
+        for (Path file : files) {
+            try {
+                offered.write(file);
+                unsaved = "";
+                return;
+            } catch (SwarmFileException e) {
+                unsaved = "cannot save the new delegation: " + e.getMessage();
+            }
+        }
+    }
+
+    /** Any member can publish a delegation without its permit, so the one with the permit wins. */
+    private Comparator<DelegationFile> order() {
+        return Comparator.<DelegationFile, Boolean>comparing(
+                        file -> file.isSignedBy(trust.authority(), trust.signatures()))
+                .thenComparingLong(file -> file.delegation().untilMillis())
+                .thenComparing(file -> file.permit() != null);
     }
 
     /** Reloads the file, and updates the trouble. */
     void poll() {
+        List<Path> present = files.stream().filter(Files::exists).toList();
+        if (!configured && present.isEmpty() && unsaved.isEmpty()) {
+            loaded = null;
+            troubles.clear(Trouble.DELEGATION, "the agent is no longer an issuer");
+            return;
+        }
         if (trust.revoked().test(self)) {
             troubles.raise(Trouble.DELEGATION, "this issuer is revoked: delegate to an agent with a new identity");
             return;
         }
-        String problem = load();
-        if (problem.isEmpty()) {
-            troubles.clear(Trouble.DELEGATION, file + " is valid again");
+        String problem = load(present.isEmpty() ? files.subList(0, 1) : present);
+        if (!unsaved.isEmpty()) {
+            troubles.raise(Trouble.DELEGATION, unsaved);
+            unsaved = "";
+        } else if (problem.isEmpty()) {
+            troubles.clear(Trouble.DELEGATION, "the delegation is valid again");
+        } else if (loaded != null && current() != null) {
+            troubles.raise(Trouble.DELEGATION, problem + "; run `murmur delegate --key authority.key` at any agent");
         } else {
             troubles.raise(
                     Trouble.DELEGATION,
-                    problem + "; run `murmur ca delegate` on this agent's request, and install the delegation there");
+                    problem + "; run `murmur delegate --key authority.key --member self` at this agent");
         }
     }
 
-    /** Returns what is wrong, or an empty string. */
-    private String load() {
-        Delegation delegation;
-        try {
-            delegation = SwarmFile.DELEGATION.read(file);
-        } catch (SwarmFileException e) {
-            return String.valueOf(e.getMessage());
+    /** Loads the best of some files. Returns what is wrong, or an empty string. */
+    private String load(List<Path> candidates) {
+        List<DelegationFile> valid = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
+        for (Path file : candidates) {
+            try {
+                DelegationFile read = DelegationFile.read(file);
+                String problem = problem(read);
+                if (problem.isEmpty()) {
+                    valid.add(read);
+                } else {
+                    problems.add(file + problem);
+                }
+            } catch (SwarmFileException e) {
+                problems.add(String.valueOf(e.getMessage()));
+            }
         }
-        if (!trust.isSigned(delegation)) {
-            return file + " is not signed by the key in security.authority";
+        if (valid.isEmpty()) {
+            return problems.getFirst();
         }
-        if (!delegation.issuer().equals(self)) {
-            return file + " is for another agent, " + Encodings.hex(OwnerKey.idOf(delegation.issuer()));
-        }
-        Instant end = Instant.ofEpochMilli(delegation.untilMillis()).truncatedTo(ChronoUnit.SECONDS);
-        if (!trust.isInForce(delegation)) {
-            return file + " expired at " + end;
-        }
-        if (!delegation.equals(loaded)) {
-            loaded = delegation;
+        DelegationFile best = valid.stream().max(order()).orElseThrow();
+        Instant end = end(best.delegation());
+        if (!best.equals(loaded)) {
+            loaded = best;
             LOG.log(Logger.Level.INFO, "the agent may issue passports until " + end);
         }
         return trust.clock().instant().plus(WARNING).isAfter(end)
-                ? file + " expires at " + end + ", and so do the passports that this agent issues"
+                ? "the delegation expires at " + end + ", and so do the passports that this agent issues"
                 : "";
+    }
+
+    /** Returns the end of a sentence that says why this agent cannot use a delegation, or an empty string. */
+    private String problem(DelegationFile file) {
+        Delegation delegation = file.delegation();
+        if (!trust.authorities().anySigned(key -> file.isSignedBy(key, trust.signatures()))) {
+            return " is not signed by the key in security.authority";
+        }
+        if (!delegation.issuer().equals(self)) {
+            return " is for another agent, " + Encodings.hex(OwnerKey.idOf(delegation.issuer()));
+        }
+        return trust.isInForce(delegation) ? "" : " expired at " + end(delegation);
+    }
+
+    private static Instant end(Delegation delegation) {
+        return Instant.ofEpochMilli(delegation.untilMillis()).truncatedTo(ChronoUnit.SECONDS);
     }
 }

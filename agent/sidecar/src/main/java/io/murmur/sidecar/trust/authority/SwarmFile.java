@@ -276,7 +276,7 @@ public final class SwarmFile<T> {
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
                 }
                 : new FileAttribute<?>[0];
-        write(file, content, attributes);
+        write(file, text(content), attributes);
     }
 
     /**
@@ -285,11 +285,16 @@ public final class SwarmFile<T> {
      * @throws FileAlreadyExistsException if the file exists; it is left unchanged
      */
     public void create(Path file, T content) throws FileAlreadyExistsException, SwarmFileException {
-        write(file, content);
+        write(file, text(content));
     }
 
     /** Creates or atomically replaces a file. */
     public void replace(Path file, T content) throws SwarmFileException {
+        replaceText(file, text(content));
+    }
+
+    /** Creates or atomically replaces a file of several blocks. */
+    static void replaceText(Path file, String content) throws SwarmFileException {
         try {
             Path temporary = file.resolveSibling(file.getFileName() + ".new");
             Files.deleteIfExists(temporary);
@@ -300,7 +305,7 @@ public final class SwarmFile<T> {
         }
     }
 
-    private void write(Path file, T content, FileAttribute<?>... attributes)
+    private static void write(Path file, String content, FileAttribute<?>... attributes)
             throws FileAlreadyExistsException, SwarmFileException {
         try {
             Path directory = file.toAbsolutePath().getParent();
@@ -316,8 +321,8 @@ public final class SwarmFile<T> {
         }
     }
 
-    private void fill(Path file, T content) throws IOException {
-        ByteBuffer text = ByteBuffer.wrap(text(content).getBytes(StandardCharsets.UTF_8));
+    private static void fill(Path file, String content) throws IOException {
+        ByteBuffer text = ByteBuffer.wrap(content.getBytes(StandardCharsets.UTF_8));
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             while (text.hasRemaining()) {
                 channel.write(text);

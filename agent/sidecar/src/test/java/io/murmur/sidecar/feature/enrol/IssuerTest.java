@@ -98,10 +98,10 @@ class IssuerTest {
         JoinToken deleted = issuer.invite(1);
         JoinToken damaged = issuer.invite(1);
         JoinToken expired = issuer.invite(1);
-        assertNotNull(issuer.tokens.delete(deleted.id()));
+        assertNotNull(issuer.tokens.delete(deleted.id(), world.clock.millis()));
         Files.write(file(damaged), Arrays.copyOf(Files.readAllBytes(file(damaged)), 20));
         issuer.restart();
-        assertEquals(Denial.UNKNOWN_TOKEN, denied(issuer.enrol(agent, deleted)));
+        assertEquals(Denial.DELETED_TOKEN, denied(issuer.enrol(agent, deleted)));
         assertEquals(Denial.UNKNOWN_TOKEN, denied(issuer.enrol(agent, damaged)));
         world.advanceDays(1);
         assertEquals(Denial.EXPIRED_TOKEN, denied(issuer.enrol(agent, expired)));
@@ -148,9 +148,7 @@ class IssuerTest {
         world.advanceDays(1);
         JoinToken next = issuer.invite(1);
         issuer.restart();
-        assertEquals(
-                List.of(next.id()),
-                issuer.tokens.list().stream().map(JoinTokens.Status::id).toList());
+        assertEquals(next.id(), issuer.tokens.list().getLast().id());
     }
 
     @Test

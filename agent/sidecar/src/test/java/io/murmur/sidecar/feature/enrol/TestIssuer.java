@@ -67,7 +67,7 @@ final class TestIssuer {
         tokenDirectory = own.resolve("join-tokens");
         delegationFile = own.resolve("issuer.delegation");
         delegation = new OwnDelegation(delegationFile, key.publicKey(), world.trust, troubles);
-        tokens = new JoinTokens(tokenDirectory);
+        tokens = new JoinTokens(tokenDirectory, key.id(), world.trust::authority);
         issuer = new Issuer(key, delegation, tokens, world.trust, refusals::add);
         delegate("fleet", 365);
     }
@@ -85,7 +85,7 @@ final class TestIssuer {
     }
 
     void restart() {
-        tokens = new JoinTokens(tokenDirectory);
+        tokens = new JoinTokens(tokenDirectory, key.id(), world.trust::authority);
         issuer = new Issuer(key, delegation, tokens, world.trust, refusals::add);
     }
 

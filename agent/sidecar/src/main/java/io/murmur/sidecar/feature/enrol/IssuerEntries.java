@@ -1,0 +1,51 @@
+package io.murmur.sidecar.feature.enrol;
+
+import io.murmur.protocol.host.Event;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.OwnedName;
+import io.murmur.protocol.state.Scope;
+import io.murmur.sidecar.api.Feature;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.node.Observer;
+import io.murmur.sidecar.host.node.View;
+import io.murmur.sidecar.host.publish.PublishedIndex;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
+
+/** Finds the entries about issuers without a scan of the state. Holds only their keys. Thread-safe. */
+public final class IssuerEntries implements Observer {
+    static final String LISTING = OwnedName.RESERVED + "issuer";
+    static final String TOKEN = OwnedName.RESERVED + "join-token/";
+    static final String OFFER = OwnedName.RESERVED + "delegation/";
+
+    private static final int SWEEP_SECONDS = 60;
+
+    private final PublishedIndex<Hash> index = new PublishedIndex<>(
+            name -> name.equals(LISTING) || name.startsWith(TOKEN) || name.startsWith(OFFER),
+            (_, entry) -> entry.key(),
+            (_, _, _) -> {});
+
+    @Override
+    public void event(Event event) {
+        index.event(event);
+    }
+
+    @Override
+    public void viewPublished() {
+        index.viewPublished();
+    }
+
+    /** Adds the entries that the agent loaded from disk. Returns the feature that drops expired ones. */
+    public Feature start(Node node) {
+        index.restore(node.view().state());
+        return Feature.every(SWEEP_SECONDS, () -> index.sweep(() -> node.view().state()));
+    }
+
+    /** Returns the visible entries of some owners whose names start with a prefix. */
+    Stream<Entry> find(View view, String prefix, LongPredicate owners) {
+        return index.items()
+                .filter(item -> item.name().startsWith(prefix) && owners.test(item.owner()))
+                .flatMap(item -> Stream.ofNullable(view.find(Scope.SWARM, item.key())));
+    }
+}

@@ -1,0 +1,89 @@
+package io.murmur.sidecar.feature.enrol;
+
+import io.murmur.config.Config;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.trust.authority.Delegation;
+import io.murmur.sidecar.trust.authority.DelegationFile;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.nio.file.Path;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
+
+/** What an agent needs to be an issuer. Every agent with a passport file has it, because it may get a delegation. */
+final class Issuing {
+    private static final Logger LOG = System.getLogger("io.murmur.sidecar.enrol.Issuing");
+
+    private final Node node;
+    private final IssuerEntries entries;
+    private final OwnDelegation delegation;
+    private final IssuerDirectory directory;
+    private final JoinTokens tokens;
+    private final TokenSharing sharing;
+    private boolean failing;
+
+    /** Loads the delegation and the tokens. {@code revoked} takes an agent's id. */
+    Issuing(Node node, Trust trust, IssuerEntries entries, LongPredicate revoked) {
+        Config config = node.config();
+        this.node = node;
+        this.entries = entries;
+        delegation = new OwnDelegation(
+                DelegationFile.paths(config),
+                !config.security().delegation().isEmpty(),
+                node.publicKey(),
+                trust,
+                node.troubles());
+        directory = new IssuerDirectory(node, trust, entries);
+        tokens = new JoinTokens(
+                Path.of(config.store().dataDir(), JoinTokens.DIRECTORY),
+                node.self().id(),
+                trust::authority);
+        sharing = new TokenSharing(node, tokens, entries, directory, revoked);
+        delegation.poll();
+    }
+
+    OwnDelegation delegation() {
+        return delegation;
+    }
+
+    IssuerDirectory directory() {
+        return directory;
+    }
+
+    JoinTokens tokens() {
+        return tokens;
+    }
+
+    /** Follows the delegation, and shares the tokens. Blocks. Call it once a second, on one thread. */
+    void tick() {
+        entries.find(
+                        node.view(),
+                        IssuerEntries.OFFER + Encodings.hex(node.self().id()),
+                        _ -> true)
+                .flatMap(entry -> Stream.ofNullable(DelegationFile.decode(Bytes.of(entry.value()))))
+                .distinct()
+                .forEach(delegation::offer);
+        delegation.poll();
+        directory.publish(delegation.current());
+        share();
+    }
+
+    /** Exchanges the tokens with the other issuers now. */
+    synchronized void share() {
+        Delegation current = delegation.current();
+        if (current == null) {
+            return;
+        }
+        try {
+            sharing.exchange(current);
+            failing = false;
+        } catch (IOException e) {
+            LOG.log(
+                    failing ? Logger.Level.DEBUG : Logger.Level.ERROR,
+                    "cannot save what other issuers report of the join tokens: " + e);
+            failing = true;
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.murmur.sidecar.feature.enrol;
+
+import io.murmur.protocol.agent.EntryDraft;
+import io.murmur.protocol.agent.Outcome;
+import io.murmur.protocol.expiry.Lifetime;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.OwnedName;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.node.View;
+import io.murmur.sidecar.host.publish.PublishedIndex;
+import io.murmur.sidecar.trust.authority.Delegation;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Exchanges an issuer's join tokens with the other issuers of its principal, through owned entries. Thread-safe. */
+final class TokenSharing {
+    /** How long an issuer that starts waits to hear the swarm. Shorter than the patience of {@code murmur join}. */
+    private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(20);
+
+    private static final int WRITES_MAX = 64;
+
+    private final Node node;
+    private final JoinTokens tokens;
+    private final IssuerEntries entries;
+    private final IssuerDirectory directory;
+    private final LongPredicate revoked;
+    private final long startNanos;
+    private final List<CompletableFuture<Outcome>> writes = new ArrayList<>();
+
+    private boolean waiting;
+    private long firstPeerMillis = Long.MAX_VALUE;
+
+    TokenSharing(
+            Node node, JoinTokens tokens, IssuerEntries entries, IssuerDirectory directory, LongPredicate revoked) {
+        this.node = node;
+        this.tokens = tokens;
+        this.entries = entries;
+        this.directory = directory;
+        this.revoked = revoked;
+        this.startNanos = node.nowNanos();
+        // Only at the first start of a swarm's first agent can nobody know more.
+        waiting = !node.config().agent().join().isEmpty()
+                || entries.find(node.view(), IssuerEntries.LISTING, this::isSelf)
+                        .findAny()
+                        .isPresent();
+        if (waiting) {
+            tokens.distrust();
+        }
+    }
+
+    private boolean isSelf(long id) {
+        return id == node.self().id();
+    }
+
+    /** Merges the reports of the valid issuers, and publishes what this one's entries lack. */
+    synchronized void exchange(Delegation own) throws IOException {
+        View view = node.view();
+        long nowMillis = System.currentTimeMillis();
+        Map<String, Entry> published = new HashMap<>();
+        entries.find(view, IssuerEntries.TOKEN, this::isSelf)
+                .forEach(entry -> published.put(PublishedIndex.name(entry.keyBytes()), entry));
+        Stream<Entry> others = directory.of(own.principal()).stream()
+                .filter(issuer -> !isSelf(issuer.id()))
+                .flatMap(issuer -> entries.find(view, IssuerEntries.TOKEN, owner -> owner == issuer.id())
+                        .limit(JoinTokens.RECORDS_MAX));
+        tokens.merge(
+                Stream.concat(published.values().stream(), others)
+                        .flatMap(entry -> Stream.ofNullable(TokenReport.read(entry.owner(), Bytes.of(entry.value()))))
+                        .toList(),
+                revoked,
+                nowMillis);
+        if (waiting && (hasHeard(view, nowMillis) || node.nowNanos() - startNanos >= WAIT_NANOS)) {
+            waiting = false;
+            tokens.confirm();
+        }
+        writes.removeIf(CompletableFuture::isDone);
+        publish(published, nowMillis);
+    }
+
+    /** An agent that starts alone counts as synchronised, so its state must match a peer's after it has one. */
+    private boolean hasHeard(View view, long nowMillis) {
+        if (view.roster().live() > 1) {
+            firstPeerMillis = Math.min(firstPeerMillis, nowMillis);
+        }
+        return view.synchronised() && view.history().endMillis() >= firstPeerMillis;
+    }
+
+    private void publish(Map<String, Entry> published, long nowMillis) {
+        for (TokenReport report : tokens.reports(nowMillis)) {
+            TokenTerms terms = report.token().terms();
+            String name = IssuerEntries.TOKEN + Encodings.hex(terms.id());
+            Entry merged = published.remove(name);
+            Bytes value = report.encode();
+            if (writes.size() < WRITES_MAX && (merged == null || !value.equals(Bytes.of(merged.value())))) {
+                // The entries of an issuer that is gone expire. One that runs writes them again.
+                long millis = Math.clamp(
+                        terms.untilMillis() - nowMillis, Lifetime.MILLIS_MIN, JoinTokens.DELETED_RETENTION_MILLIS);
+                write(name, new EntryDraft.Value(value), new Lifetime(millis, false), merged);
+            }
+        }
+        if (!waiting) {
+            published.values().stream()
+                    .limit(Math.max(0, WRITES_MAX - writes.size()))
+                    .forEach(entry -> writes.add(node.writes().delete(entry.keyBytes(), Scope.SWARM, entry::equals)));
+        }
+    }
+
+    /** After a restore, a newer entry of this issuer may arrive at any time. It must be merged, not overwritten. */
+    private void write(String name, EntryDraft.Value value, Lifetime lifetime, @Nullable Entry merged) {
+        byte[] key = OwnedName.of(List.of(node.writer()), name.getBytes(StandardCharsets.UTF_8))
+                .key();
+        EntryDraft draft = new EntryDraft(Bytes.of(key), value, Scope.SWARM, lifetime);
+        writes.add(node.writes().write(draft, held -> Objects.equals(held, merged)));
+    }
+}
