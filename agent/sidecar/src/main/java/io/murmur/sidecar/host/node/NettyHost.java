@@ -108,7 +108,11 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         this.writes = new WriteQueue(config.api().writeWait().nanos());
         this.plain = new byte[Envelope.STAMP_BYTES + mtu - Envelope.OVERHEAD_BYTES];
         this.channel = new SecureChannel(
-                config, new SecureChannel.Keys(keyring, owner, admission), clock, this::transmit, observer);
+                config,
+                new SecureChannel.Keys(keyring, owner, admission),
+                new SecureChannel.Clocks(clock, clock::jumps),
+                this::transmit,
+                observer);
         this.timers = new LoopTimers(loop, clock, this::fire, this::afterInput);
         this.lag = new InputLag(loop);
         this.time = new Timekeeper(clock, timers::wake);

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.os.transport;
 
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,9 @@ public final class WallClock implements LongSupplier {
     /** Readings within this time count as simultaneous. */
     private static final long SIMULTANEOUS_NANOS = 2 * NANOS_PER_MILLI;
 
+    /** A smaller suspend or step is a routine correction, and no {@linkplain #jumps jump}. */
+    private static final long JUMP_NANOS_MIN = 500 * NANOS_PER_MILLI;
+
     private static final int ATTEMPTS = 5;
 
     private final MachineClocks clocks;
@@ -31,6 +35,7 @@ public final class WallClock implements LongSupplier {
 
     private final boolean hasUptime;
     private volatile Offsets offsets;
+    private final AtomicLong jumps = new AtomicLong();
     /** Uptime minus monotonic time, which grows with every suspend. */
     private long uptimeAheadNanos;
 
@@ -71,6 +76,11 @@ public final class WallClock implements LongSupplier {
         return offsets;
     }
 
+    /** Returns the number of suspends and wall-clock steps of at least 0.5 s, as of the last reading. */
+    public long jumps() {
+        return jumps.get();
+    }
+
     /** Compares all three clocks, updates the offsets and returns the agent's time. Costlier than a normal reading. */
     public synchronized long resync() {
         Reading now = read();
@@ -83,6 +93,9 @@ public final class WallClock implements LongSupplier {
             sleptNanos = 0;
         }
         uptimeAheadNanos += sleptNanos;
+        if (Math.max(sleptNanos, Math.abs(wallMovedNanos)) >= JUMP_NANOS_MIN) {
+            jumps.incrementAndGet();
+        }
         if (sleptNanos > 0 || Math.abs(wallMovedNanos) >= TOLERANCE_NANOS) {
             offsets = new Offsets(before.sleptNanos + sleptNanos, before.wallAheadNanos + wallMovedNanos - sleptNanos);
         }

@@ -57,6 +57,7 @@ final class Cookies {
         long nanos = fields.getLong();
         Address address = new Address(fields.getLong(), fields.getLong(), Short.toUnsignedInt(fields.getShort()));
         boolean authentic = MessageDigest.isEqual(issue(address, nanos).toArray(), fields.array());
-        return authentic && nowNanos - nanos <= LIFETIME_NANOS ? new Issued(address, nanos) : null;
+        // a cookie from the future was issued after the snapshot from which this process was restored
+        return authentic && nanos <= nowNanos && nowNanos - nanos <= LIFETIME_NANOS ? new Issued(address, nanos) : null;
     }
 }

@@ -26,12 +26,14 @@ final class Greeter {
     private final KeyAgreement own;
     private final Admission admission;
     private final PairTable table;
-    private final Cookies cookies;
+    private final SecureRandom random;
     private final Output output;
     private final SourceLimit hellos = new SourceLimit(HELLOS_PER_SOURCE, HELLOS);
     private final SourceLimit inbound = new SourceLimit(AGREEMENTS_PER_SOURCE, AGREEMENTS);
     /** A separate allowance, so that a flood of greetings cannot keep this agent from reaching others. */
     private final SourceLimit outbound = new SourceLimit(AGREEMENTS_PER_SOURCE, AGREEMENTS);
+
+    private Cookies cookies;
 
     /** The effects of a handshake. */
     interface Output {
@@ -50,8 +52,14 @@ final class Greeter {
         this.own = new KeyAgreement(owner);
         this.admission = admission;
         this.table = table;
+        this.random = random;
         this.cookies = new Cookies(random);
         this.output = output;
+    }
+
+    /** Invalidates all cookies, so that no recorded greeting yields a pair key again. */
+    void renew() {
+        cookies = new Cookies(random);
     }
 
     Greeting.Hello hello(Address to, boolean required, long nowNanos) {

@@ -17,6 +17,7 @@ sealed interface Greeting {
     int CONFIRM = 4;
     int DENIAL = 5;
     int RESET = 6;
+    int REPLAY = 7;
 
     /** Returns the kind and the fields. */
     Bytes encode();
@@ -67,6 +68,21 @@ sealed interface Greeting {
         }
     }
 
+    /** Responds to a replay with the highest counter received in its session. Only the sender can tell if it is behind. */
+    record Replay(long session, long highest) implements Greeting {
+        private static final int BYTES = Long.BYTES + Integer.BYTES;
+
+        @Override
+        public Bytes encode() {
+            return join(
+                    REPLAY,
+                    Bytes.of(ByteBuffer.allocate(BYTES)
+                            .putLong(session)
+                            .putInt((int) highest)
+                            .array()));
+        }
+    }
+
     /** Returns the greeting with a kind and these fields, or null if there is none. */
     static @Nullable Greeting decode(int kind, Bytes body) {
         return switch (kind) {
@@ -78,6 +94,7 @@ sealed interface Greeting {
                 body.length() == Long.BYTES
                         ? new Reset(ByteBuffer.wrap(body.toArray()).getLong())
                         : null;
+            case REPLAY -> body.length() == Replay.BYTES ? replay(ByteBuffer.wrap(body.toArray())) : null;
             default -> null;
         };
     }
@@ -102,6 +119,10 @@ sealed interface Greeting {
         return sender == null
                 ? null
                 : new Confirm(cookie(body, 0), cookie(body, 1), body.part(proofAt, PairKey.PROOF_BYTES), sender);
+    }
+
+    private static Replay replay(ByteBuffer body) {
+        return new Replay(body.getLong(), Integer.toUnsignedLong(body.getInt()));
     }
 
     private static Bytes cookie(Bytes body, int index) {

@@ -154,6 +154,12 @@ final class PairTable {
         return session != null && pair != null && pair.key().equals(session.key) ? session.address : null;
     }
 
+    /** Returns whether the agent currently sends in a session, and has not reached a counter. */
+    boolean hasYetToSend(long outgoingSession, long counter) {
+        PairKey key = find(PairKey.reverse(outgoingSession));
+        return key != null && destination(outgoingSession) != null && !key.hasSent(counter);
+    }
+
     void evictIf(Predicate<Credentials> evicted) {
         for (Pair pair : pairs.values()) {
             if (pair.sessions.stream().anyMatch(session -> evicted.test(session.peer))) {

@@ -9,6 +9,7 @@ import io.murmur.protocol.wire.DatagramPeek;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.trust.pair.SourceLimit.Rate;
 import io.murmur.sidecar.trust.security.Envelope;
+import io.murmur.sidecar.trust.security.FreshRandom;
 import io.murmur.sidecar.trust.security.Keyring;
 import io.murmur.sidecar.trust.security.OpenResult;
 import io.murmur.sidecar.trust.security.OwnerKey;
@@ -45,9 +46,11 @@ public final class SecureChannel {
     private final Transmitter transmitter;
     private final Greeter greeter;
     private final Backlog backlog;
+    private final SnapshotWatch snapshots;
     private final LongFunction<@Nullable PairKey> pairKeys;
     private final RecentProbes probes = new RecentProbes();
     private final SourceLimit resets = new SourceLimit(new Rate(20, 4), new Rate(2_000, 1_024));
+    private final SourceLimit replays = new SourceLimit(new Rate(1, 2), new Rate(200, 128));
     private final SourceLimit prompts = new SourceLimit(new Rate(10, 1), new Rate(2_000, 1_024));
     private final Map<Integer, HostChannel.Listener> listeners = new HashMap<>();
 
@@ -61,14 +64,23 @@ public final class SecureChannel {
     /** The agent's keys, and its policy for those of others. */
     public record Keys(Keyring keyring, OwnerKey owner, Admission admission) {}
 
-    /** Creates a channel without any pair key. The clock is monotonic, in nanoseconds. */
-    public SecureChannel(Config config, Keys keys, LongSupplier clock, Socket socket, ChannelObserver observer) {
+    /**
+     * The agent's time.
+     *
+     * @param nanos a monotonic clock
+     * @param jumps counts the suspends and wall-clock steps that readings of {@code nanos} have detected
+     */
+    public record Clocks(LongSupplier nanos, LongSupplier jumps) {}
+
+    /** Creates a channel without any pair key. */
+    public SecureChannel(Config config, Keys keys, Clocks clocks, Socket socket, ChannelObserver observer) {
         int sendersMax = config.security().sendersMax();
         int mtu = config.transport().mtu().intBytes();
-        SecureRandom random = new SecureRandom();
+        SecureRandom random = new FreshRandom();
         this.required = config.security().envelopeMin() == Envelope.PAIRED;
         this.admission = keys.admission;
-        this.clock = clock;
+        this.clock = clocks.nanos;
+        this.snapshots = new SnapshotWatch(clocks.jumps, clock.getAsLong());
         this.observer = observer;
         Envelope.Settings settings = new Envelope.Settings(mtu, sendersMax);
         this.envelope = new Envelope(keys.keyring, settings, random, System::currentTimeMillis);
@@ -100,7 +112,8 @@ public final class SecureChannel {
         if (!admission.sends()) {
             return;
         }
-        long now = clock.getAsLong();
+        long now = checkedNow();
+        snapshots.onSend(now);
         if (trySend(to, bytes, offset, length, now)) {
             if (DatagramPeek.isProbe(bytes, offset, length)) {
                 probes.add(to, Bytes.copyOf(bytes, offset, length), now);
@@ -108,6 +121,17 @@ public final class SecureChannel {
         } else if (backlog.add(to, Bytes.copyOf(bytes, offset, length), now)) {
             greet(to, now);
         }
+    }
+
+    /** Returns the time, after starting new sessions if the agent may have been restored from a snapshot. */
+    private long checkedNow() {
+        long now = clock.getAsLong();
+        if (snapshots.takeRenewal(now)) {
+            envelope.renew();
+            table.suspendAll();
+            greeter.renew();
+        }
+        return now;
     }
 
     private boolean trySend(Address to, byte[] bytes, int offset, int length, long now) {
@@ -139,6 +163,7 @@ public final class SecureChannel {
         Address from = Addresses.of(source);
         OpenResult result = envelope.open(bytes, offset, length, pairKeys);
         if (result == OpenResult.OPENED) {
+            snapshots.onReceived();
             result = accept(from, source, length);
         } else if (result == OpenResult.UNPAIRED) {
             if (length >= HELLO_BYTES && resets.tryAcquire(from, clock.getAsLong())) {
@@ -146,6 +171,9 @@ public final class SecureChannel {
             }
         } else if (peers.isNonMember(from)) {
             observer.openFailed(result, source);
+        }
+        if (result == OpenResult.REPLAYED) {
+            onReplayed(from, length);
         }
         observer.received(result, length);
         return result == OpenResult.OPENED && envelope.version() != Envelope.HOST_MESSAGE;
@@ -169,13 +197,20 @@ public final class SecureChannel {
                 return OpenResult.FORGED;
             }
         } else if (required) {
-            onUnpairedMember(from, source, sealedLength, clock.getAsLong());
+            onUnpairedMember(from, source, sealedLength, checkedNow());
             return OpenResult.OTHER_VERSION;
         } else {
             table.suspend(from); // the peer no longer requires a pair key
         }
         peers.at(from).recordKey(envelope.keyId());
         return OpenResult.OPENED;
+    }
+
+    /** A repetition of the latest datagram gets no report, because that is what networks duplicate. */
+    private void onReplayed(Address from, int sealedLength) {
+        if (envelope.highest() >= 0 && sealedLength >= HELLO_BYTES && replays.tryAcquire(from, clock.getAsLong())) {
+            transmitter.reply(from, new Greeting.Replay(envelope.session(), envelope.highest()));
+        }
     }
 
     private void onUnpairedMember(Address from, InetSocketAddress source, int sealedLength, long now) {
@@ -201,13 +236,14 @@ public final class SecureChannel {
             listener.received(from, body);
             return;
         }
-        long now = clock.getAsLong();
+        long now = checkedNow();
         switch (Greeting.decode(kind, body)) {
             case Greeting.Hello hello -> onHello(from, hello, now);
             case Greeting.Response response -> greeter.onResponse(response, now);
             case Greeting.Confirm confirm -> greeter.onConfirm(confirm, now);
             case Greeting.Denial denial -> greeter.onDenial(denial, now);
             case Greeting.Reset reset -> onReset(reset.session(), now);
+            case Greeting.Replay replay -> onReplay(replay);
             case null -> refuse(Refused.UNKNOWN, Refusal.GREETING);
         }
     }
@@ -236,6 +272,14 @@ public final class SecureChannel {
             sendAll(to, probes.resend(to, now), now);
         } else if (backlog.await(to, now)) {
             greet(to, now);
+        }
+    }
+
+    /** Whoever replays this agent's datagrams makes a peer report only counters that the agent has passed. */
+    private void onReplay(Greeting.Replay replay) {
+        if (envelope.hasYetToSend(replay.session(), replay.highest())
+                || table.hasYetToSend(replay.session(), replay.highest())) {
+            snapshots.onRewound();
         }
     }
 

@@ -3,6 +3,7 @@ package io.murmur.sidecar.trust.security;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,7 @@ public final class Envelope {
     private int version;
     private int keyIndex;
     private long session;
+    private long highest;
     private int length;
     private long sentMillis;
 
@@ -83,6 +85,16 @@ public final class Envelope {
         two.keyring(keyring);
         three.keyring(keyring);
         hostMessages.keyring(keyring);
+    }
+
+    /** Starts a new session of version 2. */
+    public void renew() {
+        two.renew();
+    }
+
+    /** Returns whether this agent sends in a {@link #session} of version 2, and has not reached a counter. */
+    public boolean hasYetToSend(long ownSession, long counter) {
+        return two.hasYetToSend(ownSession, counter);
     }
 
     /**
@@ -159,11 +171,20 @@ public final class Envelope {
             return OpenResult.OTHER_KEY;
         }
         keyIndex = index;
+        session = VersionThree.session(bytes, offset);
         OpenResult result = decrypt(wireVersion, bytes, offset, sealedLength, pairs);
         if (result == OpenResult.OPENED) {
             version = wireVersion;
             length = sealedLength - OVERHEAD_BYTES;
             sentMillis = (long) Gcm.LONGS.get(plain, 0) & MILLIS_MAX;
+        } else if (result == OpenResult.REPLAYED) {
+            long seen = switch (wireVersion) {
+                case 2 -> two.highest(keys.get(index), bytes, offset);
+                case PAIRED ->
+                    Objects.requireNonNull(pairs.apply(session)).window.highest();
+                default -> -1;
+            };
+            highest = seen > VersionTwo.counter(bytes, offset) ? seen : -1;
         }
         return result;
     }
@@ -176,7 +197,6 @@ public final class Envelope {
                 case 2 -> two.open(key, bytes, offset, sealedLength, plain);
                 case HOST_MESSAGE -> hostMessages.open(key, bytes, offset, sealedLength, plain);
                 default -> {
-                    session = VersionThree.session(bytes, offset);
                     PairKey pair = pairs.apply(session);
                     yield pair == null
                             ? OpenResult.UNPAIRED
@@ -208,9 +228,14 @@ public final class Envelope {
         return keyIndex;
     }
 
-    /** Returns the session that the last opened or unpaired datagram of version 3 names. */
+    /** Returns the session that the last datagram names. In version 2, that is the second half of its salt. */
     public long session() {
         return session;
+    }
+
+    /** Returns the highest counter received in the session of the last replay, or -1 if none is above its own. */
+    public long highest() {
+        return highest;
     }
 
     public int keyCount() {

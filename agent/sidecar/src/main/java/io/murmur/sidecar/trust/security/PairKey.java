@@ -127,6 +127,11 @@ public final class PairKey {
         return counter >= DATAGRAMS_MAX;
     }
 
+    /** Returns whether a datagram with this counter has been sent. */
+    public boolean hasSent(long count) {
+        return count < counter;
+    }
+
     int nextCounter() {
         if (counter > Gcm.COUNTER_MAX) {
             throw new IllegalStateException("an exhausted session would repeat a nonce");

@@ -30,6 +30,11 @@ final class ReplayWindow {
         seen[word(counter)] |= bit(counter);
     }
 
+    /** Returns the highest counter seen, or -1. */
+    long highest() {
+        return highest;
+    }
+
     private static int word(long counter) {
         return (int) (counter / Long.SIZE % (WIDTH / Long.SIZE));
     }

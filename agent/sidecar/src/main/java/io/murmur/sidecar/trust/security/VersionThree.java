@@ -56,7 +56,7 @@ final class VersionThree {
     /** Decrypts a datagram of the pair's incoming session into {@code plain}, stamp first. */
     OpenResult open(PairKey pair, Keyring.Key key, byte[] bytes, int offset, int length, byte[] plain)
             throws GeneralSecurityException {
-        long count = (int) Gcm.INTS.get(bytes, offset + COUNTER_AT) & Gcm.COUNTER_MAX;
+        long count = VersionTwo.counter(bytes, offset);
         if ((long) Gcm.LONGS.get(bytes, offset + SENDER_AT) != pair.peer()) {
             return OpenResult.FORGED;
         }

@@ -86,6 +86,34 @@ final class VersionTwo {
         keyring.keys().forEach(key -> own.put(key, new OwnSession()));
     }
 
+    /** Starts a new session under each key. */
+    void renew() {
+        own.replaceAll((_, _) -> new OwnSession());
+    }
+
+    /** Returns whether a current session of this agent has a salt that ends so, and has yet to send a counter. */
+    boolean hasYetToSend(long saltLow, long count) {
+        return own.values().stream()
+                .anyMatch(session ->
+                        (long) Gcm.LONGS.get(session.salt, Long.BYTES) == saltLow && count >= session.counter);
+    }
+
+    /** Returns the highest counter received in the session of a datagram that was just refused as a replay. */
+    long highest(Keyring.Key key, byte[] bytes, int offset) {
+        return Objects.requireNonNull(sessions.get(sender(key, bytes, offset)))
+                .window
+                .highest();
+    }
+
+    static long counter(byte[] bytes, int offset) {
+        return (int) Gcm.INTS.get(bytes, offset + COUNTER_AT) & Gcm.COUNTER_MAX;
+    }
+
+    private static Sender sender(Keyring.Key key, byte[] bytes, int offset) {
+        int at = offset + SALT_AT;
+        return new Sender(key.id(), (long) Gcm.LONGS.get(bytes, at), (long) Gcm.LONGS.get(bytes, at + Long.BYTES));
+    }
+
     /** Encrypts a stamp and the datagram after it. The caller has written the first five bytes of the header. */
     int seal(Keyring.Key key, byte[] bytes, int offset, int length, byte[] into) throws GeneralSecurityException {
         OwnSession session = Objects.requireNonNull(own.get(key));
@@ -105,9 +133,8 @@ final class VersionTwo {
     /** Decrypts a datagram of at least {@link #OVERHEAD_BYTES} into {@code plain}, stamp first. */
     OpenResult open(Keyring.Key key, byte[] bytes, int offset, int length, byte[] plain)
             throws GeneralSecurityException {
-        long saltLow = (long) Gcm.LONGS.get(bytes, offset + SALT_AT + 8);
-        Sender sender = new Sender(key.id(), (long) Gcm.LONGS.get(bytes, offset + SALT_AT), saltLow);
-        long count = (int) Gcm.INTS.get(bytes, offset + COUNTER_AT) & Gcm.COUNTER_MAX;
+        Sender sender = sender(key, bytes, offset);
+        long count = counter(bytes, offset);
         Session session = sessions.get(sender);
         boolean known = session != null;
         if (session == null) {
@@ -115,7 +142,7 @@ final class VersionTwo {
         } else if (!session.window.admits(count)) {
             return OpenResult.REPLAYED;
         }
-        Cipher decryptor = decryptor((int) saltLow & (CIPHERS - 1));
+        Cipher decryptor = decryptor((int) sender.saltLow & (CIPHERS - 1));
         try {
             init(decryptor, Cipher.DECRYPT_MODE, session.key, bytes, offset);
             decryptor.doFinal(bytes, offset + HEADER_BYTES, length - HEADER_BYTES, plain, 0);

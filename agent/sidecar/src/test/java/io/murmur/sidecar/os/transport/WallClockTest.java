@@ -40,6 +40,20 @@ class WallClockTest {
     }
 
     @Test
+    void countsSuspendsAndStepsAsJumpsButNeitherCorrectionsNorPauses() {
+        machine.set(SECOND / 10);
+        machine.pass(3_600 * SECOND);
+        clock.getAsLong();
+        assertEquals(0, clock.jumps());
+
+        machine.set(-SECOND);
+        clock.getAsLong();
+        machine.sleep(SECOND);
+        clock.getAsLong();
+        assertEquals(2, clock.jumps());
+    }
+
+    @Test
     void isUnaffectedByWallClockSteps() {
         machine.set(-3_600 * SECOND);
         machine.pass(SECOND);

@@ -93,11 +93,11 @@ class AlteredPacketsTest {
         return ada.results.getFirst();
     }
 
-    /** Returns random fields of any kind. A hello or a reset of the right length would be valid. */
+    /** Returns random fields of any kind. A hello, a reset or a replay report of the right length would be valid. */
     private Bytes randomGreeting() {
         byte[] body = new byte[random.nextInt(800)];
         random.nextBytes(body);
-        boolean mayBeValid = body.length == Cookies.BYTES || body.length == Long.BYTES;
+        boolean mayBeValid = body.length == Cookies.BYTES || body.length == Long.BYTES || body.length == 12;
         return Greeting.join(mayBeValid ? Greeting.CONFIRM : random.nextInt(8), Bytes.of(body));
     }
 

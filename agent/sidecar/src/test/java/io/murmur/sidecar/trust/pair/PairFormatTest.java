@@ -72,6 +72,7 @@ class PairFormatTest {
                 new Greeting.Response(first, second, sender));
         assertLayout("\5" + text(first) + "REVOKED", new Greeting.Denial(first, Refusal.REVOKED));
         assertLayout("\6abcdefgh", new Greeting.Reset(0x6162636465666768L));
+        assertLayout("\7abcdefghijkl", new Greeting.Replay(0x6162636465666768L, 0x696A6B6C));
     }
 
     private static void assertLayout(String bytes, Greeting greeting) {

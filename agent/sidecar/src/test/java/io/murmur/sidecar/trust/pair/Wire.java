@@ -152,13 +152,35 @@ final class Wire {
         final List<Refused> refusals = new ArrayList<>();
         final List<OpenResult> results = new ArrayList<>();
         final List<OpenResult> failures = new ArrayList<>();
+        long clockJumps;
+        private long behindNanos;
 
         End(Address address, Config config, SecureChannel.Keys keys) {
             this.address = address;
             this.owner = keys.owner();
             SecureChannel.Socket socket = (to, bytes, offset, length) ->
                     packets.add(new Packet(address, Addresses.of(to), Bytes.copyOf(bytes, offset, length)));
-            this.channel = new SecureChannel(config, keys, () -> ++nanos, socket, this);
+            this.channel = new SecureChannel(
+                    config,
+                    keys,
+                    new SecureChannel.Clocks(() -> ++nanos - behindNanos, () -> clockJumps),
+                    socket,
+                    this);
+        }
+
+        /** Takes a memory snapshot. Running the result restores it, with the clock. */
+        Runnable snapshot() {
+            MemorySnapshot memory = new MemorySnapshot(channel);
+            long takenNanos = nanos - behindNanos;
+            return () -> {
+                memory.restore();
+                behindNanos = nanos - takenNanos;
+            };
+        }
+
+        /** Sets a restored clock right, without a step of the wall clock against the monotonic one. */
+        void catchUp() {
+            behindNanos = 0;
         }
 
         /** Sends a probe, and returns it. */
