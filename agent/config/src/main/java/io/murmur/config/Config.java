@@ -199,6 +199,8 @@ public record Config(
      * @param joinToken the secret that the agent exchanges for a passport; empty for none
      * @param joinTokenFile a file with the join token, as an alternative to {@code joinToken}
      * @param delegation the file that lets this agent issue passports; empty for none
+     * @param deliverKey whether an issuer gives the swarm's keys to the holder of a token or passport
+     * @param returnWithin how long after its issue an issuer still renews an expired passport
      * @param roll the file with the roll of the censuses that this agent opens; empty for none
      */
     public record Security(
@@ -214,6 +216,8 @@ public record Config(
             String joinToken,
             String joinTokenFile,
             String delegation,
+            boolean deliverKey,
+            ConfigDuration returnWithin,
             String roll)
             implements Section {
         public Security {
@@ -232,6 +236,10 @@ public record Config(
             Check.that(
                     !passport.isEmpty() || (joinToken + joinTokenFile + delegation).isEmpty(),
                     "a join token or a delegation needs passport: the file in which the agent saves its passport");
+            Check.that(!deliverKey || !passport.isEmpty(), "deliverKey needs passport");
+            // A revocation is kept for longer.
+            Check.that(
+                    returnWithin.nanos() <= ConfigDuration.parse("365d").nanos(), "returnWithin must be at most 365d");
         }
 
         /** Returns whether the agent obtains its first passport by itself. */
@@ -246,7 +254,22 @@ public record Config(
 
         /** Creates a section without pair keys or an authority. */
         public Security(List<String> keys, String keyFile, Signatures signatures, int sendersMax) {
-            this(keys, keyFile, signatures, Seals.AUTO, sendersMax, 2, "", "", Admission.KEY, "", "", "", "");
+            this(
+                    keys,
+                    keyFile,
+                    signatures,
+                    Seals.AUTO,
+                    sendersMax,
+                    2,
+                    "",
+                    "",
+                    Admission.KEY,
+                    "",
+                    "",
+                    "",
+                    false,
+                    new ConfigDuration(0),
+                    "");
         }
 
         /** Omits the keys and the join token, which must not appear in a log. */

@@ -109,6 +109,8 @@ final class Swarm implements AutoCloseable {
                         "",
                         "",
                         "",
+                        false,
+                        defaults.security().returnWithin(),
                         ""));
         nodes.add(Node.start(
                 config,

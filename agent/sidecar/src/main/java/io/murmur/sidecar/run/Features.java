@@ -203,7 +203,13 @@ final class Features {
         add(Feature.every(LOAD_REPORT_SECONDS, new LoadReport(node)::publish));
         startVoting(voting, store, telemetry);
         add(issuerEntries.start(node));
-        add(Enrolment.of(node, store.owner(), admission.authorities(), admission.revocations(), issuerEntries));
+        add(Enrolment.of(
+                node,
+                store.owner(),
+                admission.authorities(),
+                admission.revocations(),
+                issuerEntries,
+                operations.keys()::ring));
 
         if (telemetry != null) {
             telemetry.observeApplications(registrations, handlers, dns);

@@ -121,7 +121,8 @@ final class Applicant {
         if (saved.delegation() == null) {
             return false;
         }
-        if (!saved.passport().key().equals(key.publicKey()) || trust.checkRenewal(saved) != null) {
+        if (!saved.passport().key().equals(key.publicKey())
+                || trust.checkRenewal(saved, java.time.Duration.ZERO) != null) {
             return true;
         }
         held = saved;
@@ -147,7 +148,7 @@ final class Applicant {
         } else if (held == null) {
             JoinToken token = environment.token(); // without one, look again at the next tick
             backOff();
-            send(resolve(token.issuer()), EnrolmentRequest.of(nonce, trust.authority(), key, name, token));
+            send(resolve(token.seeds().getFirst()), EnrolmentRequest.of(nonce, trust.authority(), key, name, token));
         } else {
             backOff();
             renew(held);
@@ -220,7 +221,7 @@ final class Applicant {
         if (error != null) {
             throw new IOException("the issuer's passport is not valid now: its clock or this machine's is wrong");
         }
-        Denial denial = trust.checkRenewal(credential);
+        Denial denial = trust.checkRenewal(credential, java.time.Duration.ZERO);
         if (denial != null) {
             throw new IOException(denial.explanation);
         }

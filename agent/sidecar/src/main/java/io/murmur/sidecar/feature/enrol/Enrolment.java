@@ -13,11 +13,13 @@ import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.pair.HostChannel;
 import io.murmur.sidecar.trust.pair.SourceLimit;
+import io.murmur.sidecar.trust.security.Keyring;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -25,6 +27,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,25 +60,36 @@ public final class Enrolment implements Feature {
 
     /** Starts enrolment. An agent without a passport file gets only the routes, which explain that it is no issuer. */
     public static Feature of(
-            Node node, OwnerKey key, Authorities authorities, Revocations revocations, IssuerEntries entries) {
+            Node node,
+            OwnerKey key,
+            Authorities authorities,
+            Revocations revocations,
+            IssuerEntries entries,
+            Supplier<Keyring> keys) {
         if (!node.config().security().passport().isEmpty()) {
-            return new Enrolment(node, key, authorities, revocations, entries);
+            return new Enrolment(node, key, authorities, revocations, entries, keys);
         }
         return new JoinTokenRoutes(node, null);
     }
 
     private Enrolment(
-            Node node, OwnerKey key, Authorities authorities, Revocations revocations, IssuerEntries entries) {
+            Node node,
+            OwnerKey key,
+            Authorities authorities,
+            Revocations revocations,
+            IssuerEntries entries,
+            Supplier<Keyring> keys) {
         Config.Security security = node.config().security();
         Trust trust = new Trust(
                 authorities,
                 agent -> revocations.get(OwnerKey.idOf(agent)) != null,
                 new VoteSignatures(),
                 InstantSource.system());
+        Duration returnWithin = Duration.ofNanos(security.returnWithin().nanos());
         this.node = node;
         this.channel = node.channel();
         issuing = new Issuing(node, trust, entries, id -> revocations.get(id) != null);
-        issuer = new Issuer(key, issuing.delegation(), issuing.tokens(), trust, this::refuse);
+        issuer = new Issuer(key, issuing.delegation(), issuing.tokens(), trust, returnWithin, this::refuse);
         applicant = new Applicant(
                 key,
                 node.self().name(),
@@ -86,12 +100,39 @@ public final class Enrolment implements Feature {
                 new SecureRandom());
         channel.listen(REQUEST, this::onRequest);
         channel.listen(RESPONSE, (_, body) -> onResponse(body));
+        if (security.deliverKey()) {
+            KeyDelivery delivery =
+                    new KeyDelivery(key, issuer, trust, node.config().swarm(), returnWithin, keys, this::listed);
+            channel.listenKeyless((from, datagram) -> onKeyless(delivery, from, datagram));
+        }
+    }
+
+    private void onKeyless(KeyDelivery delivery, Address from, Bytes datagram) {
+        if (JoinRequest.matches(datagram)) {
+            serve(from, () -> {
+                Bytes response = delivery.respond(from, datagram);
+                if (response != null) {
+                    channel.sendKeyless(from, response);
+                }
+            });
+        }
+    }
+
+    private List<Address> listed() {
+        return issuing.directory().all().stream()
+                .map(IssuerDirectory.Listing::address)
+                .toList();
+    }
+
+    private void serve(Address from, Runnable task) {
+        if (!(limit.tryAcquire(from, System.nanoTime()) && submit(task))) {
+            refuse(Refusal.RATE);
+        }
     }
 
     private void onRequest(Address from, Bytes body) {
-        if (issuing.delegation().isIssuer()
-                && !(limit.tryAcquire(from, System.nanoTime()) && submit(() -> respond(issuer, from, body)))) {
-            refuse(Refusal.RATE);
+        if (issuing.delegation().isIssuer()) {
+            serve(from, () -> respond(issuer, from, body));
         }
     }
 

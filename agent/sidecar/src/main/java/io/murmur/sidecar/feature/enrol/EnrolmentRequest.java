@@ -33,7 +33,8 @@ record EnrolmentRequest(
         @Nullable Credential renewed,
         long token,
         Bytes tokenSignature,
-        Bytes signature) {
+        Bytes signature)
+        implements Application {
     private static final int FORMAT = 1;
     private static final int SIGNATURE_BYTES = 64;
 
@@ -58,8 +59,8 @@ record EnrolmentRequest(
         return new EnrolmentRequest(nonce, authority, key, name, renewed, token, byToken, agent.sign(subject()));
     }
 
-    /** Returns the hash that the agent and the token sign. */
-    Hash subject() {
+    @Override
+    public Hash subject() {
         byte[] bytes = signedFields().toArray();
         return new Hasher().hash(Domain.ENROLMENT, bytes, 0, bytes.length);
     }

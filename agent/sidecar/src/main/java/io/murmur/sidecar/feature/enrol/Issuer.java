@@ -11,9 +11,11 @@ import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.voting.epoch.Passport;
 import java.io.IOException;
 import java.lang.System.Logger;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -27,15 +29,29 @@ final class Issuer {
     private final OwnDelegation delegation;
     private final JoinTokens tokens;
     private final Trust trust;
+    private final Duration returnWithin;
     private final Consumer<Refusal> refusals;
     private final Map<Denial, Long> loggedMillis = new EnumMap<>(Denial.class);
 
-    Issuer(OwnerKey key, OwnDelegation delegation, JoinTokens tokens, Trust trust, Consumer<Refusal> refusals) {
+    Issuer(
+            OwnerKey key,
+            OwnDelegation delegation,
+            JoinTokens tokens,
+            Trust trust,
+            Duration returnWithin,
+            Consumer<Refusal> refusals) {
         this.key = key;
         this.delegation = delegation;
         this.tokens = tokens;
         this.trust = trust;
+        this.returnWithin = returnWithin;
         this.refusals = refusals;
+    }
+
+    /** Returns the delegation that is in force, or null. */
+    @Nullable
+    Delegation delegation() {
+        return delegation.current();
     }
 
     /** Issues a passport to this agent itself. Returns null without a delegation. */
@@ -57,42 +73,63 @@ final class Issuer {
     @Nullable
     EnrolmentResponse respond(Address from, Bytes bytes) {
         EnrolmentRequest request = EnrolmentRequest.read(bytes);
-        if (request == null || !trust.signatures().verify(request.key(), request.subject(), request.signature())) {
-            refusals.accept(Refusal.JOIN_TOKEN);
+        if (request == null || !trust.isSignedByAgent(request)) {
+            refuseStranger();
             return null;
         }
-        long nowMillis = trust.clock().millis();
         Delegation current = delegation.current();
-        if (current == null) {
-            return deny(from, request, Denial.NO_DELEGATION);
+        Denial denial = current == null ? Denial.NO_DELEGATION : check(request, current);
+        if (current != null && denial == null) {
+            return new EnrolmentResponse.Granted(request.nonce(), issue(from, request, current));
         }
-        if (request.authority() != OwnerKey.idOf(trust.authority())) {
-            // The agent would reject the passport, and a use of the token would be lost.
-            return deny(from, request, Denial.OTHER_AUTHORITY);
-        }
-        Credential renewed = request.renewed();
-        Denial denial = renewed == null ? redeem(request, nowMillis) : checkRenewal(request, renewed, current);
-        if (denial != null) {
-            return deny(from, request, denial);
-        }
-        LOG.log(
-                renewed == null ? Logger.Level.INFO : Logger.Level.DEBUG,
-                "issued a passport to " + describe(from, request));
-        List<Bytes> issuers = renewed == null ? List.of() : renewed.issuers();
-        return new EnrolmentResponse.Granted(
-                request.nonce(), Credential.issue(key, current, request.key(), request.name(), issuers, nowMillis));
+        deny(from, request, Objects.requireNonNull(denial));
+        // Release 0.3 would drop a response with the later code, and report that the issuer is silent.
+        return new EnrolmentResponse.Denied(
+                request.nonce(), denial == Denial.DELETED_TOKEN ? Denial.UNKNOWN_TOKEN : denial);
     }
 
-    private @Nullable Denial redeem(EnrolmentRequest request, long nowMillis) {
+    private @Nullable Denial check(EnrolmentRequest request, Delegation current) {
+        if (!trust.authorities().anySigned(authority -> OwnerKey.idOf(authority) == request.authority())) {
+            // The agent would reject the passport, and a use of the token would be lost.
+            return Denial.OTHER_AUTHORITY;
+        }
+        Credential renewed = request.renewed();
+        if (renewed == null) {
+            return tokenOf(request) == null ? Denial.UNKNOWN_TOKEN : admit(request, current);
+        }
+        Denial denial = admit(request, current);
+        boolean futile = denial == null
+                && current.untilMillis() <= renewed.passport().untilMillis()
+                && trust.clock().millis() >= renewed.passport().fromMillis()
+                && trust.isCurrent(renewed);
+        return futile ? Denial.DELEGATION_ENDS : denial;
+    }
+
+    /** Returns the token that has signed a request, or null. */
+    JoinTokens.@Nullable Status tokenOf(Application request) {
         JoinTokens.Status token = tokens.find(request.token());
-        if (token == null || !trust.signatures().verify(token.key(), request.subject(), request.tokenSignature())) {
-            return Denial.UNKNOWN_TOKEN;
+        return token != null && trust.signatures().verify(token.key(), request.subject(), request.tokenSignature())
+                ? token
+                : null;
+    }
+
+    /** Returns why a request with valid signatures is denied. If it is not, takes a use of its token. */
+    @Nullable
+    Denial admit(Application request, Delegation current) {
+        Credential renewed = request.renewed();
+        if (renewed == null) {
+            return trust.revoked().test(request.key()) ? Denial.REVOKED : redeem(request);
         }
-        if (trust.revoked().test(request.key())) {
-            return Denial.REVOKED;
-        }
+        Passport passport = renewed.passport();
+        return passport.key().equals(request.key()) && passport.principal().equals(current.principal())
+                ? trust.checkRenewal(renewed, returnWithin)
+                : Denial.INVALID_PASSPORT;
+    }
+
+    private @Nullable Denial redeem(Application request) {
         try {
-            return tokens.use(token.id(), OwnerKey.idOf(request.key()), nowMillis);
+            return tokens.use(
+                    request.token(), OwnerKey.idOf(request.key()), trust.clock().millis());
         } catch (IOException e) {
             if (isLogDue(Denial.DISK)) {
                 LOG.log(Logger.Level.ERROR, "cannot record the use of a join token, so no agent can enrol: " + e);
@@ -101,16 +138,29 @@ final class Issuer {
         }
     }
 
-    private @Nullable Denial checkRenewal(EnrolmentRequest request, Credential renewed, Delegation current) {
-        Passport passport = renewed.passport();
-        if (!passport.key().equals(request.key()) || !passport.principal().equals(current.principal())) {
-            return Denial.INVALID_PASSPORT;
-        }
-        Denial denial = trust.checkRenewal(renewed);
-        return denial == null && current.untilMillis() <= passport.untilMillis() ? Denial.DELEGATION_ENDS : denial;
+    /** Issues the passport for a request that is {@linkplain #admit admitted}. */
+    Credential issue(Address from, Application request, Delegation current) {
+        Credential renewed = request.renewed();
+        LOG.log(
+                renewed == null || trust.hasLapsed(renewed) ? Logger.Level.INFO : Logger.Level.DEBUG,
+                "issued a passport to " + describe(from, request));
+        List<Bytes> issuers = renewed == null ? List.of() : renewed.issuers();
+        return Credential.issue(
+                key,
+                current,
+                request.key(),
+                request.name(),
+                issuers,
+                trust.clock().millis());
     }
 
-    private EnrolmentResponse deny(Address from, EnrolmentRequest request, Denial denial) {
+    /** Counts a request that proves no token or passport. It is not logged, because anyone can send it. */
+    void refuseStranger() {
+        refusals.accept(Refusal.JOIN_TOKEN);
+    }
+
+    /** Counts and logs a denial. */
+    void deny(Address from, Application request, Denial denial) {
         if (denial.refusal != null) {
             refusals.accept(denial.refusal);
         }
@@ -119,7 +169,6 @@ final class Issuer {
                     Logger.Level.WARNING,
                     "refused a passport to " + describe(from, request) + ": " + denial.explanation);
         }
-        return new EnrolmentResponse.Denied(request.nonce(), denial);
     }
 
     private boolean isLogDue(Denial denial) {
@@ -132,7 +181,7 @@ final class Issuer {
         return due;
     }
 
-    private static String describe(Address from, EnrolmentRequest request) {
+    private static String describe(Address from, Application request) {
         return request.name() + " (" + Encodings.hex(OwnerKey.idOf(request.key())) + ") at "
                 + Addresses.text(from)
                 + (request.renewed() == null ? " with join token " + Encodings.hex(request.token()) : "");

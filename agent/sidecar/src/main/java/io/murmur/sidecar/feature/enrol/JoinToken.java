@@ -4,39 +4,151 @@ import io.murmur.config.Config;
 import io.murmur.config.HostPort;
 import io.murmur.config.text.ConfigException;
 import io.murmur.config.text.TextFile;
+import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.SecretFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import java.util.zip.CRC32;
 
 /**
  * A secret that an agent exchanges for a passport. The secret is an Ed25519 key: the agent signs its request with it,
  * and the issuer stores only the public key. Neither the network nor the issuer's disk reveals a token.
  *
- * @param issuer the gossip address of the issuer that created the token
+ * @param fingerprint identifies the swarm's authority; empty in a token that works only together with the swarm's key
+ * @param untilMillis its end, exclusive, in milliseconds since 1970, or {@link #NO_END}. The issuer's record decides
+ * @param seeds gossip addresses or names of issuers
  */
-record JoinToken(OwnerKey key, HostPort issuer) {
-    private static final String PREFIX = "murmur-join-";
-    private static final Pattern TEXT = Pattern.compile(PREFIX + "([A-Za-z0-9_-]{43})@(\\S+)");
+public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<HostPort> seeds) {
+    /** The end of a token that has none, or does not state it. */
+    public static final long NO_END = TokenTerms.NEVER;
 
-    /** Parses a token, ignoring a byte order mark and white space around it. Returns null if it is malformed. */
-    static @Nullable JoinToken parse(String text) {
+    /** The most seeds that a token carries. */
+    public static final int SEEDS_MAX = 4;
+
+    static final int FINGERPRINT_BYTES = 16;
+
+    private static final String PREFIX = "murmur-join-";
+    private static final String DELIVERING_PREFIX = "murmur-join2-";
+    private static final Pattern TEXT = Pattern.compile(PREFIX + "([A-Za-z0-9_-]{43})@(\\S+)");
+    private static final Pattern SPACE = Pattern.compile("[\\s\\p{Z}\\p{Cf}]");
+    private static final int SEED_BYTES_MAX = 300;
+
+    /** These characters encode the length of the token. */
+    private static final int LENGTH_CHARACTERS = 3;
+
+    /** Creates a token that works only together with the swarm's key. */
+    public JoinToken(OwnerKey key, HostPort issuer) {
+        this(key, Bytes.NONE, NO_END, List.of(issuer));
+    }
+
+    /**
+     * Creates a token for which an issuer also delivers the swarm's keys.
+     *
+     * @param authority the public key that signed the issuers' delegations
+     * @param seeds at least one; those after the first {@link #SEEDS_MAX} are left out
+     */
+    public static JoinToken of(OwnerKey key, Bytes authority, long untilMillis, List<HostPort> seeds) {
+        if (seeds.isEmpty()) {
+            throw new IllegalArgumentException("a join token needs a seed");
+        }
+        return new JoinToken(
+                key,
+                fingerprintOf(authority),
+                untilMillis,
+                seeds.stream().distinct().limit(SEEDS_MAX).toList());
+    }
+
+    static Bytes fingerprintOf(Bytes authority) {
+        return new RecordWriter()
+                .hash(new Hasher().hash(Domain.IDENTITY, authority.toArray(), 0, authority.length()))
+                .toBytes()
+                .part(0, FINGERPRINT_BYTES);
+    }
+
+    /** Returns whether the token needs neither the swarm's key nor the authority's. */
+    public boolean deliversKeys() {
+        return fingerprint.length() > 0;
+    }
+
+    /** Returns whether the token names the authority with this public key. One that delivers no keys names none. */
+    public boolean belongsTo(Bytes authority) {
+        return fingerprint.equals(fingerprintOf(authority));
+    }
+
+    /** Parses a token of either form, ignoring a byte order mark and white space, also within it. */
+    public static JoinToken parse(String text) throws JoinException {
+        String word = SPACE.matcher(text).replaceAll("");
+        if (word.startsWith(DELIVERING_PREFIX)) {
+            return parseDelivering(word);
+        }
         Matcher parts = TEXT.matcher(TextFile.withoutMark(text).strip());
         try {
-            return parts.matches()
-                    ? new JoinToken(
-                            OwnerKey.of(Base64.getUrlDecoder().decode(parts.group(1)), new Hasher()),
-                            HostPort.parse(parts.group(2)))
-                    : null;
+            if (parts.matches()) {
+                return new JoinToken(
+                        OwnerKey.of(Base64.getUrlDecoder().decode(parts.group(1)), new Hasher()),
+                        HostPort.parse(parts.group(2)));
+            }
         } catch (IllegalArgumentException e) {
-            return null;
+            // reported below
         }
+        if (word.isEmpty()) {
+            throw malformed("the join token is empty");
+        }
+        throw malformed(
+                word.startsWith(PREFIX) || DELIVERING_PREFIX.startsWith(word)
+                        ? "the join token is truncated or mistyped: copy it again"
+                        : "that is no join token: `murmur invite` prints one, which starts with murmur-join");
+    }
+
+    private static JoinToken parseDelivering(String word) throws JoinException {
+        String digits = word.substring(DELIVERING_PREFIX.length());
+        try {
+            RecordReader from = new RecordReader(decode(digits));
+            int _ = from.u16();
+            JoinToken token = new JoinToken(
+                    OwnerKey.of(from.bytes(OwnerKey.SECRET_BYTES).toArray(), new Hasher()),
+                    from.bytes(FINGERPRINT_BYTES),
+                    from.u64(),
+                    from.list(from.u8(), seed -> HostPort.parse(seed.text(SEED_BYTES_MAX))));
+            // The encoding is canonical, so this checks the length and the checksum.
+            if (!token.seeds.isEmpty() && token.text().equals(word)) {
+                return token;
+            }
+        } catch (IllegalArgumentException e) {
+            // reported below
+        }
+        throw malformed(
+                isShort(digits)
+                        ? "the join token is truncated: characters are missing, so copy it again"
+                        : "the join token is mistyped: its checksum is wrong, so copy it again");
+    }
+
+    private static boolean isShort(String digits) {
+        try {
+            return digits.length() < LENGTH_CHARACTERS
+                    || digits.length() * 6 / Byte.SIZE
+                            < new RecordReader(decode(digits.substring(0, LENGTH_CHARACTERS))).u16();
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private static Bytes decode(String digits) {
+        return Bytes.of(Base64.getUrlDecoder().decode(digits));
+    }
+
+    private static JoinException malformed(String message) {
+        return new JoinException(JoinException.Reason.MALFORMED, message);
     }
 
     /**
@@ -49,12 +161,11 @@ record JoinToken(OwnerKey key, HostPort issuer) {
         if (file.isEmpty() && security.joinToken().isEmpty()) {
             throw new IOException("the agent has neither a join token nor a valid delegation");
         }
-        JoinToken token = parse(file.isEmpty() ? security.joinToken() : read(Path.of(file)));
-        if (token == null) {
-            throw new IOException((file.isEmpty() ? "security.joinToken" : file)
-                    + " does not contain a whole join token, as `murmur invite` prints it");
+        try {
+            return parse(file.isEmpty() ? security.joinToken() : read(Path.of(file)));
+        } catch (JoinException e) {
+            throw new IOException((file.isEmpty() ? "security.joinToken" : file) + ": " + e.getMessage(), e);
         }
-        return token;
     }
 
     private static String read(Path file) throws IOException {
@@ -71,13 +182,29 @@ record JoinToken(OwnerKey key, HostPort issuer) {
     }
 
     /** Returns the number under which the issuer lists the token. It is not secret. */
-    long id() {
+    public long id() {
         return key.id();
     }
 
     /** Returns the token with its secret. */
-    String text() {
-        return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(key.secret()) + "@" + issuer;
+    public String text() {
+        Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
+        if (!deliversKeys()) {
+            return PREFIX + base64.encodeToString(key.secret()) + "@" + seeds.getFirst();
+        }
+        RecordWriter fields = new RecordWriter()
+                .bytes(Bytes.of(key.secret()))
+                .bytes(fingerprint)
+                .u64(untilMillis)
+                .u8(seeds.size());
+        seeds.forEach(seed -> fields.text(seed.toString()));
+        RecordWriter to = new RecordWriter()
+                .u16(Short.BYTES + fields.length() + Integer.BYTES)
+                .bytes(fields.toBytes());
+        CRC32 checksum = new CRC32();
+        checksum.update(to.toArray());
+        return DELIVERING_PREFIX
+                + base64.encodeToString(to.u32((int) checksum.getValue()).toArray());
     }
 
     /** Omits the secret, which must not appear in a log. */

@@ -8,6 +8,7 @@ import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.authority.OwnPassport;
 import io.murmur.voting.epoch.Passport;
 import io.murmur.voting.epoch.SignatureCheck;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -38,17 +39,55 @@ record Trust(Authorities authorities, Predicate<Bytes> revoked, SignatureCheck s
         return clock.millis() < delegation.untilMillis() && !revoked.test(delegation.issuer());
     }
 
-    /** Returns why no issuer renews a passport, or null if one of its principal does. */
+    /** Returns the trusted key that has signed a delegation, or null. */
     @Nullable
-    Denial checkRenewal(Credential credential) {
-        Passport passport = credential.passport();
-        Passport.ValidationError error = validate(credential);
-        if (credential.delegation() == null || (error != null && error != Passport.ValidationError.EXPIRED)) {
+    Bytes signerOf(Delegation delegation) {
+        return authorities.all().stream()
+                .filter(key -> delegation.isSignedBy(key, signatures, new Hasher()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns whether an issuer of this swarm has signed a passport, whatever its period. */
+    boolean isAuthentic(Credential credential) {
+        return credential.delegation() != null && validate(credential) != Passport.ValidationError.FOREIGN;
+    }
+
+    /** Returns whether a delegated passport will outlast the replacement of the authority, if one is under way. */
+    boolean isCurrent(Credential authentic) {
+        Delegation delegation = authentic.delegation();
+        return authorities.all().size() == 1
+                || (delegation != null && authority().equals(signerOf(delegation)));
+    }
+
+    boolean isSignedByAgent(Application request) {
+        return signatures.verify(request.key(), request.subject(), request.signature());
+    }
+
+    boolean isRevoked(Credential credential) {
+        return revoked.test(credential.passport().key())
+                || credential.issuers().stream().anyMatch(revoked);
+    }
+
+    /** Returns whether a passport and its grace period have ended. */
+    boolean hasLapsed(Credential credential) {
+        return clock.millis() - credential.passport().untilMillis() >= OwnPassport.GRACE.toMillis();
+    }
+
+    /**
+     * Returns why no issuer renews a passport, or null if one of its principal does. One that is not valid yet is
+     * renewed, because a clock that was ahead leaves such passports behind.
+     */
+    @Nullable
+    Denial checkRenewal(Credential credential, Duration returnWithin) {
+        if (!isAuthentic(credential)) {
             return Denial.INVALID_PASSPORT;
         }
-        if (revoked.test(passport.key()) || credential.issuers().stream().anyMatch(revoked)) {
+        if (isRevoked(credential)) {
             return Denial.REVOKED;
         }
-        return clock.millis() - passport.untilMillis() >= OwnPassport.GRACE.toMillis() ? Denial.EXPIRED_PASSPORT : null;
+        return hasLapsed(credential) && clock.millis() - credential.issuedMillis() >= returnWithin.toMillis()
+                ? Denial.EXPIRED_PASSPORT
+                : null;
     }
 }

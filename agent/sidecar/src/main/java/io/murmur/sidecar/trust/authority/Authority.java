@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** A swarm's certificate authority: issues and revokes passports, and signs voter sets. */
 public final class Authority {
     /** Passports are backdated by this much, because an agent's clock may be behind. */
-    static final Duration CLOCK_SKEW = Duration.ofHours(1);
+    public static final Duration CLOCK_SKEW = Duration.ofHours(1);
 
     /** A revocation also covers the agent's earlier passports, which may expire after the one that it names. */
     private static final Duration REVOCATION_RETENTION = Duration.ofDays(400);

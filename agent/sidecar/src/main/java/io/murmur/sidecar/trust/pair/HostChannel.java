@@ -17,6 +17,9 @@ public final class HostChannel {
     /** The lowest kind that a feature may use, up to 255. Lower kinds are greetings. */
     public static final int FEATURE_KIND_MIN = 16;
 
+    /** The first byte of a datagram without an envelope, which an agent that lacks the swarm's key can send. */
+    public static final int KEYLESS = 0x45;
+
     private final SecureChannel channel;
     private final Executor loop;
 
@@ -43,6 +46,16 @@ public final class HostChannel {
     public void listen(int kind, Listener listener) {
         checkKind(kind);
         tryExecute(() -> channel.listen(kind, listener));
+    }
+
+    /** Sends a datagram that starts with {@link #KEYLESS} as it is, without encryption. */
+    public void sendKeyless(Address to, Bytes datagram) {
+        tryExecute(() -> channel.sendKeyless(to, datagram));
+    }
+
+    /** Sets the listener for whole datagrams that start with {@link #KEYLESS}. Anyone can send those. */
+    public void listenKeyless(Listener listener) {
+        tryExecute(() -> channel.listenKeyless(listener));
     }
 
     /**

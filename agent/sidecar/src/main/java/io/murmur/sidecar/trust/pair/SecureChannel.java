@@ -53,6 +53,7 @@ public final class SecureChannel {
     private final SourceLimit replays = new SourceLimit(new Rate(1, 2), new Rate(200, 128));
     private final SourceLimit prompts = new SourceLimit(new Rate(10, 1), new Rate(2_000, 1_024));
     private final Map<Integer, HostChannel.Listener> listeners = new HashMap<>();
+    private HostChannel.@Nullable Listener keyless;
 
     /** Sends UDP datagrams. */
     @FunctionalInterface
@@ -161,6 +162,10 @@ public final class SecureChannel {
     /** Handles what arrived. Returns whether it is a datagram for the kernel, which {@link #opened} then holds. */
     public boolean receive(InetSocketAddress source, byte[] bytes, int offset, int length) {
         Address from = Addresses.of(source);
+        if (keyless != null && length > 0 && bytes[offset] == HostChannel.KEYLESS) {
+            keyless.received(from, Bytes.copyOf(bytes, offset, length));
+            return false;
+        }
         OpenResult result = envelope.open(bytes, offset, length, pairKeys);
         if (result == OpenResult.OPENED) {
             snapshots.onReceived();
@@ -316,6 +321,14 @@ public final class SecureChannel {
 
     void listen(int kind, HostChannel.Listener listener) {
         listeners.put(kind, listener);
+    }
+
+    void sendKeyless(Address to, Bytes datagram) {
+        transmitter.sendKeyless(to, datagram);
+    }
+
+    void listenKeyless(HostChannel.Listener listener) {
+        keyless = listener;
     }
 
     void evictIf(Predicate<Credentials> evicted) {

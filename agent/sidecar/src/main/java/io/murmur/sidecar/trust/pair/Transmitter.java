@@ -62,6 +62,12 @@ final class Transmitter {
         transmit(to, envelope.seal(Envelope.HOST_MESSAGE, key, bytes, Envelope.STAMP_BYTES, message.length(), sealed));
     }
 
+    /** Sends a datagram without an envelope. It caches nothing about the address. */
+    void sendKeyless(Address to, Bytes datagram) {
+        datagram.copyTo(sealed, 0);
+        transmit(Addresses.socket(to), datagram.length());
+    }
+
     /** During key rotation, a peer that has only the old key must not be cut off. */
     private int keysFor(Peers.Peer peer) {
         return peer.usesKey(envelope.primaryKeyId()) ? 1 : envelope.keyCount();

@@ -2,7 +2,6 @@ package io.murmur.sidecar.feature.enrol;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -77,10 +76,9 @@ class EnrolmentFormatTest {
     }
 
     @Test
-    void aTokenAndItsRequestKeepTheirBytes() {
+    void aTokenAndItsRequestKeepTheirBytes() throws IOException {
         JoinToken parsed = JoinToken.parse("murmur-join-BAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQ@[::1]:7946");
-        assertNotNull(parsed);
-        assertEquals(token.issuer(), parsed.issuer());
+        assertEquals(token.seeds(), parsed.seeds());
         Bytes unpadded = bytes("""
             AQAAAAAAAAAHQXhm5oFsCuztSSjGKNHCxurpAziQWZVhKVknOlxj+TY2wUYUrIc30QADYWRhAAC0Q3kf4puEEgBADdsNAgwskB5y
             RHF1uNMVvUBczG6uUtnThS1voxGzwiiVIImFZwR4ihdgxnlYHBOlqitako8aQjuePAcY+g+8BndwaReR/A12mVmTZN4IkVvQkf70

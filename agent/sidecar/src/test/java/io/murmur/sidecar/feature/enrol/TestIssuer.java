@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.config.Config;
 import io.murmur.config.HostPort;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.merkle.Hasher;
@@ -16,6 +17,7 @@ import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.authority.Authority;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.security.Keyring;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import java.io.IOException;
@@ -31,6 +33,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** An issuer with a delegation and a token store on disk, under a clock that the test moves. */
 final class TestIssuer {
@@ -39,6 +42,9 @@ final class TestIssuer {
     /** The authority, the revocations and the time that all agents of a test share. */
     static final class World {
         final Set<Bytes> revoked = new HashSet<>();
+        Duration returnWithin = Duration.ZERO;
+        final Keyring keys = newKeys();
+        String swarmId = "swarm";
         private Instant now = Instant.parse("2030-01-01T00:00:00Z");
         final InstantSource clock = () -> now;
         private final OwnerKey authorityKey = newKey();
@@ -57,23 +63,30 @@ final class TestIssuer {
     final Path tokenDirectory;
     final Path delegationFile;
     final OwnDelegation delegation;
+    Keyring keys;
+    List<Address> listed = List.of();
     JoinTokens tokens;
     Issuer issuer;
     private final World world;
 
     TestIssuer(World world, Path folder) throws IOException {
         this.world = world;
+        keys = world.keys;
         Path own = folder.resolve(Encodings.hex(key.id()));
         tokenDirectory = own.resolve("join-tokens");
         delegationFile = own.resolve("issuer.delegation");
         delegation = new OwnDelegation(delegationFile, key.publicKey(), world.trust, troubles);
         tokens = new JoinTokens(tokenDirectory, key.id(), world.trust::authority);
-        issuer = new Issuer(key, delegation, tokens, world.trust, refusals::add);
+        issuer = new Issuer(key, delegation, tokens, world.trust, world.returnWithin, refusals::add);
         delegate("fleet", 365);
     }
 
     static OwnerKey newKey() {
         return OwnerKey.generate(new SecureRandom(), new Hasher());
+    }
+
+    static Keyring newKeys() {
+        return Keyring.of("swarm", List.of(Keyring.generate(new SecureRandom())));
     }
 
     /** Installs a delegation for passports of 30 days. */
@@ -86,7 +99,7 @@ final class TestIssuer {
 
     void restart() {
         tokens = new JoinTokens(tokenDirectory, key.id(), world.trust::authority);
-        issuer = new Issuer(key, delegation, tokens, world.trust, refusals::add);
+        issuer = new Issuer(key, delegation, tokens, world.trust, world.returnWithin, refusals::add);
     }
 
     /** Creates a token that is valid for a day. */
@@ -96,6 +109,28 @@ final class TestIssuer {
         assertNotNull(
                 tokens.add(token.key().publicKey(), now + Duration.ofDays(1).toMillis(), uses, now));
         return token;
+    }
+
+    /** Creates a token that delivers keys, and is valid for a day. */
+    JoinToken inviteWithKeys(int uses, HostPort... seeds) throws IOException {
+        long now = world.clock.millis();
+        JoinToken token = JoinToken.of(
+                newKey(),
+                world.trust.authority(),
+                now + Duration.ofDays(1).toMillis(),
+                seeds.length == 0 ? List.of(new HostPort("127.0.0.1", 1)) : List.of(seeds));
+        assertNotNull(tokens.add(token.key().publicKey(), token.untilMillis(), uses, true, now));
+        return token;
+    }
+
+    /** Responds to a datagram that came without the swarm's key. */
+    @Nullable
+    Bytes deliver(Bytes request) {
+        Config.Swarm swarm = new Config.Swarm(world.swarmId, Config.Topology.HIERARCHICAL);
+        Bytes response = new KeyDelivery(key, issuer, world.trust, swarm, world.returnWithin, () -> keys, () -> listed)
+                .respond(SOURCE, request);
+        assertTrue(response == null || response.length() <= request.length(), "no amplification");
+        return response;
     }
 
     /** Passes a request and its response through their encodings. */
