@@ -37,7 +37,6 @@ import org.jspecify.annotations.Nullable;
  * limits of {@link TraceAdmission}. All requests must start on one thread, but may end on any.
  */
 public final class RequestSignals {
-    private static final String SCHEME = "http";
     private static final String OTHER = "_OTHER";
     private static final String PARENT = "traceparent";
     private static final double NANOS_PER_SECOND = 1e9;
@@ -47,8 +46,10 @@ public final class RequestSignals {
     private static final List<Double> SECONDS =
             List.of(.005, .01, .025, .05, .075, .1, .25, .5, .75, 1., 2.5, 5., 7.5, 10.);
 
-    /** The basic set has one series for all successful requests. */
-    private static final Attributes BASIC_SUCCESS = attributes(OTHER, null);
+    /** The basic set has one series for all successful requests of a scheme. */
+    private static final Attributes BASIC_HTTP = attributes(false, OTHER, null);
+
+    private static final Attributes BASIC_HTTPS = attributes(true, OTHER, null);
 
     private final DoubleHistogram durations;
     private final Tracer tracer;
@@ -75,7 +76,7 @@ public final class RequestSignals {
         this.placeholder = set == MetricSet.ALL
                 ? null
                 : pipeline.emptyHistograms()
-                        .register(MurmurMetrics.HTTP_SERVER_REQUEST_DURATION, BASIC_SUCCESS, List.of());
+                        .register(MurmurMetrics.HTTP_SERVER_REQUEST_DURATION, BASIC_HTTP, List.of());
         Meter meter = Instrumentation.meter(openTelemetry);
         this.durations = MurmurMetrics.httpServerRequestDuration(meter)
                 .setExplicitBucketBoundariesAdvice(set == MetricSet.ALL ? SECONDS : List.of())
@@ -88,12 +89,14 @@ public final class RequestSignals {
     /**
      * Starts measuring a request.
      *
+     * @param tls whether the connection uses TLS
      * @param method the method as received
      * @param path the path as received; recorded only on the span
      * @param query the query string as received, or null; recorded only on the span
      * @param route the matching path template, or null if no route matches
      */
-    public Request start(String method, String path, @Nullable String query, @Nullable String route, Headers headers) {
+    public Request start(
+            boolean tls, String method, String path, @Nullable String query, @Nullable String route, Headers headers) {
         Context extracted = headers.values(PARENT).isEmpty()
                 ? Context.root()
                 : W3CTraceContextPropagator.getInstance().extract(Context.root(), headers, GETTER);
@@ -102,19 +105,20 @@ public final class RequestSignals {
         if (application.isValid()) {
             return application.isSampled() && admission.admits(application, writing, nowNanos())
                     ? new Request(
+                            tls,
                             method,
                             route,
-                            span(method, path, query, route, extracted).startSpan(),
+                            span(tls, method, path, query, route, extracted).startSpan(),
                             true)
-                    : new Request(method, route, null, false);
+                    : new Request(tls, method, route, null, false);
         }
         long trace = ThreadLocalRandom.current().nextLong();
         boolean followed = admission.picks(trace);
         if (!policy.samples(trace) || (writing && !admitsWrite(followed))) {
-            return new Request(method, route, null, false);
+            return new Request(tls, method, route, null, false);
         }
-        SpanBuilder span = span(method, path, query, route, Context.root());
-        return new Request(method, route, DerivedIds.start(span, DerivedIds.root(trace)), followed);
+        SpanBuilder span = span(tls, method, path, query, route, Context.root());
+        return new Request(tls, method, route, DerivedIds.start(span, DerivedIds.root(trace)), followed);
     }
 
     private boolean admitsWrite(boolean followed) {
@@ -122,14 +126,18 @@ public final class RequestSignals {
         return admission.startsWrite(nowNanos) && (!followed || admission.hasRoom(nowNanos));
     }
 
+    private static String scheme(boolean tls) {
+        return tls ? "https" : "http";
+    }
+
     private static String known(String method) {
         return METHODS.contains(method) ? method : OTHER;
     }
 
-    private static Attributes attributes(String method, @Nullable String route) {
+    private static Attributes attributes(boolean tls, String method, @Nullable String route) {
         AttributesBuilder attributes = Attributes.builder()
                 .put(MurmurAttributes.HTTP_REQUEST_METHOD, method)
-                .put(MurmurAttributes.URL_SCHEME, SCHEME);
+                .put(MurmurAttributes.URL_SCHEME, scheme(tls));
         if (route != null) {
             attributes.put(MurmurAttributes.HTTP_ROUTE, route);
         }
@@ -153,12 +161,12 @@ public final class RequestSignals {
     }
 
     private SpanBuilder span(
-            String method, String path, @Nullable String query, @Nullable String route, Context parent) {
+            boolean tls, String method, String path, @Nullable String query, @Nullable String route, Context parent) {
         String known = known(method);
         String verb = known.equals(OTHER) ? "HTTP" : known;
         String title = route == null ? verb : verb + " " + route;
         SpanBuilder builder =
-                MurmurSpans.httpServer(tracer, title, known, path, SCHEME).setParent(parent);
+                MurmurSpans.httpServer(tracer, title, known, path, scheme(tls)).setParent(parent);
         if (route != null) {
             builder.setAttribute(MurmurAttributes.HTTP_ROUTE, route);
         }
@@ -173,13 +181,15 @@ public final class RequestSignals {
 
     /** A request in progress. */
     public final class Request {
+        private final boolean tls;
         private final String method;
         private final @Nullable String route;
         private final Context context;
         private final @Nullable Span span;
         private final long startNanos = System.nanoTime();
 
-        private Request(String method, @Nullable String route, @Nullable Span span, boolean followed) {
+        private Request(boolean tls, String method, @Nullable String route, @Nullable Span span, boolean followed) {
+            this.tls = tls;
             this.method = method;
             this.route = route;
             this.context = span == null ? Context.root() : Caller.of(span, followed);
@@ -206,7 +216,7 @@ public final class RequestSignals {
             if (placeholder != null && !failed) {
                 placeholder.retire();
                 if (span == null) { // nearly every request, so it builds no attributes
-                    durations.record(seconds, BASIC_SUCCESS, context);
+                    durations.record(seconds, tls ? BASIC_HTTPS : BASIC_HTTP, context);
                     return;
                 }
             }
@@ -216,8 +226,9 @@ public final class RequestSignals {
                 outcome.put(MurmurAttributes.ERROR_TYPE, String.format(Locale.ROOT, "%d", status));
             }
             Attributes more = outcome.build();
-            Attributes complete =
-                    attributes(known(method), route).toBuilder().putAll(more).build();
+            Attributes complete = attributes(tls, known(method), route).toBuilder()
+                    .putAll(more)
+                    .build();
             durations.record(seconds, metricAttributes(complete), context());
             if (span != null) {
                 span.setAllAttributes(more); // the SDK counts an attribute that is set twice as dropped

@@ -63,7 +63,7 @@ class RequestSignalsTest {
     @Test
     void aSampledRequestJoinsItsTrace() {
         Request request = signals(SpanPolicy.off(), new FollowSettings(1, 10, 3))
-                .start("PUT", "/v1/entries/a%20b", null, "/v1/entries/{key}", SAMPLED);
+                .start(false, "PUT", "/v1/entries/a%20b", null, "/v1/entries/{key}", SAMPLED);
         request.end(200, false);
 
         SpanData span = spans.getFinishedSpanItems().getFirst();
@@ -77,9 +77,30 @@ class RequestSignalsTest {
     }
 
     @Test
+    void spansAndDurationsHaveTheSchemeOfTheConnection() {
+        RequestSignals signals = signals(SpanPolicy.all(), new FollowSettings(1, 10, 3));
+        signals.start(false, "GET", "/v1/health", null, "/v1/health", NONE).end(200, false);
+        signals.start(true, "GET", "/v1/health", null, "/v1/health", NONE).end(200, false);
+
+        assertEquals(
+                List.of("http", "https"),
+                spans.getFinishedSpanItems().stream()
+                        .map(span -> span.getAttributes().get(MurmurAttributes.URL_SCHEME))
+                        .toList());
+        assertEquals(
+                List.of("http", "https"),
+                metrics.collectAllMetrics().stream()
+                        .filter(metric -> metric.getName().equals("http.server.request.duration"))
+                        .flatMap(metric -> metric.getHistogramData().getPoints().stream())
+                        .map(point -> String.valueOf(point.getAttributes().get(MurmurAttributes.URL_SCHEME)))
+                        .sorted()
+                        .toList());
+    }
+
+    @Test
     void anUntracedRequestIsSampledByThePolicy() {
         Request request = signals(SpanPolicy.all(), new FollowSettings(1, 10, 3))
-                .start("GET", "/v1/health", null, "/v1/health", NONE);
+                .start(false, "GET", "/v1/health", null, "/v1/health", NONE);
         request.end(200, false);
         assertEquals(1, spans.getFinishedSpanItems().size());
     }
@@ -87,7 +108,7 @@ class RequestSignalsTest {
     @Test
     void anUnsampledTraceGetsNoSpanRegardlessOfThePolicy() {
         Request request = signals(SpanPolicy.all(), new FollowSettings(1, 10, 3))
-                .start("PUT", "/v1/entries/a", null, "/v1/entries/{key}", UNSAMPLED);
+                .start(false, "PUT", "/v1/entries/a", null, "/v1/entries/{key}", UNSAMPLED);
         request.end(200, false);
         assertTrue(spans.getFinishedSpanItems().isEmpty());
     }
@@ -97,6 +118,7 @@ class RequestSignalsTest {
         RequestSignals signals = signals(SpanPolicy.all(), new FollowSettings(1, 10, 3));
         String parent = "00-" + TRACE + "-00f067aa0ba902b7-01";
         Request twice = signals.start(
+                false,
                 "PUT",
                 "/v1/entries/a",
                 null,
@@ -104,6 +126,7 @@ class RequestSignalsTest {
                 name -> name.equals("traceparent") ? List.of(parent, parent) : List.of());
         twice.end(200, false);
         signals.start(
+                        false,
                         "GET",
                         "/v1/entries",
                         "prefix=a;b",
@@ -126,7 +149,7 @@ class RequestSignalsTest {
         long startNanos = System.nanoTime();
         RequestSignals signals = signals(SpanPolicy.off(), new FollowSettings(1, 2, 3));
         for (int i = 0; i < 20; i++) {
-            Request request = signals.start("PUT", "/v1/entries/a", null, "/v1/entries/{key}", SAMPLED);
+            Request request = signals.start(false, "PUT", "/v1/entries/a", null, "/v1/entries/{key}", SAMPLED);
             request.end(200, false);
         }
         assertTrue(spans.getFinishedSpanItems().size() >= 2);
@@ -137,7 +160,7 @@ class RequestSignalsTest {
     @Test
     void aTraceOutsideTheFollowShareGetsNoSpan() {
         Request request = signals(SpanPolicy.all(), new FollowSettings(0, 10, 3))
-                .start("PUT", "/v1/entries/a", null, "/v1/entries/{key}", SAMPLED);
+                .start(false, "PUT", "/v1/entries/a", null, "/v1/entries/{key}", SAMPLED);
         request.end(200, false);
         assertTrue(spans.getFinishedSpanItems().isEmpty());
     }
@@ -145,7 +168,7 @@ class RequestSignalsTest {
     @Test
     void anUnknownMethodIsKeptAsTheOriginalMethodAttribute() {
         signals(SpanPolicy.all(), FollowSettings.NONE)
-                .start("BREW", "/tea", null, null, NONE)
+                .start(false, "BREW", "/tea", null, null, NONE)
                 .end(404, false);
         SpanData span = spans.getFinishedSpanItems().getFirst();
         assertEquals("HTTP", span.getName());
@@ -157,9 +180,9 @@ class RequestSignalsTest {
     void measuresRequestsByRouteAndNotByPath() {
         RequestSignals signals = signals(SpanPolicy.off(), FollowSettings.NONE);
         for (int i = 0; i < 50; i++) {
-            signals.start("GET", "/v1/entries/key-" + i, null, "/v1/entries/{key}", NONE)
+            signals.start(false, "GET", "/v1/entries/key-" + i, null, "/v1/entries/{key}", NONE)
                     .end(404, false);
-            signals.start("BREW" + i, "/tea/" + i, null, null, NONE).end(404, false);
+            signals.start(false, "BREW" + i, "/tea/" + i, null, null, NONE).end(404, false);
         }
         List<HistogramPointData> points = points();
         assertEquals(2, points.size());
@@ -175,8 +198,8 @@ class RequestSignalsTest {
     @Test
     void aServerFailureIsAnErrorButAClientErrorIsNot() {
         RequestSignals signals = signals(SpanPolicy.all(), FollowSettings.NONE);
-        signals.start("GET", "/v1/entries", null, "/v1/entries", NONE).end(503, true);
-        signals.start("GET", "/v1/nothing", null, null, NONE).end(404, false);
+        signals.start(false, "GET", "/v1/entries", null, "/v1/entries", NONE).end(503, true);
+        signals.start(false, "GET", "/v1/nothing", null, null, NONE).end(404, false);
 
         SpanData failed = spans.getFinishedSpanItems().getFirst();
         assertEquals(StatusData.error(), failed.getStatus());
@@ -187,7 +210,8 @@ class RequestSignalsTest {
     @Test
     void aNotReadyResponseIsNotAnError() {
         RequestSignals signals = signals(SpanPolicy.all(), FollowSettings.NONE);
-        signals.start("GET", "/v1/health/ready", null, "/v1/health/ready", NONE).end(503, false);
+        signals.start(false, "GET", "/v1/health/ready", null, "/v1/health/ready", NONE)
+                .end(503, false);
 
         SpanData probe = spans.getFinishedSpanItems().getFirst();
         assertEquals(StatusData.unset(), probe.getStatus());
@@ -199,7 +223,7 @@ class RequestSignalsTest {
     @Test
     void aRequestsExemplarPointsToItsSpan() {
         signals(SpanPolicy.all(), FollowSettings.NONE)
-                .start("GET", "/v1/health", null, "/v1/health", NONE)
+                .start(false, "GET", "/v1/health", null, "/v1/health", NONE)
                 .end(200, false);
         var exemplar = points().getFirst().getExemplars().getFirst();
         assertNotNull(exemplar);

@@ -68,7 +68,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest http) {
         Target target = Target.of(http.uri());
-        Tracing tracing = Tracing.start(server, http, target);
+        Tracing tracing = Tracing.start(server, usesTls(context), http, target);
         boolean valid =
                 http.decoderResult().isSuccess() && http.protocolVersion().majorVersion() == 1;
         boolean keepAlive = valid && HttpUtil.isKeepAlive(http);
@@ -91,9 +91,13 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         }
     }
 
+    private static boolean usesTls(ChannelHandlerContext context) {
+        return context.pipeline().get(SslHandler.class) != null;
+    }
+
     /** Rejects a plaintext request if the API has a certificate. */
     private void requireTls(ChannelHandlerContext context) throws ApiException {
-        if (server.access().certificate() != null && context.pipeline().get(SslHandler.class) == null) {
+        if (server.access().certificate() != null && !usesTls(context)) {
             throw new ApiException(Problem.of(ProblemKind.PLAIN, "use an https:// URL"));
         }
     }

@@ -15,11 +15,12 @@ import org.jspecify.annotations.Nullable;
 record Tracing(@Nullable Request request) {
     private static final Tracing NONE = new Tracing(null);
 
-    static Tracing start(ServerContext server, HttpRequest request, Target target) {
+    static Tracing start(ServerContext server, boolean tls, HttpRequest request, Target target) {
         RequestSignals signals = server.signals();
         return signals == null
                 ? NONE
                 : new Tracing(signals.start(
+                        tls,
                         request.method().name(),
                         target.path(),
                         target.query(),
