@@ -7,6 +7,7 @@ import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordWriter;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -36,12 +37,19 @@ final class DepartureCodec {
                 .toArray();
     }
 
-    static Departure read(long id, byte[] bytes) {
-        ByteBuffer buffer = ByteBuffer.wrap(bytes);
+    static Departure read(long id, byte[] bytes) throws CorruptException {
+        try {
+            return read(id, ByteBuffer.wrap(bytes));
+        } catch (BufferUnderflowException | IllegalArgumentException e) {
+            throw new CorruptException("the record of a dead member is malformed");
+        }
+    }
+
+    private static Departure read(long id, ByteBuffer buffer) {
         long sinceMillis = buffer.getLong();
         long incarnation = buffer.getLong();
         Address address = AddressCodec.read(readBytes(buffer, Address.BYTES));
-        String name = new String(readBytes(buffer, buffer.get()), StandardCharsets.UTF_8);
+        String name = new String(readBytes(buffer, Byte.toUnsignedInt(buffer.get())), StandardCharsets.UTF_8);
         Zone zone = new Zone(new String(readBytes(buffer, buffer.remaining()), StandardCharsets.UTF_8));
         return new Departure(new Member(id, address, incarnation, Status.DEAD, name, zone), sinceMillis);
     }

@@ -125,9 +125,11 @@ final class StoreFile {
         return peers.keySet().stream().map(AddressCodec::read).toList();
     }
 
-    List<Departure> dead() {
+    List<Departure> dead() throws CorruptException {
         List<Departure> found = new ArrayList<>();
-        dead.forEach((id, bytes) -> found.add(DepartureCodec.read(id, bytes)));
+        for (Map.Entry<Long, byte[]> saved : dead.entrySet()) {
+            found.add(DepartureCodec.read(saved.getKey(), saved.getValue()));
+        }
         return found;
     }
 
