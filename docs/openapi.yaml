@@ -6040,12 +6040,13 @@ components:
     Addition:
       description: An addition to a counter.
       type: object
-      required: []
+      required:
+        - amount
       properties:
         amount:
           type: integer
           format: int64
-          description: a signed 64-bit integer; required
+          description: a signed 64-bit integer
         id:
           type: string
           description: "1 to 256 bytes that identify the addition, so that a retry at the same agent counts once"

@@ -36,11 +36,10 @@ public final class CounterDocuments {
     /**
      * An addition to a counter.
      *
-     * @param amount a signed 64-bit integer; required
+     * @param amount a signed 64-bit integer
      * @param id 1 to 256 bytes that identify the addition, so that a retry at the same agent counts once
      */
-    public record AdditionDocument(
-            @Nullable Long amount, @Nullable String id) {}
+    public record AdditionDocument(Long amount, @Nullable String id) {}
 
     /**
      * The result of an addition.

@@ -35,7 +35,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -153,7 +152,7 @@ public final class CounterRoutes implements Feature {
         AdditionDocument addition = addition(request.body());
         int copies = request.number(Parameter.COPIES);
         Duration within = request.duration(Parameter.WITHIN);
-        AddedDocument added = add(name, Objects.requireNonNull(addition.amount()), addition.id());
+        AddedDocument added = add(name, addition.amount(), addition.id());
         try {
             if (node.config().store().sync() == Config.Sync.ALWAYS) {
                 AgentCalls.await(node.flush());
@@ -172,7 +171,7 @@ public final class CounterRoutes implements Feature {
     private static AdditionDocument addition(byte[] body) throws ApiException {
         try {
             AdditionDocument addition = Json.readStrictly(body, AdditionDocument.class);
-            if (addition.amount() == null) {
+            if (addition.amount() == null) { // binding leaves a missing field null
                 throw new ApiException(Problem.badRequest("the body needs an amount, as in {\"amount\": 1}"));
             }
             String id = addition.id();
