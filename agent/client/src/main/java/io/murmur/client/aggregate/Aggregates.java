@@ -69,7 +69,7 @@ public final class Aggregates {
      * Reports this agent's number, which lasts until it is replaced or withdrawn, or the agent stops. If the agent cannot
      * write at the moment, this throws, but the agent keeps the number and writes it later.
      *
-     * @param value with up to six decimal places
+     * @param value the agent rounds it to six decimal places
      */
     public void report(String name, BigDecimal value) {
         agent.send(Request.put("aggregates", name, "value")

@@ -5,6 +5,7 @@ import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
@@ -29,20 +30,16 @@ public record Reading(long value, boolean text) {
     }
 
     /**
-     * Parses a decimal number, such as {@code 71.5}, {@code -3} or {@code 2e9}. Never rounds.
+     * Parses a decimal number, such as {@code 71.5}, {@code -3} or {@code 2e9}. Rounds it to six decimal places, half to even.
      *
-     * @throws IllegalArgumentException if it is not a number, has more than six decimal places, or is out of range
+     * @throws IllegalArgumentException if it is not a number or is out of range
      */
     public static Reading parse(String number) {
         if (!DECIMAL.matcher(number).matches()) {
             throw new IllegalArgumentException("the value must be a decimal number, such as 71.5, -3 or 2e9");
         }
-        BigDecimal millionths = new BigDecimal(number).movePointRight(SCALE).stripTrailingZeros();
-        if (millionths.scale() > 0) {
-            throw new IllegalArgumentException(
-                    number + " has more than " + SCALE + " decimal places; round it, or use a smaller unit");
-        }
-        BigInteger whole = millionths.toBigInteger();
+        BigInteger whole =
+                new BigDecimal(number).setScale(SCALE, RoundingMode.HALF_EVEN).unscaledValue();
         if (whole.abs().bitLength() >= Long.SIZE) {
             throw new IllegalArgumentException(
                     number + " is outside the range of +/-" + decimal(Long.MAX_VALUE) + "; use a larger unit");

@@ -153,6 +153,15 @@ class SummaryProperties {
     }
 
     @Example
+    void numbersAreRoundedToMillionthsHalfToEven() {
+        assertEquals(
+                List.of(300_000L, 123_457L, -123_457L, 0L, 2L, 0L),
+                Stream.of("0.30000000000000004", "0.1234567", "-0.1234567", "5e-7", "15e-7", "1e-999")
+                        .map(number -> Reading.parse(number).value())
+                        .toList());
+    }
+
+    @Example
     void numbersAreParsedExactlyOrRefused() {
         assertEquals(
                 List.of("71.5", "-3", "0.5", "2000000000", "0.000001", "1.5", "0", "-9223372036854.775807"),
@@ -167,8 +176,7 @@ class SummaryProperties {
                 "1,5",
                 "0x10",
                 "٣",
-                "1e-7",
-                "0.1234567",
+                "9223372036854.7758075",
                 "9223372036854.775808",
                 "1e999999999")) {
             assertThrows(IllegalArgumentException.class, () -> Reading.parse(bad), bad);

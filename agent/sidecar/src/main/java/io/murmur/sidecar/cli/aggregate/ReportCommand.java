@@ -32,7 +32,7 @@ public final class ReportCommand extends ApiCommand {
             index = "1",
             arity = "0..1",
             paramLabel = "VALUE",
-            description = "A number with up to six decimal places, such as 71.5, -3 or 2e9.")
+            description = "A number, such as 71.5, -3 or 2e9. It is rounded to six decimal places.")
     private @Nullable String value;
 
     @Option(names = "--text", description = "Report VALUE as a text, for a distinct count.")

@@ -73,7 +73,6 @@ class OneAgentIT {
         assertRefused(agent, "report n1 --text one", "takes numbers");
         assertRefused(agent, "report n1 NaN", "decimal number");
         assertRefused(agent, "report n1 1e13", "outside the range");
-        assertRefused(agent, "report n1 0.1234567", "decimal places");
         assertRefused(agent, "choose --by n1,n2,n3,n4,n5,n6,n7,n8,load", "at most 8 criteria");
         assertRefused(agent, "choose --by model", "no candidate reports a number named 'model'");
 
