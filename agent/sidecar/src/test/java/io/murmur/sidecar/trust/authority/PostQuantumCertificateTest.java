@@ -239,7 +239,10 @@ class PostQuantumCertificateTest {
             String released = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             assertEquals(key, SwarmFile.VOTER_KEY.parse(released));
             assertEquals(countersignatures, SwarmFile.COUNTERSIGNATURES.parse(released));
-            verify(released, "--post-quantum").assertSuccess();
+            assertTrue(released.startsWith(authority.publicKeys()));
+            String file = write("released", released);
+            CommandResult.of("verify", file, "--authority=" + file, "--post-quantum")
+                    .assertSuccess();
         }
     }
 }

@@ -25,9 +25,10 @@ class CensusFormatTest {
     void theReleasedFilesAreReadAndWrittenUnchanged(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("roll");
         Roll roll = TestRoll.write(file, AUTHORITY, 1, 1, 2);
-        String written = SwarmFile.ROLL_REQUEST.text(TestRoll.request(1))
-                + SwarmFile.CENSUS.text(TestRoll.certificate(roll, 1, 3)) + "The roll, in Base64:\n"
-                + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(Files.readAllBytes(file)) + "\n";
+        String written =
+                SwarmFile.AUTHORITY.text(AUTHORITY.publicKey()) + SwarmFile.ROLL_REQUEST.text(TestRoll.request(1))
+                        + SwarmFile.CENSUS.text(TestRoll.certificate(roll, 1, 3)) + "The roll, in Base64:\n"
+                        + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(Files.readAllBytes(file)) + "\n";
         try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream("/census-format-1.txt"))) {
             String released = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             assertEquals(released, written);
@@ -36,7 +37,7 @@ class CensusFormatTest {
                     CensusCertificate.Validity.VALID,
                     SwarmFile.CENSUS
                             .parse(released)
-                            .verify(roll, AUTHORITY.publicKey(), new VoteSignatures(), new Hasher()));
+                            .verify(roll, SwarmFile.AUTHORITY.parse(released), new VoteSignatures(), new Hasher()));
         }
     }
 }
