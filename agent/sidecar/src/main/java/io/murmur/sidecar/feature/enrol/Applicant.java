@@ -185,6 +185,11 @@ final class Applicant {
         environment.send(issuer, request);
     }
 
+    /** Returns whether the agent is trying to get a passport. */
+    boolean isRequesting() {
+        return attempts > 0;
+    }
+
     /** Returns whether a response belongs to the latest request. Thread-safe. */
     boolean expects(EnrolmentResponse response) {
         return response.nonce() == nonce;

@@ -3,12 +3,15 @@ package io.murmur.sidecar.feature.enrol;
 import io.murmur.config.Config;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Refused;
+import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.admission.Revocations;
 import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.node.View;
 import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.pair.HostChannel;
@@ -57,6 +60,8 @@ public final class Enrolment implements Feature {
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(QUEUE_MAX),
             Thread.ofPlatform().name("murmur-enrolment").daemon().factory());
+    private final Rest rest = new Rest(InstantSource.system());
+    private volatile boolean hasNoWork;
 
     /** Starts enrolment. An agent without a passport file gets only the routes, which explain that it is no issuer. */
     public static Feature of(
@@ -167,6 +172,13 @@ public final class Enrolment implements Feature {
 
     @Override
     public void tick() {
+        View view = node.view();
+        boolean isIdle = hasNoWork
+                && view.roster().live() > 1
+                && node.troubles().active().isEmpty();
+        if (rest.skips(isIdle, view.state().root(Scope.SWARM, new Hasher()))) {
+            return;
+        }
         // Ticks count as time, so they must not pile up behind a slow disk or resolver.
         if (tickQueued.compareAndSet(false, true) && !submit(this::tickOnWorker)) {
             tickQueued.set(false);
@@ -177,6 +189,7 @@ public final class Enrolment implements Feature {
         tickQueued.set(false);
         issuing.tick();
         applicant.tick();
+        hasNoWork = !applicant.isRequesting() && !issuing.delegation().isIssuer();
     }
 
     @Override

@@ -19,6 +19,11 @@ public final class Authorities {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile List<Bytes> keys;
 
+    /** An agent validates its own passport several times a second, and hashing it is a tenth of its idle work. */
+    private volatile @Nullable Valid lastValid;
+
+    private record Valid(List<Bytes> keys, Credential credential) {}
+
     /** Trusts these keys. The first is the current one. */
     public Authorities(List<Bytes> keys) {
         this.keys = List.copyOf(keys);
@@ -67,8 +72,16 @@ public final class Authorities {
     /** Returns why a passport is invalid under every trusted key, or null if it is valid. Ignores revocations. */
     public Passport.@Nullable ValidationError validate(
             Credential credential, long nowMillis, SignatureCheck signatures) {
-        for (Bytes key : keys) {
+        Valid candidate = new Valid(keys, credential);
+        Passport passport = credential.passport();
+        if (candidate.equals(lastValid) && nowMillis >= passport.fromMillis() && nowMillis < passport.untilMillis()) {
+            return null;
+        }
+        for (Bytes key : candidate.keys) {
             Passport.ValidationError error = credential.validate(key, nowMillis, signatures, new Hasher());
+            if (error == null) {
+                lastValid = candidate;
+            }
             if (error != Passport.ValidationError.FOREIGN) {
                 return error;
             }
