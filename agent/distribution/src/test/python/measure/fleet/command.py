@@ -5,14 +5,20 @@ import shutil
 import tempfile
 from collections.abc import Sequence
 from contextlib import closing
+from dataclasses import replace
 from pathlib import Path
 
 from measure.fleet import jars, network
 from measure.fleet.fleet import SEEDS, Plan
-from measure.fleet.run import Run
+from measure.fleet.run import Baseline, Run
 from measure.fleet.stages import STAGES
 from measure.fleet.trial import Pace
 from measure.options import positive
+
+RELEASE_CPU_RATIO = 1 / 3
+SECURE_CPU_RATIO = 1.15
+GREETING_SECONDS = 150
+"""An agent probes one member a second, so after this time it has a pair key with each one of its group."""
 
 
 def setting(text: str) -> tuple[str, str]:
@@ -34,7 +40,14 @@ def parse(words: Sequence[str]) -> argparse.Namespace:
     build, add = parser.add_mutually_exclusive_group(), parser.add_argument
     build.add_argument("--build", metavar="BUILD", help="what to measure; default: this checkout")
     build.add_argument("--class-path", metavar="PATH", help="or else the embedded agent's classes and libraries")
-    add("--against", metavar="BUILD", help="compare the stage idle with this build")
+    add("--secure", action="store_true", help="use the settings of `murmur init`: all agents enrol with one token")
+    other = parser.add_mutually_exclusive_group()
+    other.add_argument("--against", metavar="BUILD", help="compare the stage idle with this build")
+    other.add_argument(
+        "--beside-plain",
+        action="store_true",
+        help="implies --secure; repeat each stage in a plain fleet, and compare idle",
+    )
     add("--turns", metavar="N", type=positive, default=3, help="of that comparison; default: %(default)s")
     add("--agents", metavar="N", type=positive, default=300, help="default: %(default)s")
     add("--jvms", metavar="N", type=positive, default=2, help="an even number; default: %(default)s")
@@ -70,9 +83,16 @@ def main(words: Sequence[str]) -> int:
         )
         network.isolate()  # after the builds, which may download
         logs = options.logs or Path(tempfile.mkdtemp(prefix="murmur-fleet-"))
-        plan = Plan(host, options.agents, options.jvms, dict(options.set))
+        is_secure = options.secure or options.beside_plain
+        plan = Plan(host, options.agents, options.jvms, dict(options.set), is_secure=is_secure)
+        baseline = Baseline(against.name, replace(plan, host=against), RELEASE_CPU_RATIO) if against else None
+        if options.beside_plain:
+            baseline = Baseline("plain", replace(plan, is_secure=False), SECURE_CPU_RATIO, GREETING_SECONDS)
         with closing(Run(plan, pace, logs, not options.untimed)) as run:
-            outcomes = [(name, run.stage(name, against, options.turns)) for name in options.stages]
+            outcomes = [(name, run.stage(name, baseline, options.turns)) for name in options.stages]
+        if options.beside_plain and baseline:
+            with closing(Run(baseline.plan, pace, logs, not options.untimed)) as run:
+                outcomes += [(f"{name}(plain)", run.stage(name)) for name in options.stages if name != "idle"]
     for outcome in "passed", "skipped", "FAILED":
         if names := [name for name, actual in outcomes if actual == outcome]:
             print(f"{outcome}: {' '.join(names)}")

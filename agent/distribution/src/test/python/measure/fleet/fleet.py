@@ -14,6 +14,7 @@ from pathlib import Path
 
 from measure.builds import Unmeasured
 from measure.fleet import relay
+from measure.fleet.authority import Authority
 from measure.fleet.health import AgentState, parse_state
 from measure.fleet.jars import Host
 from measure.fleet.jvm import Jvm, Response, seconds_of
@@ -21,6 +22,8 @@ from support import swarm_key
 
 SEEDS = range(3)
 """These agents are never replaced, and serve the API."""
+
+ISSUER = 0
 
 FIRST_PORT = 7000
 """The agents of a JVM share a port, by which a partition tells them apart."""
@@ -37,6 +40,8 @@ class Plan:
     jvms: int
     settings: Mapping[str, str]
     round_trip: float = 0
+    is_secure: bool = False
+    """Whether the agents have the settings of `murmur init`, and enrol with one token."""
 
 
 def ip_address(agent: int) -> str:
@@ -69,6 +74,7 @@ class Fleet:
         # Hundreds of agents would queue for one disk.
         self.data = Path(tempfile.mkdtemp(prefix="murmur-fleet-", dir="/dev/shm"))
         resources.callback(shutil.rmtree, self.data)
+        self.authority = Authority(plan.host, self.data / "authority", self.key) if plan.is_secure else None
         self.changes = resources.enter_context((logs / "states.log").open("w", buffering=1))
         if plan.round_trip:
             ports = {ip_address(agent): self.port(agent) for agent in range(plan.agents)}
@@ -105,14 +111,15 @@ class Fleet:
         return f"{ip_address(agent)}:{relay.PORT if self.plan.round_trip else self.port(agent)}"
 
     def settings(self, agent: int) -> dict[str, str]:
+        data = self.data / str(agent)
         settings = {
             "swarm.topology": "hierarchical",
-            "security.keys": self.key,
-            "store.dataDir": str(self.data / str(agent)),
+            "store.dataDir": str(data),
             "agent.bind": f"{ip_address(agent)}:{self.port(agent)}",
             "agent.advertise": self.advertised(agent),
             "agent.join": ",".join(map(self.advertised, SEEDS if self.is_founded else [agent])),
         }
+        settings |= self.authority.provision(data, agent == ISSUER) if self.authority else {"security.keys": self.key}
         if agent in SEEDS:
             settings |= {"api.enabled": "true", "api.bind": f"127.0.0.1:{API_PORT + agent}"}
         return {**settings, **self.plan.settings}
@@ -120,6 +127,15 @@ class Fleet:
     def command(self, command: str, agent: int, then: Callable[[], object], *words: str) -> Response:
         self.changes.write(f"{clock()} {command} a{agent}\n")
         return self.jvm(agent).request(command, f"a{agent}", *words, then=then)
+
+    def found(self) -> None:
+        """Starts the first agent, which in a secure fleet is the issuer."""
+        results([self.start(ISSUER)])
+        if authority := self.authority:
+            authority.delegate(self.data / str(ISSUER))
+            api = f"http://127.0.0.1:{API_PORT + ISSUER}"
+            if not self.wait_for(lambda: self.states[ISSUER].ready and authority.invite(api), REQUEST_SECONDS):
+                raise Unmeasured(f"the first agent is no issuer after {REQUEST_SECONDS} s")
 
     def start(self, agent: int) -> Response:
         settings = [f"{name}={value}" for name, value in self.settings(agent).items()]

@@ -3,18 +3,27 @@
 import itertools
 import time
 from contextlib import ExitStack
-from dataclasses import replace
+from dataclasses import dataclass
 from pathlib import Path
 from statistics import median
 
 from measure.builds import Skipped, Unmeasured
 from measure.fleet import calm
 from measure.fleet.fleet import Plan
-from measure.fleet.jars import Host
 from measure.fleet.stages import STAGES
 from measure.fleet.trial import Pace, Trial
 from measure.fleet.verdict import Verdict
 from measure.table import Comparison, Sample, row
+
+
+@dataclass(frozen=True)
+class Baseline:
+    """A fleet with which the stage `idle` is compared."""
+
+    name: str
+    plan: Plan
+    cpu_ratio_max: float = 1
+    settling: float = 30
 
 
 class Run:
@@ -43,11 +52,11 @@ class Run:
         trial.grow()
         return trial
 
-    def stage(self, name: str, against: Host | None, turns: int) -> str:
+    def stage(self, name: str, against: Baseline | None = None, turns: int = 1) -> str:
         """Runs a stage and prints its figures. Returns passed, skipped or FAILED."""
         stage, verdict, began = STAGES[name], Verdict(self.is_timed), time.monotonic()
         plan, outcome = stage.plan(self.plan), "passed"
-        print(f"{name}: {plan.agents:,} agents; {stage.title}", flush=True)
+        print(f"{name}: {plan.agents:,} {'secure ' if plan.is_secure else ''}agents; {stage.title}", flush=True)
         try:
             if name == "idle" and against:
                 self.compare_idle(against, turns, verdict)
@@ -66,22 +75,23 @@ class Run:
         print(*verdict.lines, summary, sep="\n", flush=True)
         return outcome
 
-    def compare_idle(self, against: Host, turns: int, verdict: Verdict) -> None:
-        def measure(host: Host) -> Sample:
-            trial = self.new_trial(replace(self.plan, host=host))
+    def compare_idle(self, against: Baseline, turns: int, verdict: Verdict) -> None:
+        def measure(fleet: Baseline) -> Sample:
+            trial = self.new_trial(fleet.plan)
             trial.grow()
-            return calm.idle_figures(trial, settling=30)
+            return calm.idle_figures(trial, against.settling)
 
-        comparison = Comparison([self.plan.host, against])
+        name = self.plan.host.name if self.plan.is_secure == against.plan.is_secure else "secure"
+        comparison = Comparison([Baseline(name, self.plan), against])
         comparison.run(measure, turns)
         self.folder = self.logs
-        verdict.lines += [row("", [self.plan.host.name, against.name], "ratio"), *comparison.lines()]
+        verdict.lines += [row("", [name, against.name], "ratio"), *comparison.lines()]
         if comparison.problems:
             if comparison.has_failed():
-                raise Unmeasured("the builds could not be compared")
+                raise Unmeasured("the fleets could not be compared")
             raise next(iter(comparison.problems.values()))
         ours, theirs = comparison.samples
         datagrams = median(sample[calm.FOLLOWER_DATAGRAMS] for sample in ours)
         verdict.require_if_timed(calm.FOLLOWER_DATAGRAMS, datagrams, calm.FOLLOWER_DATAGRAMS_MAX)
         ratios = [our[calm.CPU] / their[calm.CPU] for our, their in zip(ours, theirs, strict=True)]
-        verdict.require_if_timed("the ratio of CPU", median(ratios), 1 / 3)
+        verdict.require_if_timed("the ratio of CPU", median(ratios), against.cpu_ratio_max)

@@ -42,7 +42,7 @@ class Trial:
     def grow(self) -> float:
         """Starts all agents at a fixed rate, however the swarm fares. Returns the time until it is healthy."""
         fleet, began = self.fleet, time.monotonic()
-        results([fleet.start(0)])
+        fleet.found()
         founded, starts = time.monotonic(), []
         for agent in range(1, fleet.plan.agents):
             sleep_until(founded + agent / self.pace.starts)
