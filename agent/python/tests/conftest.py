@@ -28,7 +28,7 @@ def pytest_configure() -> None:
     for variable in ("MURMUR_API", "MURMUR_TOKEN", "MURMUR_CA", "TRACEPARENT", "TRACESTATE"):
         os.environ.pop(variable, None)
     # Programs that tests start import the checkout's package.
-    os.environ["PYTHONPATH"] = str(PROJECT / "src")
+    os.environ["PYTHONPATH"] = os.pathsep.join(filter(None, [str(PROJECT / "src"), os.environ.get("PYTHONPATH")]))
 
 
 @pytest.fixture(scope="session")
