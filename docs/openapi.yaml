@@ -5903,24 +5903,66 @@ paths:
                 $ref: "#/components/schemas/Health"
         default:
           $ref: "#/components/responses/Problem"
+  /v1/passport-request:
+    get:
+      operationId: getPassport-request
+      summary: "Returns this agent's request for a passport, for the authority."
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PassportRequest"
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/member-keys/{id}:
+    get:
+      operationId: getMember-keysById
+      summary: "Fetches the public key of a running member of any group, for the authority."
+      parameters:
+        - name: id
+          in: path
+          required: true
+          description: "The id of the member, as listed by `GET /v1/members`."
+          schema:
+            type: string
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MemberKey"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found."
+        default:
+          $ref: "#/components/responses/Problem"
   /v1/join-tokens:
     post:
       operationId: postJoin-tokens
-      summary: "Creates a join token, which new agents exchange for passports at this agent."
+      summary: "Creates a join token, which new agents exchange for passports at any issuer of this agent's principal."
       parameters:
         - name: uses
           in: query
           required: false
-          description: How many agents the token may enrol.
+          description: "How many agents the token may enrol: 1 to 100000, or `unlimited`."
           schema:
-            type: integer
-            minimum: 1
-            maximum: 100000
-            default: 1
+            type: string
+            default: "1"
         - name: ttl
           in: query
           required: false
-          description: "How long the token is valid, from `1s` to `365d`."
+          description: "How long the token is valid: `1s` to `365d`, or `never` to end."
           schema:
             type: string
             default: 1d
@@ -5951,7 +5993,7 @@ paths:
           $ref: "#/components/responses/Problem"
     get:
       operationId: getJoin-tokens
-      summary: "Lists this agent's join tokens, without their secrets."
+      summary: "Lists the join tokens that this issuer redeems, without their secrets."
       security:
         - token:
             - admin
@@ -5971,7 +6013,7 @@ paths:
   /v1/join-tokens/{id}:
     delete:
       operationId: deleteJoin-tokensById
-      summary: Deletes a join token. The passports that it was exchanged for stay valid.
+      summary: Deletes a join token at all issuers. The passports that it was exchanged for stay valid.
       parameters:
         - name: id
           in: path
@@ -5996,6 +6038,77 @@ paths:
         "507":
           $ref: "#/components/responses/Problem"
           description: "`not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/issuers:
+    get:
+      operationId: getIssuers
+      summary: Lists the agents that have a valid delegation.
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Issuers"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-an-issuer`: The agent issues no passports."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/delegations:
+    post:
+      operationId: postDelegations
+      summary: Sends a delegation to its agent. The body is a file that `murmur ca delegate` writes.
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Delegation"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
+        "403":
+          $ref: "#/components/responses/Problem"
+          description: "`forged`: The authority did not sign this."
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-an-issuer`: The agent issues no passports."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: Precondition failed."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`copies`: Fewer copies than requested."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
         default:
           $ref: "#/components/responses/Problem"
 components:
@@ -6641,6 +6754,20 @@ components:
           type: integer
           format: int64
           description: "the age of the oldest part of the answer, at most"
+    Delegation:
+      description: A delegation that is on its way to its agent.
+      type: object
+      required:
+        - issuer
+        - untilMillis
+      properties:
+        issuer:
+          type: string
+          description: the id of that agent
+        untilMillis:
+          type: integer
+          format: int64
+          description: "when the delegation ends, in milliseconds since 1970"
     Deleted:
       description: The result of a bulk delete.
       type: object
@@ -7239,6 +7366,54 @@ components:
         coverage:
           $ref: "#/components/schemas/Coverage"
           description: the agents whose instances were searched
+    Issuer:
+      description: An agent with a valid delegation.
+      type: object
+      required:
+        - id
+        - address
+        - live
+        - principal
+        - untilMillis
+        - delegation
+      properties:
+        id:
+          type: string
+          description: the agent's id
+        name:
+          type: string
+          description: the agent's name; absent if no group lists it
+        address:
+          type: string
+          description: its gossip address
+        live:
+          type: boolean
+          description: whether it is a live member
+        principal:
+          type: string
+          description: the person or team responsible for the agents that it enrols
+        untilMillis:
+          type: integer
+          format: int64
+          description: "when its delegation ends, in milliseconds since 1970"
+        delegation:
+          type: string
+          description: "the text of its delegation, without a permit"
+    Issuers:
+      description: The issuers that have listed themselves.
+      type: object
+      required:
+        - issuers
+        - deliverKey
+      properties:
+        issuers:
+          type: array
+          items:
+            $ref: "#/components/schemas/Issuer"
+          description: "this agent first, then the live members of its group"
+        deliverKey:
+          type: boolean
+          description: this agent's `security.deliverKey`
     JoinToken:
       description: A join token.
       type: object
@@ -7254,20 +7429,23 @@ components:
         untilMillis:
           type: integer
           format: int64
-          description: "when it expires, in milliseconds since 1970"
+          description: "when it expires, in milliseconds since 1970; 253402300799000, the end of the year 9999, if never"
         uses:
           type: integer
           format: int32
-          description: how many agents it may enrol
+          description: how many agents it may enrol; 2147483647 if unlimited
         used:
           type: integer
           format: int32
-          description: how many agents it has enrolled
+          description: how many agents it has enrolled at all issuers; 0 if its uses are unlimited
+        deliversKeys:
+          type: boolean
+          description: "whether it gives its holder the swarm's keys, so that `murmur join` needs nothing else"
         token:
           type: string
-          description: "the secret, for `security.joinToken`; only in the response that creates it"
+          description: "the secret, for `murmur join` or `security.joinToken`; only in the response that creates it"
     JoinTokens:
-      description: The join tokens of one issuer.
+      description: The join tokens that an issuer redeems.
       type: object
       required:
         - tokens
@@ -7276,7 +7454,7 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/JoinToken"
-          description: the first to expire first. Expired ones stay until the next token is created
+          description: the first to expire first. Expired ones stay for 30 days
     KeyHolder:
       description: The keys of one agent.
       type: object
@@ -7650,6 +7828,15 @@ components:
         group:
           type: string
           description: "the id of the group that lists it; absent in a flat swarm, and outside lists of members"
+    MemberKey:
+      description: A member's public key.
+      type: object
+      required:
+        - key
+      properties:
+        key:
+          type: string
+          description: in Base64. The member's id is derived from it
     Members:
       description: A page of members.
       type: object
@@ -7746,6 +7933,15 @@ components:
           type: integer
           format: int64
           description: a signed 64-bit integer
+    PassportRequest:
+      description: An agent's request for a passport.
+      type: object
+      required:
+        - request
+      properties:
+        request:
+          type: string
+          description: the text of the file that `murmur ca issue` and `murmur ca delegate` read
     Pattern:
       description: A behaviour that several agents show together.
       type: object
@@ -8596,6 +8792,9 @@ components:
         voters:
           type: string
           description: the text of the file that `murmur ca checkpoint` reads
+        appointed:
+          type: string
+          description: the text of the file with which the authority appointed these voters; absent if the agent lacks it
     Transaction:
       description: A ledger transaction.
       type: object

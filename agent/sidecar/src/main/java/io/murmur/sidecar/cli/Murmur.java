@@ -49,10 +49,12 @@ import io.murmur.sidecar.cli.voting.CaCommand;
 import io.murmur.sidecar.cli.voting.CancelCommand;
 import io.murmur.sidecar.cli.voting.CensusCommand;
 import io.murmur.sidecar.cli.voting.DecisionsCommand;
+import io.murmur.sidecar.cli.voting.DelegateCommand;
 import io.murmur.sidecar.cli.voting.EvidenceCommand;
 import io.murmur.sidecar.cli.voting.FoundCommand;
 import io.murmur.sidecar.cli.voting.ProposeCommand;
 import io.murmur.sidecar.cli.voting.QuestionsCommand;
+import io.murmur.sidecar.cli.voting.RequestCommand;
 import io.murmur.sidecar.cli.voting.RevokeCommand;
 import io.murmur.sidecar.cli.voting.VerifyCommand;
 import io.murmur.sidecar.cli.voting.VoteCommand;
@@ -142,6 +144,8 @@ public final class Murmur implements Runnable {
             AttestationCommand.class,
             RevokeCommand.class,
             InviteCommand.class,
+            DelegateCommand.class,
+            RequestCommand.class,
             HealthCommand.class,
             PatternsCommand.class,
             ReloadCommand.class,

@@ -23,6 +23,7 @@ import io.murmur.sidecar.feature.census.CensusQuestions;
 import io.murmur.sidecar.feature.census.CensusRoutes;
 import io.murmur.sidecar.feature.dns.DnsServer;
 import io.murmur.sidecar.feature.enrol.Enrolment;
+import io.murmur.sidecar.feature.enrol.IdentityRoutes;
 import io.murmur.sidecar.feature.enrol.IssuerDirectory;
 import io.murmur.sidecar.feature.enrol.IssuerEntries;
 import io.murmur.sidecar.feature.event.EventRoutes;
@@ -202,6 +203,7 @@ final class Features {
         startHealthChecks(node);
         add(Feature.every(LOAD_REPORT_SECONDS, new LoadReport(node)::publish));
         startVoting(voting, store, telemetry);
+        add(new IdentityRoutes(node, store.owner()));
         add(issuerEntries.start(node));
         add(Enrolment.of(
                 node,

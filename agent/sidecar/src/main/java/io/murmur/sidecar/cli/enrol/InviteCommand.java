@@ -6,8 +6,11 @@ import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.MissingOption;
 import io.murmur.sidecar.cli.base.Table;
+import io.murmur.sidecar.feature.enrol.JoinTokenDocuments;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokenDocument;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokensDocument;
+import io.murmur.sidecar.feature.enrol.TokenTerms;
+import java.io.Console;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -19,10 +22,14 @@ import picocli.CommandLine.Parameters;
         name = "invite",
         description = {
             "Create a join token, which new agents exchange for passports.",
-            "Run it at an issuer: an agent with security.delegation. Prints the token once."
+            "Run it at an issuer; `murmur delegate --list` names them. Prints the token once. It works at every issuer."
         },
         footerHeading = "%nExamples:%n",
-        footer = {"  (umask 077; murmur invite --uses 500 --ttl 2h > join.token)", "  murmur invite list"},
+        footer = {
+            "  murmur invite",
+            "  (umask 077; murmur invite --uses 500 --ttl 2h > join.token)",
+            "  murmur invite list"
+        },
         subcommands = {InviteCommand.ListTokens.class, InviteCommand.Delete.class})
 public final class InviteCommand extends ApiCommand {
     private static final String PATH = "/v1/join-tokens";
@@ -30,10 +37,13 @@ public final class InviteCommand extends ApiCommand {
     @Option(
             names = "--uses",
             paramLabel = "N",
-            description = "How many agents it may enrol (default: ${DEFAULT-VALUE}).")
-    private int uses = 1;
+            description = "How many agents it may enrol, or unlimited (default: ${DEFAULT-VALUE}).")
+    private String uses = "1";
 
-    @Option(names = "--ttl", paramLabel = "DURATION", description = "How long it is valid (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--ttl",
+            paramLabel = "DURATION",
+            description = "How long it is valid, or never to end (default: ${DEFAULT-VALUE}).")
     private String ttl = "1d";
 
     @Option(
@@ -44,27 +54,40 @@ public final class InviteCommand extends ApiCommand {
 
     @Override
     public Integer call() {
-        String query = "?uses=" + uses + "&ttl=" + Client.escaped(ttl)
+        if (!uses.matches("unlimited|[-+]?\\d+")) {
+            throw new Failure(Failure.MISUSE, "--uses must be a number, or unlimited");
+        }
+        String query = "?uses=" + Client.escaped(uses) + "&ttl=" + Client.escaped(ttl)
                 + (address == null ? "" : "&address=" + Client.escaped(address));
-        show(
+        JoinTokenDocument token = show(
                 client().post(PATH + query, new byte[0]),
                 JoinTokenDocument.class,
                 (created, out) -> out.println(created.token()));
+        if (Boolean.TRUE.equals(token.deliversKeys()) && !json()) {
+            // Where the token goes to a file or a script, standard error may go to a log.
+            Console console = System.console();
+            out().flush();
+            warn("on each new machine, run: murmur join "
+                    + (console != null && console.isTerminal() ? token.token() : "TOKEN"));
+        }
         return 0;
     }
 
-    @Command(name = "list", description = "List the issuer's join tokens, without their secrets.")
+    @Command(name = "list", description = "List the join tokens of all issuers, without their secrets.")
     static final class ListTokens extends ApiCommand {
         @Override
         public Integer call() {
             show(client().get(PATH), JoinTokensDocument.class, (all, out) -> {
                 Table table = new Table("ID", "USED", "USES", "UNTIL");
                 for (JoinTokenDocument token : all.tokens()) {
+                    boolean limited = token.uses() != TokenTerms.UNLIMITED;
                     table.row(
                             token.id(),
-                            Integer.toString(token.used()),
-                            Integer.toString(token.uses()),
-                            Display.time(token.untilMillis()));
+                            limited ? Integer.toString(token.used()) : "-",
+                            limited ? Integer.toString(token.uses()) : "unlimited",
+                            token.untilMillis() == JoinTokenDocuments.NEVER
+                                    ? "never"
+                                    : Display.time(token.untilMillis()));
                 }
                 table.print(out);
             });
@@ -74,7 +97,7 @@ public final class InviteCommand extends ApiCommand {
 
     @Command(
             name = "delete",
-            description = "Delete a join token. The agents that it has enrolled keep their passports.")
+            description = "Delete a join token at all issuers. The agents that it has enrolled keep their passports.")
     static final class Delete extends ApiCommand {
         @Parameters(paramLabel = "ID", description = "The token's id, as `murmur invite list` shows it.")
         private String id = "";

@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
         subcommands = {
             CaCommand.Init.class,
             PassportCommands.Issue.class,
-            DelegateCommand.class,
+            CaDelegateCommand.class,
             VoterSetCommands.Found.class,
             VoterSetCommands.Checkpoint.class,
             AttestCommand.class,

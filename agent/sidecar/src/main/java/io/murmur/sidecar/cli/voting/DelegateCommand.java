@@ -1,111 +1,129 @@
 package io.murmur.sidecar.cli.voting;
 
-import io.murmur.protocol.merkle.Hasher;
+import io.murmur.config.ConfigDuration;
+import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.Table;
+import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuerDocument;
+import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuersDocument;
 import io.murmur.sidecar.trust.authority.Authority;
-import io.murmur.sidecar.trust.authority.Delegation;
-import io.murmur.sidecar.trust.authority.PassportRequest;
-import io.murmur.sidecar.trust.authority.SwarmFile;
-import io.murmur.sidecar.trust.authority.SwarmFileException;
-import io.murmur.voting.epoch.Passport;
+import io.murmur.sidecar.trust.authority.DelegationFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
         name = "delegate",
         description = {
-            "Let agents issue passports without a vote, in exchange for join tokens.",
-            "Each delegation is written next to its request, and replaces an older one."
+            "Make running agents issuers, or renew all live issuers, through any one agent.",
+            "Each agent saves its delegation, and needs no restart."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  murmur delegate --member ada --key authority.key",
+            "  murmur delegate --key authority.key",
+            "  murmur delegate ada.delegation",
+            "  murmur delegate --list"
         })
-final class DelegateCommand extends SigningCommand {
-    /** Agents renew before half of the lifetime, and the alert about a passport's end starts a week before it. */
-    private static final int PASSPORT_DAYS_MIN = 14;
-
-    @Parameters(paramLabel = "FILE", arity = "1..*", description = "The NAME.request files of the issuers.")
+public final class DelegateCommand extends ApiCommand {
+    @Parameters(paramLabel = "FILE", arity = "0..*", description = "The output of `murmur ca delegate`.")
     private List<Path> files = new ArrayList<>();
 
     @Option(
-            names = "--days",
-            paramLabel = "N",
-            description = "How many days the delegations are valid (default: ${DEFAULT-VALUE}).")
-    private int days = Delegation.DAYS_MAX;
+            names = "--member",
+            paramLabel = "MEMBER",
+            description = "Make the member with this name or id, or self, an issuer. Repeatable.")
+    private List<String> members = new ArrayList<>();
 
     @Option(
-            names = "--passport-days",
-            paramLabel = "N",
-            description = "How many days each passport is valid (default: ${DEFAULT-VALUE}).")
-    private int passportDays = 30;
+            names = "--key",
+            paramLabel = "FILE",
+            description = "The authority's secret key, which is not sent (default: ./" + SigningCommand.KEY_FILE + ").")
+    private Path key = Path.of(SigningCommand.KEY_FILE);
+
+    @Mixin
+    private DelegationOptions options = new DelegationOptions();
 
     @Option(
-            names = "--principal",
-            paramLabel = "NAME",
-            description = "The person or team responsible for the enrolled agents. An agent renews only at issuers of"
-                    + " its principal (default: as in the previous delegation, or fleet).")
-    private @Nullable String principal;
+            names = "--wait",
+            paramLabel = "DURATION",
+            description = "How long to wait until the issuers confirm; 0s does not (default: ${DEFAULT-VALUE}).")
+    private String wait = "30s";
+
+    @Option(names = "--list", description = "Only list the issuers. Needs no key.")
+    private boolean list;
 
     @Override
-    public Integer call() throws IOException {
-        validateOptions();
-        Authority authority = authority();
-        // Read all files first, so that a bad one leaves nothing half done.
-        Map<Path, Delegation> delegations = new LinkedHashMap<>();
-        Table table = new Table("ISSUER", "ID", "PRINCIPAL", "UNTIL", "DELEGATION");
-        for (Path file : files) {
-            PassportRequest request = SwarmFile.REQUEST.read(file);
-            if (!request.hasValidSignature(new Hasher())) {
-                throw new Failure(Failure.NEGATIVE, file + " is forged: the agent with this key did not sign it");
-            }
-            Path target = file.resolveSibling(
-                    file.getFileName().toString().replaceFirst("\\.request(\\.txt)?$", "") + ".delegation");
-            Delegation delegation = authority.delegate(
-                    request.key(), principal(request, target), Duration.ofDays(days), Duration.ofDays(passportDays));
-            delegations.put(target, delegation);
-            table.row(
-                    Display.line(request.name()),
-                    Display.id(request.key()),
-                    Display.line(delegation.principal()),
-                    Display.time(delegation.untilMillis()),
-                    target.toString());
+    public Integer call() throws IOException, InterruptedException {
+        if (list && !(files.isEmpty() && members.isEmpty())) {
+            throw new Failure(Failure.MISUSE, "--list cannot be combined with a FILE or --member");
         }
-        for (Map.Entry<Path, Delegation> each : delegations.entrySet()) {
-            SwarmFile.DELEGATION.replace(each.getKey(), each.getValue());
+        if (!list) {
+            options.validate();
+            Duration timeout = timeout();
+            Delegations.publish(client(), prepare(), timeout);
         }
-        table.print(out());
-        out().println("next: give each issuer its delegation (security.delegation), and run there: murmur invite");
+        show(client().get("/v1/issuers"), IssuersDocument.class, DelegateCommand::print);
         return 0;
     }
 
-    private String principal(PassportRequest request, Path target) throws SwarmFileException {
-        Delegation previous = Files.exists(target) ? SwarmFile.DELEGATION.read(target) : null;
-        if (previous != null && !previous.issuer().equals(request.key())) {
-            throw new Failure(
-                    Failure.NEGATIVE, target + " is the delegation of another agent and is left unchanged. Move it");
+    private Duration timeout() {
+        try {
+            return Duration.ofNanos(ConfigDuration.parse(wait).nanos());
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            throw new Failure(Failure.MISUSE, "--wait must be a duration, such as 30s");
         }
-        return principal != null ? principal : previous == null ? "fleet" : previous.principal();
     }
 
-    private void validateOptions() {
-        if (days < 1 || days > Delegation.DAYS_MAX) {
-            throw usageError("--days must be from 1 to " + Delegation.DAYS_MAX);
+    /** Prepares all first, so that a mistyped name leaves nothing half done. */
+    private List<DelegationFile> prepare() throws IOException {
+        List<DelegationFile> all = new ArrayList<>();
+        for (Path file : files) {
+            all.add(DelegationFile.read(file));
         }
-        if (passportDays < PASSPORT_DAYS_MIN || passportDays > Delegation.DAYS_MAX) {
-            throw usageError("--passport-days must be from " + PASSPORT_DAYS_MIN + " to " + Delegation.DAYS_MAX);
+        if (members.isEmpty() && !files.isEmpty()) {
+            return all;
         }
-        if (principal != null && principal.getBytes(StandardCharsets.UTF_8).length > Passport.PRINCIPAL_BYTES_MAX) {
-            throw usageError("--principal has more than " + Passport.PRINCIPAL_BYTES_MAX + " bytes");
+        Authority authority = SigningCommand.authority(key);
+        Delegations delegations = new Delegations(client(), authority, List.of(authority.publicKey()), options);
+        Set<Long> ids = new LinkedHashSet<>();
+        for (String member : members) {
+            ids.add(Members.id(client(), member));
         }
+        for (long id : ids) {
+            all.add(delegations.sign(id));
+        }
+        if (members.isEmpty()) {
+            all.addAll(delegations.renewAll(this::warn));
+        }
+        if (all.isEmpty()) {
+            throw new Failure(Failure.NEGATIVE, "no live issuer has a valid delegation: name one with --member");
+        }
+        return all;
+    }
+
+    private static void print(IssuersDocument listed, PrintWriter out) {
+        Table table = new Table("ISSUER", "ID", "ADDRESS", "LIVE", "PRINCIPAL", "UNTIL");
+        for (IssuerDocument issuer : listed.issuers()) {
+            String name = issuer.name();
+            table.row(
+                    name == null ? "-" : Display.line(name),
+                    issuer.id(),
+                    issuer.address(),
+                    issuer.live() ? "yes" : "no",
+                    Display.line(issuer.principal()),
+                    Display.time(issuer.untilMillis()));
+        }
+        table.print(out);
     }
 }

@@ -1,13 +1,8 @@
 package io.murmur.sidecar.cli.voting;
 
-import io.murmur.sidecar.api.gather.GatherParameters;
 import io.murmur.sidecar.cli.base.ApiCommand;
-import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.cli.base.MemberPages;
 import io.murmur.sidecar.feature.admission.AdmissionDocuments.RevocationDocument;
-import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
-import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.voting.epoch.Revocation;
 import java.io.IOException;
@@ -15,9 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.OptionalLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -28,9 +21,6 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {"  murmur revoke ada.revocation", "  murmur revoke --member ada --key authority.key"})
 public final class RevokeCommand extends ApiCommand {
-    /** Enough to show that a name is ambiguous. */
-    private static final int NAMESAKES_MAX = 20;
-
     @Parameters(paramLabel = "FILE", arity = "0..*", description = "The output of `murmur ca revoke`.")
     private List<Path> files = new ArrayList<>();
 
@@ -77,28 +67,11 @@ public final class RevokeCommand extends ApiCommand {
         return 0;
     }
 
-    /** Members choose their own names, so an id is never looked up as one, and a shared name is rejected. */
     private long id(String member) {
-        OptionalLong given = GatherParameters.id(member);
-        String field = given.isPresent() ? "id" : "name";
-        MembersDocument found = new MemberPages(client(), "&" + field + "=" + Client.escaped(member), Duration.ZERO)
-                .readAll(NAMESAKES_MAX);
-        warnIfPartial(found.coverage());
-        List<String> ids = found.members().stream()
-                .filter(each -> given.isPresent()
-                        ? each.id().equalsIgnoreCase(member)
-                        : each.name().equals(member))
-                .map(MemberDocument::id)
-                .toList();
-        if (ids.size() != 1) {
-            throw new Failure(
-                    Failure.NEGATIVE,
-                    ids.isEmpty()
-                            ? "no member has the " + field + " " + member
-                                    + "; see `murmur members`. `murmur ca revoke --id` revokes an agent that is not a member"
-                            : "several members have the name " + member + "; specify one by id: "
-                                    + String.join(", ", ids));
-        }
-        return HexFormat.fromHexDigitsToLong(ids.getFirst());
+        return Members.find(
+                client(),
+                member,
+                this::warnIfPartial,
+                ". `murmur ca revoke --id` revokes an agent that is not a member");
     }
 }

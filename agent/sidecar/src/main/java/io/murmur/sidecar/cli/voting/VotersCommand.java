@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "voters", description = "List the voters with their weights and penalties.")
+@Command(
+        name = "voters",
+        description = "List the voters with their weights and penalties.",
+        subcommands = AppointCommand.class)
 public final class VotersCommand extends ApiCommand {
     @Option(
             names = "--out",

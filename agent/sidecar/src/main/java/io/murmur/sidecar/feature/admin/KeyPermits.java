@@ -6,11 +6,16 @@ import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.feature.admin.OperationException.Reason;
 import io.murmur.sidecar.host.publish.PublishedIndex;
 import io.murmur.sidecar.trust.authority.Authorities;
+import io.murmur.sidecar.trust.authority.DelegationFile;
 import io.murmur.sidecar.trust.authority.KeyPermit;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import io.murmur.voting.epoch.Revocation;
 import io.murmur.voting.epoch.SignatureCheck;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * {@link KeyPermit}. Thread-safe.
  */
 final class KeyPermits {
+    private final List<Path> delegationFiles;
     private final long self;
     private final LongFunction<@Nullable Revocation> revocations;
     private final SignatureCheck signatures = new VoteSignatures();
@@ -26,11 +32,9 @@ final class KeyPermits {
 
     private volatile @Nullable KeyPermit own;
 
-    KeyPermits(
-            Config.Security security,
-            Authorities authorities,
-            long self,
-            LongFunction<@Nullable Revocation> revocations) {
+    KeyPermits(Config config, Authorities authorities, long self, LongFunction<@Nullable Revocation> revocations) {
+        Config.Security security = config.security();
+        this.delegationFiles = DelegationFile.paths(config);
         this.self = self;
         this.revocations = revocations;
         boolean required = security.envelopeMin() == 3 && !security.authority().isEmpty();
@@ -68,7 +72,19 @@ final class KeyPermits {
     /** Returns the permit for a plan that this agent issues now, or null if it needs none. */
     @Nullable
     KeyPermit require() throws OperationException {
-        return authorities == null ? null : requireValid(own);
+        return authorities == null ? null : requireValid(find(authorities).orElse(own));
+    }
+
+    /** Returns a valid permit, installed or in an issuer's delegation file. Prefers the current authority's. */
+    private Optional<KeyPermit> find(Authorities trusted) {
+        List<KeyPermit> permits = delegationFiles.stream()
+                .flatMap(file -> Stream.ofNullable(DelegationFile.permitIn(file)))
+                .toList();
+        return trusted.all().stream()
+                .flatMap(key -> Stream.concat(Stream.ofNullable(own), permits.stream())
+                        .filter(permit ->
+                                permit.covers(self, System.currentTimeMillis()) && permit.isSignedBy(key, signatures)))
+                .findFirst();
     }
 
     private KeyPermit requireValid(@Nullable KeyPermit permit) throws OperationException {

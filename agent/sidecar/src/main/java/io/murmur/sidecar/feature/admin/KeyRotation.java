@@ -65,8 +65,7 @@ public final class KeyRotation implements Feature {
         this.publisher = new Publisher(node);
         this.facts = new FactPublisher(node);
         this.swarm = new SwarmKeys(keys);
-        this.permits = new KeyPermits(
-                node.config().security(), authorities, node.self().id(), revocations);
+        this.permits = new KeyPermits(node.config(), authorities, node.self().id(), revocations);
         entries.restore(node.view().state());
     }
 

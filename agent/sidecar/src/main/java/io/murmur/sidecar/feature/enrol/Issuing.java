@@ -9,6 +9,7 @@ import io.murmur.sidecar.trust.authority.DelegationFile;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
@@ -17,6 +18,7 @@ final class Issuing {
     private static final Logger LOG = System.getLogger("io.murmur.sidecar.enrol.Issuing");
 
     private final Node node;
+    private final Trust trust;
     private final IssuerEntries entries;
     private final OwnDelegation delegation;
     private final IssuerDirectory directory;
@@ -28,6 +30,7 @@ final class Issuing {
     Issuing(Node node, Trust trust, IssuerEntries entries, LongPredicate revoked) {
         Config config = node.config();
         this.node = node;
+        this.trust = trust;
         this.entries = entries;
         delegation = new OwnDelegation(
                 DelegationFile.paths(config),
@@ -44,6 +47,10 @@ final class Issuing {
         delegation.poll();
     }
 
+    Trust trust() {
+        return trust;
+    }
+
     OwnDelegation delegation() {
         return delegation;
     }
@@ -58,14 +65,14 @@ final class Issuing {
 
     /** Follows the delegation, and shares the tokens. Blocks. Call it once a second, on one thread. */
     void tick() {
-        entries.find(
+        List<DelegationFile> offers = entries.find(
                         node.view(),
                         IssuerEntries.OFFER + Encodings.hex(node.self().id()),
                         _ -> true)
                 .flatMap(entry -> Stream.ofNullable(DelegationFile.decode(Bytes.of(entry.value()))))
                 .distinct()
-                .forEach(delegation::offer);
-        delegation.poll();
+                .toList();
+        delegation.poll(offers);
         directory.publish(delegation.current());
         share();
     }

@@ -6,33 +6,43 @@ import org.jspecify.annotations.Nullable;
 
 /** The JSON documents of join tokens. */
 public final class JoinTokenDocuments {
+    /** The end of a token that has none. Unlike the largest integer, every client can read it and show it as a date. */
+    public static final long NEVER = 253_402_300_799_000L;
+
     private JoinTokenDocuments() {}
 
     /**
      * A join token.
      *
      * @param id identifies the token in lists and logs; not secret
-     * @param untilMillis when it expires, in milliseconds since 1970
-     * @param uses how many agents it may enrol
-     * @param used how many agents it has enrolled
-     * @param token the secret, for `security.joinToken`; only in the response that creates it
+     * @param untilMillis when it expires, in milliseconds since 1970; 253402300799000, the end of the year 9999, if never
+     * @param uses how many agents it may enrol; 2147483647 if unlimited
+     * @param used how many agents it has enrolled at all issuers; 0 if its uses are unlimited
+     * @param deliversKeys whether it gives its holder the swarm's keys, so that `murmur join` needs nothing else
+     * @param token the secret, for `murmur join` or `security.joinToken`; only in the response that creates it
      */
     public record JoinTokenDocument(
             String id,
             long untilMillis,
             int uses,
             int used,
+            @Nullable Boolean deliversKeys,
             @Nullable String token) {
         static JoinTokenDocument of(JoinTokens.Status status, @Nullable String token) {
             return new JoinTokenDocument(
-                    Encodings.hex(status.id()), status.untilMillis(), status.uses(), status.used(), token);
+                    Encodings.hex(status.id()),
+                    Math.min(status.untilMillis(), NEVER),
+                    status.uses(),
+                    status.used(),
+                    status.deliversKeys(),
+                    token);
         }
     }
 
     /**
-     * The join tokens of one issuer.
+     * The join tokens that an issuer redeems.
      *
-     * @param tokens the first to expire first. Expired ones stay until the next token is created
+     * @param tokens the first to expire first. Expired ones stay for 30 days
      */
     public record JoinTokensDocument(List<JoinTokenDocument> tokens) {}
 }

@@ -11,6 +11,7 @@ import io.murmur.sidecar.api.http.Parameter;
 import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
+import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuerDocument;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokenDocument;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokensDocument;
 import io.murmur.sidecar.host.node.Node;
@@ -25,6 +26,8 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature {
     private static final String PATH = "/v1/join-tokens";
+    private static final int NAMED_MAX = 5;
     private static final String UNLIMITED = "unlimited";
     private static final String NEVER = "never";
     private static final Parameter USES = new Parameter(
@@ -54,21 +58,28 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
 
     @Override
     public List<Route> routes() {
+        return Stream.concat(tokenRoutes().stream(), new IssuerRoutes(node, issuing).routes().stream())
+                .toList();
+    }
+
+    private List<Route> tokenRoutes() {
         return List.of(
                 Route.post(PATH, this::create)
                         .role(AccessRole.ADMIN)
-                        .summary("Creates a join token, which new agents exchange for passports at this agent.")
+                        .summary(
+                                "Creates a join token, which new agents exchange for passports at any issuer of this agent's principal.")
                         .parameters(USES, TTL, ADDRESS)
                         .responds(JoinTokenDocument.class)
                         .problems(ProblemKind.NOT_AN_ISSUER, ProblemKind.FULL, ProblemKind.NOT_SAVED),
                 Route.get(PATH, _ -> list())
                         .role(AccessRole.ADMIN)
-                        .summary("Lists this agent's join tokens, without their secrets.")
+                        .summary("Lists the join tokens that this issuer redeems, without their secrets.")
                         .responds(JoinTokensDocument.class)
                         .problems(ProblemKind.NOT_AN_ISSUER),
                 Route.delete(PATH + "/{id}", this::delete)
                         .role(AccessRole.ADMIN)
-                        .summary("Deletes a join token. The passports that it was exchanged for stay valid.")
+                        .summary(
+                                "Deletes a join token at all issuers. The passports that it was exchanged for stay valid.")
                         .responds(JoinTokenDocument.class)
                         .problems(ProblemKind.NOT_AN_ISSUER, ProblemKind.NOT_FOUND, ProblemKind.NOT_SAVED));
     }
@@ -79,14 +90,20 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
         long untilMillis = NEVER.equals(request.sent(TTL))
                 ? TokenTerms.NEVER
                 : nowMillis + request.duration(LIMITED_TTL).toMillis();
-        JoinToken token = new JoinToken(OwnerKey.generate(new SecureRandom(), new Hasher()), address(request));
+        HostPort address = address(request);
         Issuing own = issuer();
-        if (own.delegation().current() == null) {
+        Delegation delegation = own.delegation().current();
+        if (delegation == null) {
             throw new ApiException(Problem.of(
                     ProblemKind.NOT_AN_ISSUER, "this agent has no valid delegation; `murmur health` shows why"));
         }
+        OwnerKey secret = OwnerKey.generate(new SecureRandom(), new Hasher());
+        JoinToken token = node.config().security().deliverKey()
+                ? JoinToken.of(secret, own.trust().authority(), untilMillis, seeds(address, own, delegation))
+                : new JoinToken(secret, address);
         try {
-            JoinTokens.Status added = own.tokens().add(token.key().publicKey(), untilMillis, uses, nowMillis);
+            JoinTokens.Status added =
+                    own.tokens().add(secret.publicKey(), untilMillis, uses, token.deliversKeys(), nowMillis);
             if (added == null) {
                 throw new ApiException(Problem.of(
                         ProblemKind.FULL,
@@ -99,6 +116,14 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
         } catch (IOException e) {
             throw notSaved(e);
         }
+    }
+
+    /** Returns this issuer's address, and then those of the other issuers of its principal, the live ones first. */
+    private List<HostPort> seeds(HostPort first, Issuing own, Delegation delegation) {
+        Stream<HostPort> others = own.directory().of(delegation.principal()).stream()
+                .filter(issuer -> issuer.id() != node.self().id())
+                .map(issuer -> HostPort.parse(Addresses.text(issuer.address())));
+        return Stream.concat(Stream.of(first), others).toList();
     }
 
     private HostPort address(ApiRequest request) throws ApiException {
@@ -143,9 +168,25 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
     private Issuing issuer() throws ApiException {
         if (issuing == null || !issuing.delegation().isIssuer()) {
             throw new ApiException(Problem.of(
-                    ProblemKind.NOT_AN_ISSUER, "this agent is not an issuer: security.delegation is not set"));
+                    ProblemKind.NOT_AN_ISSUER,
+                    "this agent is not an issuer: security.delegation is not set" + otherIssuers()));
         }
         return issuing;
+    }
+
+    private String otherIssuers() throws ApiException {
+        if (issuing == null) {
+            return "";
+        }
+        String live = new IssuerRoutes(node, issuing)
+                .list().issuers().stream()
+                        .filter(IssuerDocument::live)
+                        .limit(NAMED_MAX)
+                        .map(issuer -> issuer.name() + " (" + issuer.address() + ")")
+                        .collect(Collectors.joining(", "));
+        return live.isEmpty()
+                ? ", and no issuer is live. Make it one: murmur delegate --member self --key authority.key"
+                : ". Run this at an issuer: " + live;
     }
 
     private static ApiException notSaved(IOException cause) {

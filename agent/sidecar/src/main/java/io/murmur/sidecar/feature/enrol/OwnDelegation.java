@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks this agent's delegation file, which operators and {@code murmur delegate} replace while the agent runs. An
- * invalid file does not invalidate the delegation that was loaded earlier. One thread polls, and any may read.
+ * invalid file does not invalidate the delegation that was loaded earlier. Thread-safe.
  */
 final class OwnDelegation {
     /** A renewal needs the offline key. */
@@ -35,9 +35,6 @@ final class OwnDelegation {
     private final Trust trust;
     private final Troubles troubles;
     private volatile @Nullable DelegationFile loaded;
-
-    /** Why the last offer could not be saved, or empty. */
-    private String unsaved = "";
 
     OwnDelegation(Path file, Bytes self, Trust trust, Troubles troubles) {
         this(List.of(file), true, self, trust, troubles);
@@ -69,29 +66,29 @@ final class OwnDelegation {
         return configured || loaded != null;
     }
 
-    /** Returns whether the delegation comes with a permit to change the swarm's keys. */
-    boolean changesKeys() {
-        DelegationFile file = loaded;
-        return file != null && file.permit() != null;
-    }
-
-    /** Saves a delegation that arrived through the swarm, unless it is invalid or a replay of an older one. */
-    void offer(DelegationFile offered) {
+    /**
+     * Saves and adopts a delegation, unless it is invalid or a replay of an older one. Returns why it
+     * cannot be saved, or an empty string.
+     */
+    synchronized String offer(DelegationFile offered) {
         DelegationFile held = loaded;
         if (offered.equals(held)
                 || !problem(offered).isEmpty()
                 || (held != null && order().compare(offered, held) <= 0)) {
-            return;
+            return "";
         }
+        String problem = "the agent has neither security.delegation nor store.dataDir";
         for (Path file : files) {
             try {
                 offered.write(file);
-                unsaved = "";
-                return;
+                loaded = offered;
+                log(offered);
+                return "";
             } catch (SwarmFileException e) {
-                unsaved = "cannot save the new delegation: " + e.getMessage();
+                problem = String.valueOf(e.getMessage());
             }
         }
+        return "cannot save the new delegation: " + problem;
     }
 
     /** Any member can publish a delegation without its permit, so the one with the permit wins. */
@@ -102,31 +99,40 @@ final class OwnDelegation {
                 .thenComparing(file -> file.permit() != null);
     }
 
-    /** Reloads the file, and updates the trouble. */
     void poll() {
+        poll(List.of());
+    }
+
+    /** Reloads the file, saves the best of the delegations that arrived through the swarm, and updates the trouble. */
+    synchronized void poll(List<DelegationFile> offers) {
+        String problem = reload();
+        for (DelegationFile offered : offers) {
+            String unsaved = offer(offered);
+            problem = unsaved.isEmpty() ? problem : unsaved;
+        }
+        if (problem.isEmpty()) {
+            troubles.clear(Trouble.DELEGATION, isIssuer() ? "the delegation is valid again" : "the agent is no issuer");
+        } else {
+            troubles.raise(Trouble.DELEGATION, problem);
+        }
+    }
+
+    /** Returns what is wrong and how to mend it, or an empty string. */
+    private String reload() {
         List<Path> present = files.stream().filter(Files::exists).toList();
-        if (!configured && present.isEmpty() && unsaved.isEmpty()) {
+        if (!configured && present.isEmpty()) {
             loaded = null;
-            troubles.clear(Trouble.DELEGATION, "the agent is no longer an issuer");
-            return;
+            return "";
         }
         if (trust.revoked().test(self)) {
-            troubles.raise(Trouble.DELEGATION, "this issuer is revoked: delegate to an agent with a new identity");
-            return;
+            return "this issuer is revoked: delegate to an agent with a new identity";
         }
         String problem = load(present.isEmpty() ? files.subList(0, 1) : present);
-        if (!unsaved.isEmpty()) {
-            troubles.raise(Trouble.DELEGATION, unsaved);
-            unsaved = "";
-        } else if (problem.isEmpty()) {
-            troubles.clear(Trouble.DELEGATION, "the delegation is valid again");
-        } else if (loaded != null && current() != null) {
-            troubles.raise(Trouble.DELEGATION, problem + "; run `murmur delegate --key authority.key` at any agent");
-        } else {
-            troubles.raise(
-                    Trouble.DELEGATION,
-                    problem + "; run `murmur delegate --key authority.key --member self` at this agent");
+        if (problem.isEmpty()) {
+            return "";
         }
+        return problem + "; run `murmur delegate --key authority.key"
+                + (current() == null ? " --member self` at this agent" : "` at any agent");
     }
 
     /** Loads the best of some files. Returns what is wrong, or an empty string. */
@@ -153,7 +159,7 @@ final class OwnDelegation {
         Instant end = end(best.delegation());
         if (!best.equals(loaded)) {
             loaded = best;
-            LOG.log(Logger.Level.INFO, "the agent may issue passports until " + end);
+            log(best);
         }
         return trust.clock().instant().plus(WARNING).isAfter(end)
                 ? "the delegation expires at " + end + ", and so do the passports that this agent issues"
@@ -170,6 +176,10 @@ final class OwnDelegation {
             return " is for another agent, " + Encodings.hex(OwnerKey.idOf(delegation.issuer()));
         }
         return trust.isInForce(delegation) ? "" : " expired at " + end(delegation);
+    }
+
+    private static void log(DelegationFile file) {
+        LOG.log(Logger.Level.INFO, "the agent may issue passports until " + end(file.delegation()));
     }
 
     private static Instant end(Delegation delegation) {

@@ -145,8 +145,9 @@ public final class DecisionDocuments {
      * The proof of the current voter set, for the authority.
      *
      * @param voters the text of the file that {@code murmur ca checkpoint} reads
+     * @param appointed the text of the file with which the authority appointed these voters; absent if the agent lacks it
      */
-    public record TrailDocument(String voters) {}
+    public record TrailDocument(String voters, @Nullable String appointed) {}
 
     /**
      * The proof that a voter signed conflicting messages.

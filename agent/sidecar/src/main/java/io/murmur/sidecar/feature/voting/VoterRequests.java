@@ -78,7 +78,11 @@ final class VoterRequests {
         needs.requireVoters(voting.board());
         DecisionView view = voting.board().view();
         EpochTrail trail = VotingPreconditions.requireTrail(view, view.epochs().lastKey());
-        return new TrailDocument(SwarmFile.VOTERS.text(trail));
+        Epoch named = view.named();
+        StartedEpoch appointed = named == null ? null : view.epochs().get(named.number());
+        return new TrailDocument(
+                SwarmFile.VOTERS.text(trail),
+                appointed == null ? null : SwarmFile.FOUNDING.text(appointed.signedEpoch()));
     }
 
     /** Returns the proof that a voter signed conflicting messages. */

@@ -306,11 +306,15 @@ public final class Node implements AutoCloseable {
 
     /** Fetches a member's public key and completes with its writer identity, or with null if it does not respond. */
     public CompletableFuture<@Nullable Writer> writer(long member) {
+        return publicKey(member).<@Nullable Writer>thenApply(key -> key == null ? null : OwnerKey.writerOf(key));
+    }
+
+    /** Fetches a member's public key. Completes with null if it does not respond. */
+    public CompletableFuture<@Nullable Bytes> publicKey(long member) {
         return values.read(
-                        PublicKeyContent.of(member),
-                        PublicKeyContent.BYTES,
-                        () -> execute((agent, now) -> agent.fetchKey(now, member)))
-                .<@Nullable Writer>thenApply(key -> key == null ? null : OwnerKey.writerOf(key));
+                PublicKeyContent.of(member),
+                PublicKeyContent.BYTES,
+                () -> execute((agent, now) -> agent.fetchKey(now, member)));
     }
 
     /** Removes the large values that no entry refers to. */

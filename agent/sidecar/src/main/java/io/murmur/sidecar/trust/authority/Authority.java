@@ -95,6 +95,10 @@ public final class Authority {
         return Attestation.of(epoch, clock.millis(), fingerprints, new PostQuantumKey(key), key, hasher);
     }
 
+    public Bytes publicKey() {
+        return key.publicKey();
+    }
+
     /** Returns the text of the file with both public keys. */
     public String publicKeys() {
         return SwarmFile.AUTHORITY.text(key.publicKey())
@@ -148,11 +152,16 @@ public final class Authority {
      * @param previous the epoch to replace; null for the first
      */
     public SignedEpoch found(List<Passport> passports, WeightRule rule, FactorRule factors, @Nullable Epoch previous) {
-        byte[] seed = new byte[Hash.BYTES];
-        random.nextBytes(seed);
         List<Nominee> nominees = passports.stream()
                 .map(passport -> new Nominee(passport.key(), passport.weight(), passport.principal()))
                 .toList();
+        return appoint(nominees, rule, factors, previous);
+    }
+
+    /** Creates and signs an epoch as {@link #found} does, for voters that need no passports. */
+    public SignedEpoch appoint(List<Nominee> nominees, WeightRule rule, FactorRule factors, @Nullable Epoch previous) {
+        byte[] seed = new byte[Hash.BYTES];
+        random.nextBytes(seed);
         Epoch epoch = Epoch.named(previous, clock.millis(), Hash.read(seed, 0), rule, factors, nominees, hasher);
         return sign(epoch);
     }

@@ -59,6 +59,15 @@ public record DelegationFile(
                 SwarmFile.KEY_PERMIT.matches(file) ? SwarmFile.KEY_PERMIT.read(file) : null);
     }
 
+    /** Returns the permit in a file, or null if it has none or is unreadable. Verifies no signature. */
+    public static @Nullable KeyPermit permitIn(Path file) {
+        try {
+            return SwarmFile.KEY_PERMIT.read(file);
+        } catch (SwarmFileException e) {
+            return null;
+        }
+    }
+
     public static DelegationFile parse(String text) throws SwarmFileException {
         return new DelegationFile(
                 SwarmFile.DELEGATION.parse(text),

@@ -164,7 +164,7 @@ final class OpenApi {
             case "events/{name}" -> "The name of the event.";
             case "queries/{name}" -> "The name of the query.";
             case "query-responses/{id}" -> "The `id` of the query, from its event.";
-            case "members/{id}" -> "The id of the member, as listed by `GET /v1/members`.";
+            case "members/{id}", "member-keys/{id}" -> "The id of the member, as listed by `GET /v1/members`.";
             case "tree/{id}" -> "The id of a group of any level, or `top`.";
             case "groups/{id}" -> "The id of the lost group, as listed by `GET /v1/swarm`.";
             case "join-tokens/{id}" -> "The id of the join token, as listed by `GET /v1/join-tokens`.";

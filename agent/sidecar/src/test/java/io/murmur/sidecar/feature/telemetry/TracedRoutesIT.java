@@ -92,6 +92,8 @@ class TracedRoutesIT {
             "/v1/health",
             "/v1/health/ready",
             "/v1/health/live",
+            "/v1/passport-request",
+            "/v1/issuers",
             "/v1/join-tokens");
 
     /** The routes that only change this agent's memory or files. */
@@ -110,6 +112,7 @@ class TracedRoutesIT {
             "GET /v1/services/{service}/watch",
             "GET /v1/ledger-status",
             "GET /v1/ledger-proofs/{key}",
+            "GET /v1/member-keys/{id}",
             "DELETE /v1/groups/{id}");
 
     /** The routes that write one entry like a PUT, but need a signed file or a swarm that these tests do not have. */
@@ -117,6 +120,7 @@ class TracedRoutesIT {
             "POST /v1/epoch/support",
             "POST /v1/post-quantum/attestation",
             "POST /v1/revocations",
+            "POST /v1/delegations",
             "POST /v1/key-permits");
 
     /** The calls to a tree, in order. */

@@ -1,0 +1,143 @@
+package io.murmur.sidecar.feature.enrol;
+
+import io.murmur.protocol.expiry.Lifetime;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.state.OwnedName;
+import io.murmur.protocol.state.Scope;
+import io.murmur.sidecar.api.gather.MemberFinder;
+import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.api.http.ApiRequest;
+import io.murmur.sidecar.api.http.ApiResponse;
+import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.api.http.Problem;
+import io.murmur.sidecar.api.http.ProblemKind;
+import io.murmur.sidecar.api.http.Route;
+import io.murmur.sidecar.feature.enrol.IssuerDirectory.Listing;
+import io.murmur.sidecar.feature.enrol.IssuerDocuments.DelegationDocument;
+import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuerDocument;
+import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuersDocument;
+import io.murmur.sidecar.feature.kv.Entries;
+import io.murmur.sidecar.feature.voting.VotingPreconditions;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.write.Condition;
+import io.murmur.sidecar.os.transport.Addresses;
+import io.murmur.sidecar.trust.access.AccessRole;
+import io.murmur.sidecar.trust.authority.Delegation;
+import io.murmur.sidecar.trust.authority.DelegationFile;
+import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.authority.SwarmFileException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The routes that list issuers, and send them delegations.
+ *
+ * @param issuing null unless {@code security.passport} is set
+ */
+record IssuerRoutes(Node node, @Nullable Issuing issuing) {
+    /** Reaches an issuer that is off for a while. */
+    private static final Lifetime OFFER = new Lifetime(TimeUnit.DAYS.toMillis(7), false);
+
+    List<Route> routes() {
+        return List.of(
+                Route.get("/v1/issuers", _ -> ApiResponse.json(200, list()))
+                        .summary("Lists the agents that have a valid delegation.")
+                        .responds(IssuersDocument.class)
+                        .problems(ProblemKind.NOT_AN_ISSUER),
+                Route.post("/v1/delegations", request -> ApiResponse.json(200, publish(request)))
+                        .role(AccessRole.ADMIN)
+                        .summary(
+                                "Sends a delegation to its agent. The body is a file that `murmur ca delegate` writes.")
+                        .binaryRequestBody()
+                        .responds(DelegationDocument.class)
+                        .writesEntries()
+                        .problems(ProblemKind.NOT_AN_ISSUER, ProblemKind.FORGED, ProblemKind.NOT_SAVED));
+    }
+
+    IssuersDocument list() throws ApiException {
+        List<Listing> listings = require().directory().all();
+        Map<Long, Member> members =
+                new MemberFinder(node).byId(listings.stream().map(Listing::id).toList());
+        List<IssuerDocument> issuers = new ArrayList<>();
+        for (Listing listing : listings) {
+            Member member = members.get(listing.id());
+            issuers.add(new IssuerDocument(
+                    Encodings.hex(listing.id()),
+                    member == null ? null : member.name(),
+                    Addresses.text(listing.address()),
+                    member != null && member.status().live(),
+                    listing.delegation().principal(),
+                    listing.delegation().untilMillis(),
+                    SwarmFile.DELEGATION.text(listing.delegation())));
+        }
+        return new IssuersDocument(issuers, node.config().security().deliverKey());
+    }
+
+    private DelegationDocument publish(ApiRequest request) throws ApiException {
+        Issuing own = require();
+        DelegationFile file = read(request.body());
+        Trust trust = own.trust();
+        VotingPreconditions.requireSigned(trust.authorities().all(), key -> file.isSignedBy(key, trust.signatures()));
+        requireUseful(own, file);
+        if (file.issuer() == node.self().id()) {
+            // An issuer whose delegation has ended may not be admitted, and then cannot write an entry.
+            String problem = own.delegation().offer(file);
+            if (!problem.isEmpty()) {
+                throw new ApiException(Problem.of(ProblemKind.NOT_SAVED, problem));
+            }
+        } else {
+            byte[] name = (IssuerEntries.OFFER + Encodings.hex(file.issuer())).getBytes(StandardCharsets.UTF_8);
+            byte[] key = OwnedName.of(List.of(node.writer()), name).key();
+            var _ = new Entries(node).put(key, file.encode().toArray(), Scope.SWARM, OFFER, Condition.NONE);
+        }
+        return new DelegationDocument(
+                Encodings.hex(file.issuer()), file.delegation().untilMillis());
+    }
+
+    /** Rejects a delegation that its agent would ignore. */
+    private static void requireUseful(Issuing own, DelegationFile file) throws ApiException {
+        Trust trust = own.trust();
+        Delegation offered = file.delegation();
+        String agent = "agent " + Encodings.hex(file.issuer());
+        if (trust.revoked().test(offered.issuer())) {
+            throw new ApiException(Problem.badRequest(agent + " is revoked"));
+        }
+        if (!trust.isInForce(offered)) {
+            throw new ApiException(
+                    Problem.badRequest("the delegation expired at " + Instant.ofEpochMilli(offered.untilMillis())));
+        }
+        for (Listing listing : own.directory().all()) {
+            DelegationFile held = new DelegationFile(listing.delegation(), null);
+            if (listing.id() == file.issuer()
+                    && held.delegation().untilMillis() > offered.untilMillis()
+                    && trust.authorities()
+                            .anySigned(key -> held.isSignedBy(key, trust.signatures())
+                                    && file.isSignedBy(key, trust.signatures()))) {
+                throw new ApiException(Problem.badRequest(agent + " has a delegation that ends later, at "
+                        + Instant.ofEpochMilli(held.delegation().untilMillis())));
+            }
+        }
+    }
+
+    private static DelegationFile read(byte[] body) throws ApiException {
+        try {
+            return DelegationFile.parse(new String(body, StandardCharsets.UTF_8));
+        } catch (SwarmFileException e) {
+            throw new ApiException(
+                    Problem.badRequest("the body must be a file written by `murmur ca delegate`: " + e.getMessage()));
+        }
+    }
+
+    private Issuing require() throws ApiException {
+        if (issuing == null) {
+            throw new ApiException(
+                    Problem.of(ProblemKind.NOT_AN_ISSUER, "this agent knows no issuers: security.passport is not set"));
+        }
+        return issuing;
+    }
+}

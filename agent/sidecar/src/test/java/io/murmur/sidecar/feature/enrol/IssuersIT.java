@@ -1,0 +1,251 @@
+package io.murmur.sidecar.feature.enrol;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.config.Config;
+import io.murmur.config.HostPort;
+import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokenDocument;
+import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokensDocument;
+import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.VoterDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.VotersDocument;
+import io.murmur.sidecar.os.health.Trouble;
+import io.murmur.sidecar.os.transport.Addresses;
+import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.TestSwarm;
+import io.murmur.sidecar.trust.authority.DelegationFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real agents become issuers and voters without a file being copied, and share their join tokens. */
+class IssuersIT {
+    private final TestSwarm swarm = new TestSwarm();
+    private final Path folder;
+    private final String key;
+    private String topology = "{}";
+
+    IssuersIT(@TempDir Path folder) {
+        this.folder = folder;
+        this.key = "--key=" + folder.resolve("authority.key");
+        CommandResult.of("ca", "init", "--out=" + folder).assertSuccess();
+    }
+
+    @AfterEach
+    void stop() {
+        swarm.close();
+    }
+
+    private Config config(String name, String token) {
+        Path data = folder.resolve(name);
+        return swarm.config(topology, """
+                {agent: {name: %s}, store: {dataDir: '%s'},
+                 security: {authority: '%s', envelopeMin: 3, admission: passport, passport: '%s', joinToken: '%s',
+                            deliverKey: true}}""".formatted(
+                        name, data, folder.resolve("authority.pub"), data.resolve("agent.passport"), token));
+    }
+
+    private Sidecar start(String name, String token) {
+        return swarm.start(config(name, token));
+    }
+
+    private Sidecar startFirst() {
+        Sidecar first = start("first", "");
+        at(first, "delegate", "--member=self", "--days=100", key).assertSuccess();
+        return first;
+    }
+
+    private static CommandResult at(Sidecar agent, String... words) {
+        String api =
+                "--api=127.0.0.1:" + Objects.requireNonNull(agent.api()).bound().getPort();
+        return CommandResult.of(Stream.concat(Stream.of(words), Stream.of(api)).toArray(String[]::new));
+    }
+
+    private static JoinTokenDocument invite(Sidecar issuer, String uses) {
+        return Json.read(
+                at(issuer, "invite", "--uses=" + uses, "--ttl=never", "--json").assertSuccess(),
+                JoinTokenDocument.class);
+    }
+
+    /** Returns a token that only one issuer is asked for. */
+    private static String only(Sidecar issuer, JoinTokenDocument created) throws JoinException {
+        HostPort seed = HostPort.parse(Addresses.text(issuer.node().self().address()));
+        return new JoinToken(JoinToken.parse(String.valueOf(created.token())).key(), seed).text();
+    }
+
+    /** Returns the uses of a token that an issuer knows, or -1 if it does not list the token. */
+    private static int used(Sidecar issuer, JoinTokenDocument token) {
+        return Json.read(at(issuer, "invite", "list", "--json").assertSuccess(), JoinTokensDocument.class)
+                .tokens()
+                .stream()
+                .filter(each -> each.id().equals(token.id()))
+                .mapToInt(JoinTokenDocument::used)
+                .findAny()
+                .orElse(-1);
+    }
+
+    private static void awaitTrouble(Sidecar agent, String part) {
+        Eventually.until(() -> agent.node().troubles().reason(Trouble.ENROLMENT).contains(part));
+    }
+
+    private static Set<String> voters(Sidecar agent) {
+        return Json.read(at(agent, "voters", "--json").assertSuccess(), VotersDocument.class).voters().stream()
+                .map(VoterDocument::id)
+                .collect(Collectors.toSet());
+    }
+
+    private static String id(Sidecar agent) {
+        return Encodings.hex(agent.node().self().id());
+    }
+
+    @Test
+    @Tag("slow")
+    void aTokenIsSpentAndDeletedAtEveryIssuer() throws Exception {
+        Sidecar first = startFirst();
+        JoinTokenDocument token = invite(first, "2");
+        Sidecar second = start("second", only(first, token));
+        swarm.awaitMembers();
+        Eventually.until(() -> at(second, "invite").err().contains("Run this at an issuer: first ("));
+        shareBetween(first, second, token);
+
+        JoinToken next =
+                JoinToken.parse(String.valueOf(invite(second, "unlimited").token()));
+        assertTrue(next.deliversKeys());
+        assertEquals(2, next.seeds().size());
+
+        Path saved = folder.resolve("first").resolve(DelegationFile.NAME);
+        long before = DelegationFile.read(saved).delegation().untilMillis();
+        assertTrue(at(second, "delegate", "--days=99", key).err().contains("has a delegation that ends later"));
+        at(second, "delegate", key).assertSuccess();
+        assertTrue(DelegationFile.read(saved).delegation().untilMillis() > before);
+        assertNotNull(DelegationFile.read(saved).permit());
+    }
+
+    private void shareBetween(Sidecar first, Sidecar second, JoinTokenDocument token) throws JoinException {
+        int before = used(first, token);
+        at(first, "delegate", "--member=" + second.node().self().name(), key).assertSuccess();
+        Eventually.until(() -> used(second, token) == before);
+        start("third", only(second, token));
+        Eventually.until(() -> used(first, token) == before + 1);
+        awaitTrouble(start("late", only(first, token)), "no uses left");
+        at(second, "invite", "delete", token.id()).assertSuccess();
+        Eventually.until(() -> used(first, token) == -1);
+    }
+
+    @Test
+    @Tag("campaign")
+    void issuersAndVotersAreAppointedAcrossTheGroupsOfATree() throws Exception {
+        topology = TestSwarm.TREE;
+        Sidecar first = startFirst();
+        JoinTokenDocument token = invite(first, "6");
+        for (int agent = 0; agent < 5; agent++) {
+            start("agent-" + agent, only(first, token));
+        }
+        swarm.awaitTree();
+        Sidecar remote = swarm.groups().stream()
+                .filter(group -> !group.contains(first))
+                .findAny()
+                .orElseThrow()
+                .getFirst();
+        shareBetween(first, remote, token);
+        at(first, "voters", "appoint", "self", id(remote), key).assertSuccess();
+        Eventually.until(() -> voters(remote).equals(Set.of(id(first), id(remote))));
+    }
+
+    @Test
+    @Tag("slow")
+    void theOnlyIssuerRevivesNoTokenWhenItIsRestored() throws Exception {
+        Sidecar first = startFirst();
+        JoinTokenDocument spent = invite(first, "1");
+        JoinTokenDocument deleted = invite(first, "unlimited");
+        Config config = first.node().config();
+        swarm.stop(first);
+        copy(folder.resolve("first"), folder.resolve("backup"));
+        first = swarm.start(config);
+        Sidecar ada = start("ada", only(first, invite(first, "1")));
+        Eventually.until(() -> ada.node().view().roster().live() == 2);
+        Sidecar bob = start("bob", only(first, spent));
+        at(first, "invite", "delete", deleted.id()).assertSuccess();
+        Eventually.until(() -> bob.node().view().roster().live() == 3);
+        awaitShared(first, ada, spent);
+
+        swarm.stop(first);
+        Files.move(folder.resolve("first"), folder.resolve("lost"));
+        copy(folder.resolve("backup"), folder.resolve("first"));
+        Sidecar restored = swarm.start(config("first", ""));
+        Sidecar eve = start("eve", only(restored, spent));
+        Sidecar mal = start("mal", only(restored, deleted));
+        awaitTrouble(eve, "no uses left");
+        awaitTrouble(mal, "was deleted");
+        assertFalse(Files.exists(folder.resolve("eve").resolve("agent.passport")));
+        assertFalse(Files.exists(folder.resolve("mal").resolve("agent.passport")));
+    }
+
+    /** A new token makes the issuer publish all changes. */
+    private static void awaitShared(Sidecar issuer, Sidecar member, JoinTokenDocument spent) {
+        assertEquals(1, used(issuer, spent));
+        invite(issuer, "1");
+        at(issuer, "put", "marker", "1").assertSuccess();
+        Eventually.until(() -> at(member, "get", "marker").code() == 0
+                && member.node()
+                        .view()
+                        .state()
+                        .root()
+                        .equals(issuer.node().view().state().root()));
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void runningMembersBecomeVotersAndAreReplacedOnlyOnRequest() throws Exception {
+        Sidecar first = startFirst();
+        JoinTokenDocument token = invite(first, "unlimited");
+        Sidecar ada = start("ada", only(first, token));
+        Sidecar bob = start("bob", only(first, token));
+        swarm.awaitMembers();
+        assertTrue(at(ada, "voters", "appoint", "self", "--replace", key).err().contains("knows no voters"));
+        assertTrue(at(ada, "voters", "appoint", "self", "eve", key).err().contains("no member has the name eve"));
+        at(ada, "voters", "appoint", "first", "self", key).assertSuccess();
+        Eventually.until(() -> voters(bob).equals(Set.of(id(first), id(ada))));
+
+        assertTrue(at(bob, "voters", "appoint", "self", key).err().contains("repeat with --replace"));
+        at(bob, "voters", "appoint", "ada", "bob", "--replace", key).assertSuccess();
+        Eventually.until(() -> voters(first).equals(Set.of(id(ada), id(bob))));
+    }
+
+    @Test
+    void theRequestOfARunningAgentBecomesItsDelegation() throws IOException {
+        Sidecar agent = start("ada", "");
+        Path request = Files.writeString(
+                folder.resolve("ada.request"), at(agent, "request").assertSuccess());
+        CommandResult.of("ca", "delegate", key, request.toString()).assertSuccess();
+        String listed = at(agent, "delegate", folder.resolve("ada.delegation").toString())
+                .assertSuccess();
+        assertEquals(
+                List.of("ada", id(agent)),
+                List.of(listed.lines().toList().getLast().split(" +")).subList(0, 2));
+    }
+}
