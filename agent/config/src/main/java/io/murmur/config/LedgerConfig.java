@@ -58,8 +58,8 @@ public record LedgerConfig(
         Check.that(shards >= 1 && shards <= 64, "shards must be 1 to 64");
         Check.that(replicas >= 1 && replicas <= 7, "replicas must be 1 to 7");
         Check.that(
-                founders.isEmpty() || Set.copyOf(founders).size() >= replicas,
-                "founders must name at least as many agents as there are replicas: " + replicas);
+                founders.size() <= 1 || Set.copyOf(founders).size() >= replicas,
+                "founders must name one agent, or at least as many agents as there are replicas: " + replicas);
         Check.that(shardSize.bytes() >= 1 << 20, "shardSize must be at least 1MiB");
         Check.that(electionTimeout.nanos() >= 50_000_000, "electionTimeout must be at least 50ms");
         Check.that(isDeadline(deadline), "deadline must be 1ms to 1m");

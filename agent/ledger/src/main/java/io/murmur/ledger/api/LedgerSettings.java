@@ -36,7 +36,8 @@ public record LedgerSettings(
     /**
      * The parameters that are fixed when a ledger is founded (bootstrapped).
      *
-     * @param founders the agents that must all agree to found it, by name; empty at an agent that only joins
+     * @param founders the agents that must all agree to found it, by name; empty at an agent that only joins. A
+     *     sole founder recruits such agents for the other replicas
      * @param shardBytesMax the capacity of one shard; each replica stores its shard on the heap
      */
     public record Layout(List<String> founders, int shards, int replicas, long shardBytesMax) {
@@ -51,7 +52,7 @@ public record LedgerSettings(
                     replicas >= 1 && replicas <= LedgerLimits.REPLICAS_MAX,
                     "a shard has 1 to " + LedgerLimits.REPLICAS_MAX + " replicas, not " + replicas);
             require(
-                    founders.isEmpty() || founders.size() >= replicas,
+                    founders.size() <= 1 || founders.size() >= replicas,
                     replicas + " replicas need as many founders, not " + founders.size());
             require(shardBytesMax > 0, "the size of a shard must be positive");
         }

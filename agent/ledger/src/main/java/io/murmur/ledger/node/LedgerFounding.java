@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 
 /**
  * Bootstraps the ledger: adopts the charter of any agent that has one, or waits for the founders.
@@ -52,7 +53,18 @@ final class LedgerFounding {
             return "it waits for the founders " + String.join(", ", missing);
         }
         String first = layout.founders().getFirst();
-        return first.equals(node.self().name()) ? found(founders) : "it waits for " + first + " to found it";
+        if (!first.equals(node.self().name())) {
+            return "it waits for " + first + " to found it";
+        }
+        int lacking = Math.max(0, layout.replicas() - founders.size());
+        List<MemberRecord> recruits = node.agents()
+                .alive()
+                .filter(agent -> !founders.contains(agent))
+                .limit(lacking)
+                .toList();
+        return recruits.size() < lacking
+                ? "it waits for " + (lacking - recruits.size()) + " more of its " + layout.replicas() + " agents"
+                : found(Stream.concat(founders.stream(), recruits.stream()).toList());
     }
 
     private String found(List<MemberRecord> founders) throws IOException {
@@ -84,7 +96,9 @@ final class LedgerFounding {
         if (node.file().charter().isPresent()) {
             return showCharter();
         }
-        if (!request.layout().equals(layout)) {
+        boolean isRecruit =
+                layout.founders().isEmpty() && request.layout().founders().size() == 1;
+        if (!isRecruit && !request.layout().equals(layout)) {
             return new PeerReply.Declined(
                     "it is configured with different founders, shards, replicas or sizes: " + layout);
         }

@@ -40,6 +40,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /** Real ledgers on loopback in one process. A map stands in for the gossip between them. */
 public final class LedgerCluster implements AutoCloseable {
@@ -56,6 +57,10 @@ public final class LedgerCluster implements AutoCloseable {
     LedgerSettings.Pacing pacing =
             new LedgerSettings.Pacing(Duration.ofMillis(200), Duration.ofSeconds(30), Duration.ofMinutes(5), 50);
     boolean durable = true;
+    /** The only founder, which recruits the others; null if all agents have the list of founders. */
+    @Nullable
+    String soleFounder;
+
     LedgerMachine machine = new ExchangeMachine();
 
     private final Path folder;
@@ -121,7 +126,13 @@ public final class LedgerCluster implements AutoCloseable {
                     "127.0.0.1:" + advertisedPorts.getOrDefault(name, port(name)),
                     folder.resolve(name),
                     durable,
-                    layout,
+                    soleFounder == null
+                            ? layout
+                            : new LedgerSettings.Layout(
+                                    name.equals(soleFounder) ? List.of(name) : List.of(),
+                                    layout.shards(),
+                                    layout.replicas(),
+                                    layout.shardBytesMax()),
                     pacing);
             running.put(name, LedgerNode.start(settings, new Gossip(name), List.of(machine)));
         }

@@ -38,6 +38,25 @@ class LedgerMembersIT {
 
     @Test
     @Tag("slow")
+    void aSoleFounderRecruitsItsReplicasAndNeverFoundsASecondLedger(@TempDir Path folder) throws IOException {
+        try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a", "b", "c")) {
+            cluster.soleFounder = "b";
+            cluster.start("a", "b");
+            cluster.await("two agents are too few", () -> cluster.reports("b", "waits for 1 more of its 3 agents"));
+            cluster.start("c");
+            count(cluster.at("a"), 3);
+            String ledger = cluster.at("c").status().ledger();
+            cluster.stop("a", "b", "c");
+            FileUtils.deleteFully(folder.resolve("b"));
+
+            cluster.start("b", "a", "c");
+
+            assertEquals(ledger, cluster.at("b").status().ledger());
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void anAgentWithoutItsDiskNeitherFoundsAgainNorVotesUnderItsOldId(@TempDir Path folder) throws IOException {
         try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a", "b", "c")) {
             cluster.start("a", "b");
