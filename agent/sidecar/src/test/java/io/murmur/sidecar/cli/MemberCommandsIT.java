@@ -97,7 +97,7 @@ class MemberCommandsIT {
                 "GET /v1/swarm",
                 "{'deadMembers':[],'cutOff':true,'lostGroups':[{'group':'g'}],'waitsFor':[],%s}".formatted(PARTIAL));
         assertEquals(
-                List.of("cut off", "lost group", "partial", "ada is in a swarm of at least 2"),
+                List.of("cut off", "lost group", "partial", "ada is in a swarm of at least 2", "protection"),
                 run("doctor")
                         .expect(1)
                         .lines()
@@ -116,8 +116,8 @@ class MemberCommandsIT {
     void doctorExaminesAnOldAgent() {
         serveOldRoster();
         assertEquals(
-                "all is well: ada is in a swarm of 2; 1 dead, see `murmur members`\n",
-                run("doctor").expect(0));
+                "all is well: ada is in a swarm of 2; 1 dead, see `murmur members`",
+                run("doctor").expect(0).lines().findFirst().orElseThrow());
     }
 
     @Test

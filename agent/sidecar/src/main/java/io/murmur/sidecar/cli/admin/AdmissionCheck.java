@@ -4,29 +4,50 @@ import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.feature.admin.HealthDocuments.HealthDocument;
 import io.murmur.sidecar.feature.admission.AdmissionDocuments.AdmissionDocument;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** The part of {@code murmur doctor} that shows whether a swarm can require passports. */
-final class AdmissionCheck {
-    private AdmissionCheck() {}
-
-    /** Returns one line if the agent checks passports without requiring them, otherwise none. */
-    static List<String> notes(Client client) {
-        AdmissionDocument admission;
+/**
+ * The part of {@code murmur doctor} that says how an agent is protected against members that lie.
+ *
+ * @param admission null if the agent is of a release without passports
+ */
+record AdmissionCheck(boolean pairKeys, @Nullable AdmissionDocument admission) {
+    static AdmissionCheck of(Client client, HealthDocument health) {
+        boolean pairKeys = Boolean.TRUE.equals(health.provenSenders());
         try {
-            admission = Json.read(client.get("/v1/admission"), AdmissionDocument.class);
+            return new AdmissionCheck(pairKeys, Json.read(client.get("/v1/admission"), AdmissionDocument.class));
         } catch (Failure failure) {
-            return List.of(); // earlier releases lack the route, and any other failure is a finding already
+            return new AdmissionCheck(pairKeys, null); // any other cause than a missing route is a finding already
         }
-        if (admission.required() || !admission.checked()) {
-            return List.of();
+    }
+
+    /** Returns the highest level of protection that is on: {@code key}, {@code pair-keys} or {@code passports}. */
+    String protection() {
+        return admission != null && admission.required() ? "passports" : pairKeys ? "pair-keys" : "key";
+    }
+
+    /** Returns one line about the protection, and another if the agent checks passports without requiring them. */
+    List<String> notes() {
+        String level = "protection: "
+                + switch (protection()) {
+                    case "passports" ->
+                        "pair keys and passports; only admitted agents are members, each under its own name";
+                    case "pair-keys" -> "pair keys, but no passports; any holder of the swarm key can run many members";
+                    default -> "only the swarm key; `murmur init` creates a swarm with pair keys and passports";
+                };
+        if (admission == null || admission.required() || !admission.checked()) {
+            return List.of(level);
         }
         String members = admission.members() + " members of this agent's group";
-        return List.of("passports are not required; "
-                + (admission.unproven() == 0
-                        ? "all " + members + " have presented a valid one"
-                        : admission.unproven() + " of the " + members + " have presented no valid one: "
-                                + Display.line(String.join(", ", admission.names()))));
+        return List.of(
+                level,
+                "passports are not required; "
+                        + (admission.unproven() == 0
+                                ? "all " + members + " have presented a valid one"
+                                : admission.unproven() + " of the " + members + " have presented no valid one: "
+                                        + Display.line(String.join(", ", admission.names()))));
     }
 }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         name = "doctor",
         description = {
             "Diagnose an agent and its swarm, and suggest fixes.",
-            "With --config it also works when the agent is not running. Exits with 1 if it finds a problem."
+            "Also says which protection against lying members the agent has. With --config it also works when the agent is not running. Exits with 1 if it finds a problem."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  murmur doctor", "  murmur doctor --config murmur.yaml"})
@@ -31,9 +31,12 @@ public final class DoctorCommand extends ApiCommand {
             description = "Also check this configuration file, and the ports, seeds and disk that it names.")
     private @Nullable Path file;
 
-    /** The JSON output. Each finding describes one problem. The swarm is absent if the agent does not respond. */
+    /** The JSON output. Each finding describes one problem. The swarm and the protection are absent if the agent does not respond. */
     record Diagnosis(
-            boolean well, List<String> findings, @Nullable SwarmDocument swarm) {}
+            boolean well,
+            List<String> findings,
+            @Nullable SwarmDocument swarm,
+            @Nullable String protection) {}
 
     @Override
     public Integer call() {
@@ -53,12 +56,18 @@ public final class DoctorCommand extends ApiCommand {
         if (file != null) {
             findings.addAll(new MachineCheck(file, running).findings());
         }
+        AdmissionCheck admission = swarm == null ? null : AdmissionCheck.of(agent(), swarm.health());
         if (json()) {
-            out().println(Json.text(new Diagnosis(findings.isEmpty(), findings, swarm == null ? null : swarm.swarm())));
+            out().println(Json.text(new Diagnosis(
+                    findings.isEmpty(),
+                    findings,
+                    swarm == null ? null : swarm.swarm(),
+                    admission == null ? null : admission.protection())));
         } else {
             findings.forEach(out()::println);
-            if (swarm != null) {
+            if (swarm != null && admission != null) {
                 describe(swarm, findings.isEmpty());
+                admission.notes().forEach(out()::println);
             }
         }
         return findings.isEmpty() ? 0 : Failure.NEGATIVE;
@@ -71,7 +80,6 @@ public final class DoctorCommand extends ApiCommand {
             out().println(swarm.summary());
         }
         swarm.notes().forEach(out()::println);
-        AdmissionCheck.notes(agent()).forEach(out()::println);
     }
 
     /** Returns a client for the agent, at the address in its configuration if one is given. */
