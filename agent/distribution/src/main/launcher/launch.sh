@@ -179,7 +179,7 @@ prepare() {
             main=io.murmur.sim.Main consumed=$((consumed + 1))
             sim_options
             ;;
-        agent) agent_options ;;
+        agent | init | join) agent_options ;;
         *) other_options "$command ${2:-}" ;;
     esac
 }

@@ -16,6 +16,7 @@ import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,7 +35,13 @@ public final class ConfigReader {
 
     /** Variables that belong to the launcher and the CLI. */
     private static final List<String> NON_SETTINGS = List.of(
-            "MURMUR_JAVA_OPTS", "MURMUR_API", "MURMUR_TOKEN", "MURMUR_CA", "MURMUR_LOCK_TOKEN", CallerLocale.SAVED);
+            "MURMUR_JAVA_OPTS",
+            "MURMUR_API",
+            "MURMUR_TOKEN",
+            "MURMUR_CA",
+            "MURMUR_LOCK_TOKEN",
+            "MURMUR_JOIN_TOKEN",
+            CallerLocale.SAVED);
 
     /**
      * Matches the variables that Kubernetes sets for each Service, and Docker for each linked container. They have our
@@ -85,7 +92,20 @@ public final class ConfigReader {
     public static Config read(
             String name, String document, Map<String, Setting> options, Map<String, String> environment)
             throws ConfigException {
-        return new ConfigReader(Config.DEFAULT, options, environment).parse(name, document);
+        return read(List.of(new Document(name, document)), options, environment);
+    }
+
+    /** The text of a configuration file, and the name by which errors refer to it. */
+    public record Document(String name, String text) {
+        public static Document of(Path file) throws ConfigException {
+            return new Document(file.toString(), TextFile.read(file));
+        }
+    }
+
+    /** Reads documents, the environment and options. A later document's settings override earlier ones. */
+    public static Config read(List<Document> documents, Map<String, Setting> options, Map<String, String> environment)
+            throws ConfigException {
+        return new ConfigReader(Config.DEFAULT, options, environment).parse(documents);
     }
 
     /**
@@ -95,15 +115,38 @@ public final class ConfigReader {
     public static Config read(Config defaults, @Nullable Path file, Map<String, Setting> options)
             throws ConfigException {
         ConfigReader reader = new ConfigReader(defaults, options, Map.of());
-        return file == null ? reader.bind(empty()) : reader.parse(file.toString(), TextFile.read(file));
+        return file == null ? reader.bind(empty()) : reader.parse(List.of(Document.of(file)));
     }
 
-    private Config parse(String name, String document) throws ConfigException {
+    private Config parse(List<Document> documents) throws ConfigException {
         try {
-            return bind(new YamlReader(name).read(document));
+            Yaml all = empty();
+            for (Document document : documents) {
+                all = merge(all, new YamlReader(document.name).read(document.text));
+            }
+            return bind(all);
         } catch (ConfigException e) {
-            throw new ConfigException(LookalikeSpaces.explain(name, document, e.problems()));
+            List<ConfigProblem> problems = e.problems();
+            for (Document document : documents) {
+                problems = LookalikeSpaces.explain(document.name, document.text, problems);
+            }
+            throw new ConfigException(problems);
         }
+    }
+
+    private static Yaml merge(Yaml earlier, Yaml later) {
+        if (!(earlier instanceof Yaml.Mapping first && later instanceof Yaml.Mapping second)) {
+            return later;
+        }
+        Map<String, Yaml.Field> fields = new LinkedHashMap<>(first.fields());
+        second.fields()
+                .forEach((key, field) -> fields.merge(
+                        key,
+                        field,
+                        (kept, _) -> field.value() instanceof Yaml.Null
+                                ? kept
+                                : new Yaml.Field(field.at(), merge(kept.value(), field.value()))));
+        return new Yaml.Mapping(fields, second.at());
     }
 
     private Config bind(Yaml document) throws ConfigException {

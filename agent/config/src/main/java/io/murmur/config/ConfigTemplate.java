@@ -42,6 +42,25 @@ public final class ConfigTemplate {
         return text.toString();
     }
 
+    /** Returns a file with only these settings, in the template's order, and without its comments. */
+    public static String only(Map<String, String> values) {
+        StringBuilder text = new StringBuilder();
+        String section = "";
+        String written = "";
+        for (String line : ConfigReader.template().lines().toList()) {
+            Matcher header = SECTION.matcher(line);
+            Matcher setting = SETTING.matcher(line);
+            section = header.matches() ? header.group(1) : section;
+            String value = setting.matches() ? values.get(section + "." + setting.group(1)) : null;
+            if (value != null) {
+                text.append(section.equals(written) ? "" : section + ":\n");
+                text.append("  " + setting.group(1) + ": " + yaml(value, setting.group(2)) + "\n");
+                written = section;
+            }
+        }
+        return text.toString();
+    }
+
     private static @Nullable Yaml child(@Nullable Yaml parent, String key) {
         Yaml.Field field =
                 parent instanceof Yaml.Mapping mapping ? mapping.fields().get(key) : null;

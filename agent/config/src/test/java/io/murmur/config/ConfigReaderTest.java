@@ -179,6 +179,20 @@ class ConfigReaderTest {
     }
 
     @Test
+    void aLaterFileOverridesSingleSettingsOfAnEarlierOne() throws ConfigException {
+        List<ConfigReader.Document> files = List.of(
+                new ConfigReader.Document("a.yaml", "{agent: {name: ada, zone: eu}, swarm: {id: one}}"),
+                new ConfigReader.Document("b.yaml", "{agent: {zone: us}, swarm: }"));
+        Config config = ConfigReader.read(files, Map.of(), Map.of());
+        assertEquals(
+                List.of("ada", "us", "one"),
+                List.of(
+                        config.agent().name(),
+                        config.agent().zone(),
+                        config.swarm().id()));
+    }
+
+    @Test
     void reportsAnInvalidVariableByName() {
         ConfigException wrong = assertThrows(
                 ConfigException.class,

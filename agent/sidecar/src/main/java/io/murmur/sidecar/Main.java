@@ -1,7 +1,7 @@
 package io.murmur.sidecar;
 
 import io.murmur.sidecar.cli.Murmur;
-import io.murmur.sidecar.cli.base.LedgerJar;
+import io.murmur.sidecar.cli.base.Relaunch;
 import io.murmur.sidecar.feature.log.LastingLog;
 
 /** The entry point of {@code murmur}. */
@@ -14,7 +14,7 @@ public final class Main {
         if (Boolean.getBoolean("murmur.image") && System.getenv("MURMUR_JAVA_OPTS") != null) {
             System.err.println("murmur: MURMUR_JAVA_OPTS has no effect in this image; set JDK_JAVA_OPTIONS instead");
         }
-        LedgerJar.startedWith(arguments);
+        Relaunch.startedWith(arguments);
         System.exit(Murmur.run(arguments));
     }
 }

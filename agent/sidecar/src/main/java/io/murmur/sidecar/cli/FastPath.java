@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -85,7 +86,8 @@ final class FastPath {
             }
         });
         String file = arguments.get("--config", arguments.get("-c", ""));
-        AgentCommand.start(out, err, file.isEmpty() ? null : Path.of(file), options, arguments.has("--dev-key"));
+        AgentCommand.start(
+                out, err, file.isEmpty() ? List.of() : List.of(Path.of(file)), options, arguments.has("--dev-key"));
         return 0;
     }
 }

@@ -38,6 +38,8 @@ import io.murmur.sidecar.cli.merging.SetCommand;
 import io.murmur.sidecar.cli.service.ChooseCommand;
 import io.murmur.sidecar.cli.service.ServiceCommand;
 import io.murmur.sidecar.cli.service.TagCommand;
+import io.murmur.sidecar.cli.setup.InitCommand;
+import io.murmur.sidecar.cli.setup.JoinCommand;
 import io.murmur.sidecar.cli.swarm.CountCommand;
 import io.murmur.sidecar.cli.swarm.ForgetCommand;
 import io.murmur.sidecar.cli.swarm.LeaderCommand;
@@ -103,6 +105,8 @@ import picocli.CommandLine.Spec;
 public final class Murmur implements Runnable {
     /** In the order of the help and the manual. */
     private static final List<Class<?>> COMMANDS = List.of(
+            InitCommand.class,
+            JoinCommand.class,
             AgentCommand.class,
             DevCommand.class,
             MembersCommand.class,

@@ -125,7 +125,7 @@ public final class Preflight {
     }
 
     /** Checks that the data directory is writable, or can be created under its nearest existing ancestor. */
-    private static void checkDataDirectory(Path directory) {
+    public static void checkDataDirectory(Path directory) {
         Path existing = directory;
         while (!Files.exists(existing) && existing.getParent() != null) {
             existing = existing.getParent();

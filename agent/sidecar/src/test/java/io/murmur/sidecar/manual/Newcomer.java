@@ -84,10 +84,8 @@ final class Newcomer implements AutoCloseable {
                 startAgent(command.line());
             } else {
                 awaitAgents();
-                // for another machine: would it start there?
-                String line = command.elsewhere()
-                        ? command.line().replace("FIRST", "127.0.0.1") + " --check-config"
-                        : command.line();
+                // for other machines, which the tests of the packages have; here only the arguments are checked
+                String line = command.line() + (command.elsewhere() ? " --help" : "");
                 printed.put(command.line(), run(line));
             }
         }

@@ -50,6 +50,7 @@ public final class AgentCommand implements Callable<Integer> {
             "--name", "agent.name",
             "--zone", "agent.zone",
             "--bind", "agent.bind",
+            "--advertise", "agent.advertise",
             "--api", "api.bind",
             "--data-dir", "store.dataDir",
             "--topology", "swarm.topology",
@@ -68,8 +69,9 @@ public final class AgentCommand implements Callable<Integer> {
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
-            description = "The YAML configuration file. --print-config prints a template.")
-    private @Nullable Path file;
+            description =
+                    "The YAML configuration file. --print-config prints a template. If it is repeated, later files override single settings of earlier ones.")
+    private List<Path> files = new ArrayList<>();
 
     @Option(
             names = "--print-config",
@@ -96,6 +98,12 @@ public final class AgentCommand implements Callable<Integer> {
 
     @Option(names = "--bind", paramLabel = "HOST:PORT", description = "The UDP address for gossip (agent.bind).")
     private @Nullable String bind;
+
+    @Option(
+            names = "--advertise",
+            paramLabel = "HOST[:PORT]",
+            description = "The address at which other agents reach this one (agent.advertise).")
+    private @Nullable String advertise;
 
     @Option(names = "--api", paramLabel = "HOST:PORT", description = "The address of the HTTP API (api.bind).")
     private @Nullable String api;
@@ -142,7 +150,7 @@ public final class AgentCommand implements Callable<Integer> {
             line.getOut().flush();
             return 0;
         }
-        Config config = config(file, options);
+        Config config = config(files, options);
         if (check) {
             line.getOut().println(validate(config));
             return 0;
@@ -150,18 +158,22 @@ public final class AgentCommand implements Callable<Integer> {
         if (newIdentity) {
             renewIdentity(config);
         }
-        start(line.getOut(), line.getErr(), file, options, devKey);
+        start(line.getOut(), line.getErr(), files, options, devKey);
         return 0;
     }
 
     /** Runs an agent in this process. Never returns normally, and throws if the agent cannot start. */
     public static void start(
-            PrintWriter out, PrintWriter err, @Nullable Path file, Map<String, Setting> options, boolean devKey)
+            PrintWriter out, PrintWriter err, List<Path> files, Map<String, Setting> options, boolean devKey)
             throws InterruptedException {
-        // By default the JVM caches a seed's address for 30 s, and a failed lookup for 10 s.
+        shortenNameCaches();
+        new AgentProcess(out, err).run(config(files, options), () -> read(files, options), devKey);
+    }
+
+    /** By default the JVM caches a seed's address for 30 s, and a failed lookup for 10 s. */
+    public static void shortenNameCaches() {
         Security.setProperty("networkaddress.cache.ttl", "1");
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
-        new AgentProcess(out, err).run(config(file, options), () -> read(file, options), devKey);
     }
 
     private void renewIdentity(Config config) {
@@ -187,6 +199,7 @@ public final class AgentCommand implements Callable<Integer> {
         set(options, "--name", name);
         set(options, "--zone", zone);
         set(options, "--bind", bind);
+        set(options, "--advertise", advertise);
         set(options, "--api", api);
         set(options, "--data-dir", dataDir);
         set(options, "--topology", topology);
@@ -204,6 +217,10 @@ public final class AgentCommand implements Callable<Integer> {
 
     /** Returns a documented file that is equivalent to the given file and options. */
     private String template(Map<String, Setting> options) throws IOException {
+        if (files.size() > 1) {
+            throw new Failure(Failure.MISUSE, "--print-config takes only one --config");
+        }
+        Path file = files.isEmpty() ? null : files.getFirst();
         Map<String, String> values = new LinkedHashMap<>();
         options.forEach((path, setting) -> values.put(path, setting.text()));
         if (devKey) {
@@ -226,12 +243,14 @@ public final class AgentCommand implements Callable<Integer> {
     }
 
     /** Merges the configuration file, if any, with the environment and the options. Loads the ledger if it is set. */
-    private static Config config(@Nullable Path file, Map<String, Setting> options) {
-        if (file != null && Files.exists(file) && !Files.isRegularFile(file)) {
-            LedgerJar.load(); // a pipe can be read only once
+    private static Config config(List<Path> files, Map<String, Setting> options) {
+        for (Path file : files) {
+            if (Files.exists(file) && !Files.isRegularFile(file)) {
+                LedgerJar.load(); // a pipe can be read only once
+            }
         }
         try {
-            Config config = read(file, options);
+            Config config = read(files, options);
             if (config.ledger().enabled()) {
                 LedgerJar.require();
             }
@@ -241,11 +260,12 @@ public final class AgentCommand implements Callable<Integer> {
         }
     }
 
-    private static Config read(@Nullable Path file, Map<String, Setting> options) throws ConfigException {
-        Map<String, String> environment = System.getenv();
-        return file == null
-                ? ConfigReader.read("defaults", "", options, environment)
-                : ConfigReader.read(file, options, environment);
+    private static Config read(List<Path> files, Map<String, Setting> options) throws ConfigException {
+        List<ConfigReader.Document> documents = new ArrayList<>();
+        for (Path file : files) {
+            documents.add(ConfigReader.Document.of(file));
+        }
+        return ConfigReader.read(documents, options, System.getenv());
     }
 
     /** Validates a configuration against this machine, and returns the line to print. */

@@ -26,7 +26,7 @@ import java.util.Set;
  * Checks a configuration and this machine for anything that would keep an agent from joining its swarm. Needs no
  * running agent.
  */
-final class MachineCheck {
+public final class MachineCheck {
     /** With less free disk space, an agent may soon be unable to save. */
     private static final long FREE_MIB_MIN = 64;
 
@@ -47,7 +47,7 @@ final class MachineCheck {
     }
 
     /** Returns the address at which a local command reaches the configured API. */
-    static String api(Config config) {
+    public static String api(Config config) {
         Config.Api api = config.api();
         if (!api.socket().isEmpty() && (!api.enabled() || Files.isWritable(Path.of(api.socket())))) {
             return SocketTransport.SCHEME + api.socket();
@@ -76,15 +76,25 @@ final class MachineCheck {
             findings.add("configuration: " + e.getMessage());
         }
         if (!running) {
-            checkPort("agent.bind", config.agent().bind(), address -> new DatagramSocket(address));
-            if (config.api().enabled()) {
-                checkPort("api.bind", config.api().bind(), address -> bound(address));
-            }
+            findings.addAll(checkPorts(config));
         }
         config.agent().join().forEach(this::checkSeed);
         if (!config.store().dataDir().isEmpty()) {
             checkDisk(Path.of(config.store().dataDir()).toAbsolutePath());
         }
+    }
+
+    /** Returns one line for each of an agent's ports that cannot be bound. */
+    public static List<String> checkPorts(Config config) {
+        List<String> findings = new ArrayList<>();
+        checkPort("agent.bind", config.agent().bind(), address -> new DatagramSocket(address), findings);
+        if (config.api().enabled()) {
+            checkPort("api.bind", config.api().bind(), address -> bound(address), findings);
+        }
+        if (config.ledger().enabled()) {
+            checkPort("ledger.bind", HostPort.parse(config.ledger().bind()), address -> bound(address), findings);
+        }
+        return findings;
     }
 
     @FunctionalInterface
@@ -99,7 +109,7 @@ final class MachineCheck {
         return socket;
     }
 
-    private void checkPort(String key, HostPort address, Binding binding) {
+    private static void checkPort(String key, HostPort address, Binding binding, List<String> findings) {
         try {
             binding.bind(address.resolve()).close();
         } catch (IOException e) {

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param chosen whether the agent picked the address because none is configured
  * @param reason the reason for the choice, for the log
  */
-record AdvertisedAddress(Address address, boolean chosen, String reason) {
+public record AdvertisedAddress(Address address, boolean chosen, String reason) {
     private static final Logger LOG = System.getLogger("io.murmur.sidecar.node.AdvertisedAddress");
 
     /**
@@ -35,7 +35,7 @@ record AdvertisedAddress(Address address, boolean chosen, String reason) {
      * @throws UncheckedIOException if the configured address cannot be resolved
      * @throws IllegalArgumentException if other agents could not send to it
      */
-    static AdvertisedAddress of(String configured, InetSocketAddress bound, List<Address> seeds, Links links) {
+    public static AdvertisedAddress of(String configured, InetSocketAddress bound, List<Address> seeds, Links links) {
         if (!configured.isEmpty()) {
             return new AdvertisedAddress(configured(configured, bound.getPort()), false, "agent.advertise");
         }

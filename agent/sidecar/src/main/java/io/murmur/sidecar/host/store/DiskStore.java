@@ -127,6 +127,11 @@ public final class DiskStore implements Store, Saver.Source {
         });
     }
 
+    /** Creates the store of an agent whose key pair exists already. The directory must have no store. */
+    public static void create(Path directory, OwnerKey owner) throws IOException {
+        Saver.create(new DataDirectory(directory, ""), new InitialData(owner)).close();
+    }
+
     /** An operation on an open file. */
     private interface FileOperation<T> {
         T apply(StoreFile file) throws CorruptException;
@@ -158,7 +163,7 @@ public final class DiskStore implements Store, Saver.Source {
         Files.createDirectories(dataDir.path());
         Path path = dataDir.file();
         if (!Files.exists(path)) {
-            return Saver.create(dataDir, new InitialData());
+            return Saver.create(dataDir, new InitialData(OwnerKey.generate(new SecureRandom(), new Hasher())));
         }
         if (Files.size(path) == 0) {
             throw new CorruptException("it is empty");
@@ -181,12 +186,11 @@ public final class DiskStore implements Store, Saver.Source {
     }
 
     /** The initial contents of a new agent's file. */
-    private static final class InitialData implements Saver.Source {
+    private record InitialData(OwnerKey owner) implements Saver.Source {
         @Override
         public void write(StoreFile file) {
-            OwnerKey fresh = OwnerKey.generate(new SecureRandom(), new Hasher());
             file.facts.put("format", FORMAT.getBytes(StandardCharsets.US_ASCII));
-            file.facts.put(SECRET, fresh.secret());
+            file.facts.put(SECRET, owner.secret());
         }
 
         @Override

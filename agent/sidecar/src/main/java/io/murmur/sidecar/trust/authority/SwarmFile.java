@@ -84,6 +84,13 @@ public final class SwarmFile<T> {
             Delegation::encode,
             (bytes, hasher) -> Delegation.read(bytes));
 
+    /** The secrets that one of a swarm's first issuers starts with, still encoded. */
+    public static final SwarmFile<Bytes> ISSUER_TOKEN = new SwarmFile<>(
+            "ISSUER TOKEN",
+            "The secrets of one issuer. Use it on one machine only: murmur join --token-file FILE",
+            bytes -> bytes,
+            (bytes, hasher) -> bytes);
+
     /** The revocation of a passport, signed by the authority. */
     public static final SwarmFile<Revocation> REVOCATION = new SwarmFile<>(
             "REVOCATION",

@@ -1,0 +1,209 @@
+package io.murmur.sidecar.cli.setup;
+
+import io.murmur.config.Config;
+import io.murmur.config.ConfigDuration;
+import io.murmur.config.HostPort;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.LedgerJar;
+import io.murmur.sidecar.feature.enrol.JoinToken;
+import io.murmur.sidecar.feature.enrol.TokenTerms;
+import io.murmur.sidecar.host.node.AdvertisedAddress;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.os.transport.Addresses;
+import io.murmur.sidecar.os.transport.Links;
+import io.murmur.sidecar.trust.authority.Delegation;
+import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.voting.epoch.Epoch;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "init",
+        description = {
+            "Create a secure swarm, and start its first agent.",
+            "Generates the swarm's key and authority, makes the agent an issuer of passports, and prints the command that other machines join with. Never overwrites a swarm."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  murmur init",
+            "  murmur init --ledger --voters 4",
+            "  murmur init --secret secret --address murmur-issuer"
+        })
+public final class InitCommand extends SetupCommand {
+    private static final int USES = 1_000;
+    private static final Duration TTL = Duration.ofDays(1);
+    private static final int ISSUERS_MAX = 9;
+
+    @Option(
+            names = "--address",
+            paramLabel = "HOST[:PORT]",
+            description = "Where new agents reach the issuers. Repeatable (default: the advertised address).")
+    private List<String> addresses = new ArrayList<>();
+
+    @Option(
+            names = "--voters",
+            paramLabel = "N",
+            description =
+                    "Appoint the first N agents as voters, once they have joined. Four tolerate one that fails or lies.")
+    private int voters;
+
+    @Option(
+            names = "--return-within",
+            paramLabel = "DURATION",
+            description =
+                    "How long after its last renewal an agent that was off may return without a token (default: ${DEFAULT-VALUE}).")
+    private String returnWithin = "365d";
+
+    @Option(
+            names = "--secret",
+            paramLabel = "DIR",
+            description =
+                    "Start no agent, but write tokens for automated deployments: join.token, without limit or end, and one for each issuer.")
+    private @Nullable Path secret;
+
+    @Option(
+            names = "--issuers",
+            paramLabel = "N",
+            description = "With --secret: the number of issuers (default: ${DEFAULT-VALUE}).")
+    private int issuers = 2;
+
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
+            description =
+                    "Where to write the authority's secret key (default: beside the configuration; with --secret, ./authority.key).")
+    private @Nullable Path key;
+
+    @Override
+    void run() throws IOException, InterruptedException {
+        if (secret != null) {
+            writeSecret(secret);
+            return;
+        }
+        Home home = home();
+        if (home.hasAgent()) {
+            throw new Failure(
+                    Failure.NEGATIVE,
+                    home.data() + " belongs to a swarm and is left unchanged. To start its agent: " + restart(home));
+        }
+        if (voters < 0 || voters > Epoch.VOTERS_MAX || (voters > 0 && !isStarting())) {
+            throw new Failure(
+                    Failure.MISUSE,
+                    "--voters must be from 1 to " + Epoch.VOTERS_MAX + ", and cannot be combined with --no-start");
+        }
+        Map<String, String> chosen = chosen();
+        Config config = config(home, chosen);
+        check(home, config);
+        String name = Node.name(config);
+        if (config.ledger().enabled() && config.ledger().founders().isEmpty()) {
+            chosen.put("agent.name", name);
+            chosen.put("ledger.founders", name);
+        }
+        if (config.ledger().enabled() && voters > 0) {
+            LedgerJar.load(); // this process stays, to appoint the voters
+        }
+        NewSwarm swarm = new NewSwarm(addresses.isEmpty() ? List.of(advertised(config)) : seeds(), returnWithin(), TTL);
+        Path keyFile = key == null ? home.authorityKey() : key;
+        withKey(swarm, keyFile, () -> install(home, swarm.issuer(USES).membership(name, List.of()), chosen));
+        say("created the swarm " + swarm.id() + "; to start this agent again: " + restart(home));
+        say(keyFile + " controls the swarm: move it offline" + (voters > 0 ? " once the voters are appointed" : "")
+                + ", and keep a backup");
+        say("on each other machine, within a day, run:");
+        out().println("murmur join " + swarm.token().text());
+        start(home, voters == 0 ? null : new FirstVoters(config, voters, keyFile, this::say));
+    }
+
+    private void writeSecret(Path directory) throws IOException, InterruptedException {
+        if (addresses.isEmpty() || voters > 0 || issuers < 1 || issuers > ISSUERS_MAX) {
+            throw new Failure(
+                    Failure.MISUSE,
+                    "--secret needs --address and 1 to " + ISSUERS_MAX + " --issuers, and appoints no --voters");
+        }
+        Path keyFile = key == null ? Path.of("authority.key") : key;
+        if (Files.exists(directory)) {
+            throw new Failure(Failure.NEGATIVE, directory + " exists and is left unchanged: choose a new directory");
+        }
+        if (keyFile.toAbsolutePath()
+                .normalize()
+                .startsWith(directory.toAbsolutePath().normalize())) {
+            throw new Failure(Failure.MISUSE, "--key must be outside of " + directory + ", because it stays offline");
+        }
+        NewSwarm swarm = new NewSwarm(seeds(), returnWithin(), null);
+        withKey(swarm, keyFile, () -> {
+            Files.createDirectories(directory);
+            Home.writeSecret(directory.resolve("join.token"), swarm.token().text() + "\n");
+            for (int i = 0; i < issuers; i++) {
+                Home.writeSecret(
+                        directory.resolve("issuer-" + i + ".token"),
+                        swarm.issuer(TokenTerms.UNLIMITED).text());
+            }
+        });
+        say("created the swarm " + swarm.id() + ". Give each issuer its own token in " + directory
+                + ", and all other agents join.token");
+        say(keyFile + " controls the swarm: move it offline, and keep a backup");
+    }
+
+    private interface Writing {
+        void run() throws IOException, InterruptedException;
+    }
+
+    /** Writes the authority's key, and removes it again if the swarm's other files cannot be written. */
+    private static void withKey(NewSwarm swarm, Path file, Writing others) throws IOException, InterruptedException {
+        try {
+            SwarmFile.AUTHORITY_KEY.createPrivate(file, swarm.authorityKey());
+        } catch (FileAlreadyExistsException e) {
+            throw new Failure(
+                    Failure.NEGATIVE,
+                    file + " belongs to a swarm and is left unchanged: move it away, or choose another --key");
+        }
+        try {
+            others.run();
+        } catch (IOException | RuntimeException e) {
+            Files.delete(file);
+            throw e;
+        }
+    }
+
+    private List<HostPort> seeds() {
+        if (addresses.size() > JoinToken.SEEDS_MAX) {
+            throw new Failure(
+                    Failure.MISUSE,
+                    "a token holds at most " + JoinToken.SEEDS_MAX + " addresses; a name may resolve to more");
+        }
+        return addresses.stream()
+                .map(address -> parse("--address", address, text -> HostPort.parse(text, GOSSIP_PORT)))
+                .toList();
+    }
+
+    private Duration returnWithin() {
+        long nanos = returnWithin.equals("0")
+                ? 0
+                : parse("--return-within", returnWithin, ConfigDuration::parse).nanos();
+        if (nanos > TimeUnit.DAYS.toNanos(Delegation.DAYS_MAX)) {
+            throw new Failure(Failure.MISUSE, "--return-within must be at most " + Delegation.DAYS_MAX + "d");
+        }
+        return Duration.ofNanos(nanos);
+    }
+
+    private static HostPort advertised(Config config) throws IOException {
+        Config.Agent agent = config.agent();
+        if (agent.bind().port() == 0) {
+            throw new Failure(Failure.MISUSE, "--bind needs a fixed port, because the token contains it");
+        }
+        return agent.advertise().isEmpty()
+                ? HostPort.parse(
+                        Addresses.text(AdvertisedAddress.of("", agent.bind().resolve(), List.of(), Links.now())
+                                .address()))
+                : HostPort.parse(agent.advertise(), agent.bind().port());
+    }
+}

@@ -1,0 +1,133 @@
+package io.murmur.sidecar.cli.setup;
+
+import io.murmur.config.Config;
+import io.murmur.config.ConfigDuration;
+import io.murmur.config.HostPort;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.InputFile;
+import io.murmur.sidecar.feature.enrol.Grant;
+import io.murmur.sidecar.feature.enrol.JoinException;
+import io.murmur.sidecar.feature.enrol.JoinToken;
+import io.murmur.sidecar.feature.enrol.Joining;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.trust.security.OwnerKey;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "join",
+        description = {
+            "Join a swarm with a token, and start the agent.",
+            "The token comes from `murmur init` or `murmur invite`. The agent receives the swarm's key and a passport. If it is a member already, this only starts it."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  murmur join TOKEN", "  murmur join --token-file join.token --ledger"})
+public final class JoinCommand extends SetupCommand {
+    private static final String VARIABLE = "MURMUR_JOIN_TOKEN";
+
+    @Parameters(
+            paramLabel = "TOKEN",
+            arity = "0..1",
+            description = "The join token (default: the one in " + VARIABLE
+                    + "). Other users can read arguments while the command waits.")
+    private @Nullable String argument;
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            description = "The file with the join token or an issuer's token; - for standard input.")
+    private @Nullable String file;
+
+    @Option(
+            names = "--join",
+            paramLabel = "HOST:PORT",
+            description = "An issuer to try, besides those in the token. Repeatable.")
+    private List<String> seeds = new ArrayList<>();
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            description = "How long to wait for an issuer; 0 waits forever (default: ${DEFAULT-VALUE}).")
+    private String timeout = "30s";
+
+    @Override
+    void run() throws IOException, InterruptedException {
+        Home home = home();
+        String text = text();
+        if (text.isBlank() && !home.hasAgent()) {
+            throw new Failure(
+                    Failure.MISUSE,
+                    "specify the TOKEN that `murmur init` or `murmur invite` printed, --token-file or " + VARIABLE);
+        }
+        if (!text.isBlank()) {
+            IssuerToken issuer = IssuerToken.isArmoured(text) ? IssuerToken.parse(text) : null;
+            JoinToken token = issuer == null ? JoinToken.parse(text) : issuer.token();
+            if (!home.hasAgent()) {
+                setUp(home, token, issuer);
+            } else if (!home.belongsTo(token)) {
+                throw new Failure(
+                        Failure.NEGATIVE,
+                        "the token is from another swarm than the agent in " + home.data()
+                                + ", which is left unchanged: choose another --dir, or delete that directory");
+            }
+        }
+        start(home, null);
+    }
+
+    private String text() {
+        if (argument != null && file != null) {
+            throw new Failure(Failure.MISUSE, "specify either TOKEN or --token-file");
+        }
+        return argument != null
+                ? argument
+                : file != null ? new InputFile(file).text() : System.getenv().getOrDefault(VARIABLE, "");
+    }
+
+    private void setUp(Home home, JoinToken token, @Nullable IssuerToken issuer)
+            throws IOException, InterruptedException {
+        List<HostPort> more = seeds.stream()
+                .map(seed -> parse("--join", seed, text -> HostPort.parse(text, GOSSIP_PORT)))
+                .toList();
+        Duration patience = timeout.equals("0")
+                ? Duration.ZERO
+                : Duration.ofNanos(
+                        parse("--timeout", timeout, ConfigDuration::parse).nanos());
+        Map<String, String> chosen = chosen();
+        Config config = config(home, chosen);
+        check(home, config);
+        String name = Node.name(config);
+        OwnerKey identity = issuer == null ? OwnerKey.generate(new SecureRandom(), new Hasher()) : issuer.identity();
+        // Once an issuer's first delegation has ended, it enrols like any agent, and gets a later one from the swarm.
+        Membership membership = issuer == null || issuer.hasEnded()
+                ? new Membership(identity, enrol(token, identity, name, more, patience), null)
+                : issuer.membership(
+                        name,
+                        Stream.concat(token.seeds().stream(), more.stream()).toList());
+        install(home, membership, chosen);
+        say(name + " has joined the swarm " + membership.grant().swarmId() + "; to start it again: " + restart(home));
+    }
+
+    private Grant enrol(JoinToken token, OwnerKey identity, String name, List<HostPort> more, Duration patience)
+            throws IOException {
+        try {
+            return Joining.enrol(token, identity, name, more, patience, patience.isZero() ? this::say : _ -> {});
+        } catch (JoinException e) {
+            int code = switch (e.reason()) {
+                case MALFORMED -> Failure.MISUSE;
+                case EXPIRED, SPENT, DELETED, OTHER_SWARM, REVOKED, CLOCK -> Failure.NEGATIVE;
+                case UNAVAILABLE, NO_RESPONSE -> Failure.UNREACHABLE;
+            };
+            throw new Failure(code, String.valueOf(e.getMessage()));
+        }
+    }
+}

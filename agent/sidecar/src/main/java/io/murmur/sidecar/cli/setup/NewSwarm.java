@@ -1,0 +1,64 @@
+package io.murmur.sidecar.cli.setup;
+
+import io.murmur.config.HostPort;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.feature.enrol.JoinToken;
+import io.murmur.sidecar.trust.authority.Authority;
+import io.murmur.sidecar.trust.authority.Delegation;
+import io.murmur.sidecar.trust.authority.DelegationFile;
+import io.murmur.sidecar.trust.security.Keyring;
+import io.murmur.sidecar.trust.security.OwnerKey;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The secrets of a swarm that is being created. */
+final class NewSwarm {
+    private static final String PRINCIPAL = "fleet";
+    private static final Duration PASSPORT_LIFETIME = Duration.ofDays(30);
+
+    private final SecureRandom random = new SecureRandom();
+    private final OwnerKey authorityKey = generate();
+    private final String key = Keyring.generate(random);
+    private final JoinToken token;
+    private final Duration returnWithin;
+
+    /** @param ttl how long the join token is valid; null for no end */
+    NewSwarm(List<HostPort> seeds, Duration returnWithin, @Nullable Duration ttl) {
+        long untilMillis = ttl == null ? JoinToken.NO_END : System.currentTimeMillis() + ttl.toMillis();
+        this.token = JoinToken.of(generate(), authorityKey.publicKey(), untilMillis, seeds);
+        this.returnWithin = returnWithin;
+    }
+
+    private OwnerKey generate() {
+        return OwnerKey.generate(random, new Hasher());
+    }
+
+    String id() {
+        return "swarm-" + Encodings.hex(authorityKey.id()).substring(0, 8);
+    }
+
+    OwnerKey authorityKey() {
+        return authorityKey;
+    }
+
+    JoinToken token() {
+        return token;
+    }
+
+    /** Creates another issuer, at which the join token has this many uses. */
+    IssuerToken issuer(int uses) {
+        OwnerKey identity = generate();
+        DelegationFile delegation = DelegationFile.sign(
+                new Authority(authorityKey, InstantSource.system(), random),
+                identity.publicKey(),
+                PRINCIPAL,
+                Duration.ofDays(Delegation.DAYS_MAX),
+                PASSPORT_LIFETIME,
+                /* changesKeys= */ true);
+        return new IssuerToken(id(), key, authorityKey.publicKey(), returnWithin, identity, delegation, token, uses);
+    }
+}

@@ -1,0 +1,279 @@
+package io.murmur.sidecar.cli.setup;
+
+import io.murmur.config.Config;
+import io.murmur.config.ConfigReader;
+import io.murmur.config.HostPort;
+import io.murmur.config.Setting;
+import io.murmur.config.text.ConfigException;
+import io.murmur.sidecar.cli.admin.AgentCommand;
+import io.murmur.sidecar.cli.admin.MachineCheck;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.InputFile;
+import io.murmur.sidecar.cli.base.Relaunch;
+import io.murmur.sidecar.run.Preflight;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** What {@code init} and {@code join} share: the agent's own settings, the checks of this machine, and the start. */
+abstract class SetupCommand implements Callable<Integer> {
+    static final int GOSSIP_PORT = 7946;
+
+    /** The distance of the ledger's port from that of gossip. */
+    private static final int LEDGER_OFFSET = 2;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            description =
+                    "Where to keep the configuration and data (default: ~/.murmur/swarm, or the Debian package's service).")
+    private @Nullable Path directory;
+
+    @Option(names = "--name", paramLabel = "NAME", description = "The agent's name (default: the host name).")
+    private @Nullable String name;
+
+    @Option(names = "--zone", paramLabel = "LABELS", description = "The agent's location, such as eu-west/1a.")
+    private @Nullable String zone;
+
+    @Option(
+            names = "--tag",
+            paramLabel = "NAME=VALUE",
+            description = "A tag by which others can select the agent. Repeatable.")
+    private List<String> tags = new ArrayList<>();
+
+    @Option(
+            names = "--bind",
+            paramLabel = "HOST:PORT",
+            description = "The UDP address for gossip (default: 0.0.0.0:7946).")
+    private @Nullable String bind;
+
+    @Option(
+            names = "--advertise",
+            paramLabel = "HOST[:PORT]",
+            description = "The address at which other agents reach this one (default: one of this machine's).")
+    private @Nullable String advertise;
+
+    @Option(
+            names = "--api",
+            paramLabel = "HOST:PORT",
+            description = "The address of the HTTP API (default: 127.0.0.1:7947).")
+    private @Nullable String api;
+
+    @Option(
+            names = "--ledger",
+            description =
+                    "Store the ledger, and listen for it on TCP two ports above gossip. It starts once the agent of `init` and two others have this flag.")
+    private boolean ledger;
+
+    @Option(
+            names = {"-c", "--config"},
+            paramLabel = "FILE",
+            description = "A file with further settings, for this start.")
+    private @Nullable Path further;
+
+    @Option(names = "--no-start", description = "Write the files, and exit.")
+    private boolean noStart;
+
+    /** Sets the agent up and starts it. */
+    abstract void run() throws IOException, InterruptedException;
+
+    @Override
+    public final Integer call() throws InterruptedException {
+        AgentCommand.shortenNameCaches();
+        try {
+            run();
+        } catch (FileSystemException e) {
+            throw new Failure(Failure.MISUSE, "cannot use " + e.getFile() + ": " + InputFile.reason(e));
+        } catch (IOException e) {
+            throw new Failure(Failure.MISUSE, String.valueOf(e.getMessage()));
+        }
+        return 0;
+    }
+
+    /** Parses an option's value. */
+    static <T> T parse(String option, String text, Function<String, T> parser) {
+        try {
+            return parser.apply(text);
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            throw new Failure(Failure.MISUSE, option + ": " + e.getMessage());
+        }
+    }
+
+    PrintWriter out() {
+        return spec.commandLine().getOut();
+    }
+
+    void say(String line) {
+        spec.commandLine().getErr().println("murmur: " + line);
+    }
+
+    boolean isStarting() {
+        return !noStart;
+    }
+
+    /** Returns whether the packaged service runs the agent. */
+    boolean isService() {
+        return directory == null && PackagedService.isInstalled();
+    }
+
+    Home home() {
+        if (isService()) {
+            if (!System.getProperty("user.name").equals("root") || further != null) {
+                throw new Failure(
+                        Failure.MISUSE,
+                        further != null
+                                ? "the service reads only " + PackagedService.HOME.config()
+                                        + ": omit --config, or add --dir"
+                                : "only root can set up the service: use sudo, or run an agent of your own with --dir");
+            }
+            return PackagedService.HOME;
+        }
+        // The container image sets the variable, and has no home directory.
+        String data = System.getenv().getOrDefault(ConfigReader.variable("store.dataDir"), "");
+        String user = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
+        return Home.in(
+                directory != null ? directory : data.isEmpty() ? Path.of(user, ".murmur", "swarm") : Path.of(data));
+    }
+
+    /** Returns the settings that the options choose. */
+    Map<String, String> chosen() {
+        Map<String, String> settings = new HashMap<>();
+        settings.put("agent.bind", "0.0.0.0:" + GOSSIP_PORT);
+        options().forEach((path, option) -> settings.put(path, option.text()));
+        if (ledger) {
+            HostPort gossip = config(home(), settings).agent().bind();
+            if (gossip.port() == 0 || gossip.port() > 0xFFFF - LEDGER_OFFSET) {
+                throw new Failure(Failure.MISUSE, "--ledger needs a fixed port below 65534 in --bind");
+            }
+            settings.put("ledger.bind", new HostPort(gossip.host(), gossip.port() + LEDGER_OFFSET).toString());
+        }
+        return settings;
+    }
+
+    private Map<String, Setting> options() {
+        Map<String, Setting> options = new HashMap<>();
+        BiConsumer<String, @Nullable String> set = (option, value) -> {
+            if (value != null) {
+                options.put(AgentCommand.SETTINGS.getOrDefault(option, option), new Setting(option, value));
+            }
+        };
+        set.accept("--name", name);
+        set.accept("--zone", zone);
+        set.accept("--tag", tags.isEmpty() ? null : String.join(",", tags));
+        set.accept("--bind", bind);
+        set.accept("--advertise", advertise);
+        set.accept("--api", api);
+        return options;
+    }
+
+    /** Returns the configuration that the agent will have, apart from what its swarm determines. */
+    Config config(Home home, Map<String, String> chosen) {
+        Map<String, String> settings = new HashMap<>(chosen);
+        settings.putAll(home.settings());
+        settings.put("swarm.topology", "hierarchical");
+        try {
+            List<ConfigReader.Document> documents = new ArrayList<>();
+            documents.add(new ConfigReader.Document(home.config().toString(), Home.text(settings)));
+            if (further != null) {
+                documents.add(ConfigReader.Document.of(further));
+            }
+            return ConfigReader.read(documents, startOptions(home), System.getenv());
+        } catch (ConfigException e) {
+            throw Failure.ofConfiguration(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Map<String, Setting> startOptions(Home home) {
+        Map<String, Setting> options = options();
+        options.put("store.dataDir", new Setting("--data-dir", home.data().toString()));
+        return options;
+    }
+
+    /** Fails if the agent could not be set up or started, before a token's use is spent or a file is written. */
+    void check(Home home, Config config) throws IOException {
+        if (!home.ownsConfig() && !(isService() && PackagedService.isUnconfigured())) {
+            throw new Failure(
+                    Failure.NEGATIVE,
+                    home.config()
+                            + " may belong to a swarm and is left unchanged: move it away, or choose another --dir");
+        }
+        Config.Security security = config.security();
+        List<String> files = List.of(security.keyFile(), security.authority(), security.passport());
+        if (!security.keys().isEmpty() || !home.settings().values().containsAll(files)) {
+            throw new Failure(
+                    Failure.MISUSE,
+                    "a variable or --config sets security.keys, keyFile, authority or passport, which this command creates: remove it");
+        }
+        try {
+            Preflight.checkDataDirectory(home.data());
+        } catch (IllegalArgumentException e) {
+            throw new Failure(Failure.MISUSE, String.valueOf(e.getMessage()));
+        }
+        if (!noStart && !isService()) {
+            MachineCheck.checkPorts(config).stream().findFirst().ifPresent(problem -> {
+                throw new Failure(Failure.MISUSE, problem);
+            });
+        }
+    }
+
+    void install(Home home, Membership membership, Map<String, String> chosen)
+            throws IOException, InterruptedException {
+        if (isService()) {
+            PackagedService.stop();
+        }
+        home.install(membership, chosen);
+        if (isService()) {
+            PackagedService.handOver();
+        }
+    }
+
+    /** Returns the command that starts the agent again. */
+    String restart(Home home) {
+        return isService() ? "systemctl restart murmur" : "murmur agent --config " + home.config();
+    }
+
+    /**
+     * Starts the service and returns, or runs the agent.
+     *
+     * @param meanwhile runs beside the agent; null for nothing
+     */
+    void start(Home home, @Nullable Runnable meanwhile) throws IOException, InterruptedException {
+        if (noStart) {
+            return;
+        }
+        if (isService()) {
+            say(PackagedService.start());
+            if (meanwhile != null) {
+                meanwhile.run();
+            }
+            return;
+        }
+        List<Path> files = further == null ? List.of(home.config()) : List.of(home.config(), further);
+        Map<String, Setting> options = startOptions(home);
+        List<String> words = new ArrayList<>(List.of("agent"));
+        files.forEach(file -> words.add("--config=" + file));
+        options.values().forEach(option -> words.add(option.source() + "=" + option.text()));
+        out().flush();
+        if (meanwhile == null) {
+            Relaunch.continueAs(words); // also takes the token off the process's command line
+        } else {
+            Thread.ofPlatform().daemon().name("murmur-setup").start(meanwhile);
+        }
+        AgentCommand.start(out(), spec.commandLine().getErr(), files, options, false);
+    }
+}

@@ -1,0 +1,232 @@
+package io.murmur.sidecar.cli.setup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.config.Config;
+import io.murmur.config.ConfigReader;
+import io.murmur.sidecar.cli.CommandRun;
+import io.murmur.sidecar.feature.enrol.JoinToken;
+import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.Launched;
+import io.murmur.sidecar.testing.Ports;
+import io.murmur.sidecar.testing.Program;
+import io.murmur.sidecar.trust.security.KeyFile;
+import io.murmur.sidecar.trust.security.Keyring;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code murmur init} and {@code murmur join} write everything that a secure swarm's agents need, or nothing. */
+@Timeout(120)
+class SetupIT {
+    @TempDir
+    private Path folder = Path.of("");
+
+    private final List<Sidecar> agents = new ArrayList<>();
+
+    @AfterEach
+    void stopAgents() {
+        agents.forEach(Sidecar::close);
+    }
+
+    private static String freeAddress() {
+        return "127.0.0.1:" + Ports.free(1).getFirst();
+    }
+
+    private CommandRun setUp(String command, String name, String... more) {
+        List<String> words = new ArrayList<>(List.of(command, "--no-start", "--name", name, "--api", "127.0.0.1:0"));
+        words.addAll(List.of("--dir", folder.resolve(name).toString()));
+        words.addAll(List.of(more));
+        if (!words.contains("--bind")) {
+            words.addAll(List.of("--bind", freeAddress()));
+        }
+        return CommandRun.of(words.toArray(String[]::new));
+    }
+
+    /** Creates a swarm, and returns its token. */
+    private String init(String name, String... more) {
+        return setUp("init", name, more).expect(0).strip().replace("murmur join ", "");
+    }
+
+    private Sidecar start(String name) throws Exception {
+        Config config = ConfigReader.read(folder.resolve(name + "/murmur.yaml"), Map.of());
+        List<String> keys = new KeyFile(Path.of(config.security().keyFile())).read();
+        agents.add(Sidecar.start(config, Keyring.of(config.swarm().id(), keys), "test", List.of()));
+        return agents.getLast();
+    }
+
+    private Map<Path, Integer> files() throws IOException {
+        Map<Path, Integer> hashes = new TreeMap<>();
+        try (Stream<Path> all = Files.walk(folder)) {
+            for (Path file : all.toList()) {
+                hashes.put(file, Files.isDirectory(file) ? 0 : Arrays.hashCode(Files.readAllBytes(file)));
+            }
+        }
+        return hashes;
+    }
+
+    private static void awaitProtectedSwarm(Sidecar agent, int size) {
+        Eventually.read(
+                () -> CommandRun.at(agent, "doctor").out(),
+                out -> out.contains("all is well")
+                        && out.contains("in a swarm of " + size)
+                        && out.contains("protection: pair keys and passports"));
+    }
+
+    @Test
+    void aTokenIsAllThatAnAgentNeeds() throws Exception {
+        String token = init("ada");
+        start("ada");
+        Path saved = Files.writeString(folder.resolve("token"), "\uFEFF" + token + "\r\n", StandardCharsets.UTF_16LE);
+
+        setUp("join", "ben", "--token-file", saved.toString()).expect(0);
+
+        Sidecar ben = start("ben");
+        awaitProtectedSwarm(ben, 2);
+        assertTrue(ben.node().config().hierarchical());
+        assertEquals("rw-------", permissions("ben/data/swarm.key"));
+        assertEquals("rw-------", permissions("ada/authority.key"));
+        assertFalse(Files.readString(folder.resolve("ben/murmur.yaml")).contains(token));
+    }
+
+    private String permissions(String file) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve(file)));
+    }
+
+    @Test
+    @Tag("slow")
+    void aTokenThatDoesNotWorkGetsOneLineAndLeavesNoFiles() throws Exception {
+        String address = freeAddress();
+        String foreign = init("other", "--bind", address);
+        String token = init("ada", "--bind", address);
+        Sidecar ada = start("ada");
+        String spent = Eventually.read(() -> CommandRun.at(ada, "invite"), run -> run.code() == 0)
+                .out()
+                .strip();
+        setUp("join", "ben", spent).expect(0);
+        String expired = CommandRun.at(ada, "invite", "--ttl", "1s").expect(0).strip();
+        long untilMillis = JoinToken.parse(expired).untilMillis();
+        Eventually.until(() -> System.currentTimeMillis() > untilMillis);
+        String mistyped = token.substring(0, 30) + (token.charAt(30) == 'a' ? 'b' : 'a') + token.substring(31);
+
+        Map.of(mistyped, "mistyped", expired, "expired", spent, "no uses left", foreign, "another swarm")
+                .forEach((wrong, cause) -> {
+                    CommandRun run = setUp("join", "cleo", wrong);
+                    assertNotEquals(0, run.code());
+                    assertEquals(1, run.err().lines().count(), run.err());
+                    assertTrue(run.err().contains(cause), run.err());
+                    assertFalse(Files.exists(folder.resolve("cleo")));
+                });
+    }
+
+    @Test
+    void neitherCommandOverwritesASwarm() throws IOException {
+        String own = init("ada");
+        String foreign = init("other");
+        Files.writeString(Files.createDirectory(folder.resolve("manual")).resolve("murmur.yaml"), "swarm: {id: mine}");
+        Files.createFile(Files.createDirectory(folder.resolve("key")).resolve("authority.key"));
+        Map<Path, Integer> before = files();
+
+        assertTrue(setUp("init", "ada").expectError(1).contains("belongs to a swarm"));
+        assertTrue(setUp("init", "manual").expectError(1).contains("may belong to a swarm"));
+        assertTrue(setUp("init", "key").expectError(1).contains("authority.key belongs to a swarm"));
+        assertTrue(setUp("join", "ada", foreign).expectError(1).contains("from another swarm"));
+        setUp("join", "ada", own).expect(0);
+        setUp("join", "ada").expect(0);
+
+        assertEquals(before, files());
+    }
+
+    @Test
+    void aPortInUseIsReportedBeforeAnythingIsWritten() throws IOException {
+        try (DatagramSocket taken = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            String directory = folder.resolve("ada").toString();
+            CommandRun run = CommandRun.of(
+                    "init", "--dir", directory, "--bind", "127.0.0.1:" + taken.getLocalPort(), "--api", "127.0.0.1:0");
+
+            assertTrue(run.expectError(2).contains("cannot be bound"));
+            assertEquals(Set.of(folder), files().keySet());
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void oneSecretStartsTwoIssuersAndAnyNumberOfAgents() throws Exception {
+        List<String> issuers = List.of(freeAddress(), freeAddress());
+        Path secret = folder.resolve("secret");
+        CommandRun.of(
+                        "init",
+                        "--secret",
+                        secret.toString(),
+                        "--key",
+                        folder.resolve("authority.key").toString(),
+                        "--address",
+                        issuers.getFirst(),
+                        "--address",
+                        issuers.getLast())
+                .expect(0);
+        for (int i = 0; i < 2; i++) {
+            setUp("join", "issuer-" + i, "--bind", issuers.get(i), "--token-file", secret + "/issuer-" + i + ".token")
+                    .expect(0);
+            start("issuer-" + i);
+        }
+        awaitProtectedSwarm(agents.getLast(), 2);
+        agents.getFirst().leave();
+
+        setUp("join", "ben", "--token-file", secret + "/join.token").expect(0);
+
+        awaitProtectedSwarm(start("ben"), 2);
+    }
+
+    @Test
+    @Tag("slow")
+    void flagsAddTheLedgerAndVoters() throws Exception {
+        List<Program> programs = new ArrayList<>();
+        try {
+            String api = freeAddress();
+            Program ada = launch(programs, "ada", Map.of(), "init", "--voters=3", "--api=" + api);
+            ada.await("the token", () -> ada.log().contains("\nmurmur join "));
+            String token = ada.log().replaceFirst("(?s).*\nmurmur join (\\S+).*", "$1");
+            launch(programs, "ben", Map.of(), "join", token, "--api=127.0.0.1:0");
+            launch(programs, "cleo", Map.of("MURMUR_JOIN_TOKEN", token), "join", "--api=127.0.0.1:0");
+
+            ada.await("the voters", () -> ada.log().contains("the voters are ada, "));
+            ada.await(
+                    "the ledger",
+                    () -> CommandRun.at(api, "ledger", "put", "colour", "red").code() == 0);
+            ada.await("all voters", () -> CommandRun.at(api, "voters").out().contains("cleo"));
+        } finally {
+            programs.forEach(Program::close);
+        }
+    }
+
+    private Program launch(List<Program> programs, String name, Map<String, String> variables, String... words)
+            throws IOException {
+        List<String> command = Launched.murmur(List.of(), words);
+        int port = Ports.free(3).getFirst(); // the third is the ledger's
+        command.addAll(
+                List.of("--ledger", "--name=" + name, "--dir=" + folder.resolve(name), "--bind=127.0.0.1:" + port));
+        programs.add(Program.start(name, folder, command, variables));
+        return programs.getLast();
+    }
+}
