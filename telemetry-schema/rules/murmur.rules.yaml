@@ -323,8 +323,16 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) cannot obtain or renew its passport, or is an issuer whose delegation is invalid or expires within two weeks."
-          description: "`./murmur health` on this agent shows the cause. Create a join token with `./murmur invite`, start an issuer, or renew the delegation."
+          summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) cannot obtain or renew its passport, or is an issuer whose delegation is invalid or expires within 30 days."
+          description: "`./murmur health` on this agent shows the cause. `./murmur delegate --key authority.key` renews all delegations. Otherwise start an issuer, or create a join token with `./murmur invite`."
+      - alert: MurmurRenewalDue
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"renewal\"}) > 0"
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) holds a long-lived join token that expires within a week, or a long-lived passport of the authority that expires within 30 days."
+          description: "`./murmur health` on this agent shows which, and the command that replaces it."
       - alert: MurmurPassportEnds
         expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_passport_remaining_seconds) < 604800 unless on (job, instance) max_over_time(murmur_rollup_agents[5m]) > 1 or max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (instance:murmur_rollup_worst:max{murmur_rollup_measure=\"passport\"}) < 604800"
         for: 1m

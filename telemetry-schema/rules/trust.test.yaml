@@ -43,6 +43,19 @@ tests:
           - {labels: 'ALERTS{alertname="MurmurEnrolmentFails", alertstate="firing", severity="warning", job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 8m, exp_samples: []}
 
+  - name: a long-lived join token is about to expire, until it is deleted
+    interval: 15s
+    input_series:
+      - {series: 'murmur_membership_size{job="murmur", instance="a", murmur_swarm_name="prod", murmur_member_state="alive"}', values: "2x200"}
+      - {series: 'murmur_agent_troubles{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_agent_trouble="renewal"}', values: "1x28 stale"}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 4m, exp_samples: []}
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 6m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="MurmurRenewalDue", alertstate="firing", severity="warning", job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada"}', value: 1}
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 8m, exp_samples: []}
+
   - name: an agent has an invalid roll
     interval: 15s
     input_series:

@@ -553,7 +553,7 @@ params:
               states: [{value: 1, text: unhealthy, colour: orange}, {value: 4, text: unknown, colour: gray}]
               nothing: None
               queries:
-                - expr: 'topk(20, max by (murmur.agent.name, murmur.agent.trouble) (murmur.agent.troubles{AGENTS, murmur.agent.trouble=~"key|keyring|identity|admission|enrolment|api"} OF_GROUP) > 0)'
+                - expr: 'topk(20, max by (murmur.agent.name, murmur.agent.trouble) (murmur.agent.troubles{AGENTS, murmur.agent.trouble=~"key|keyring|identity|admission|enrolment|renewal|api"} OF_GROUP) > 0)'
                   legend: "{{murmur_agent_name}}: {{murmur_agent_trouble}}"
                 - {expr: '4 * SILENCE', legend: all agents}
         - title: "Only with telemetry.metrics: all"

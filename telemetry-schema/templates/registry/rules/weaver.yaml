@@ -388,9 +388,17 @@ params:
       expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="enrolment"}) > 0
       for: 5m
       severity: warning
-      summary: "Agent AGENT cannot obtain or renew its passport, or is an issuer whose delegation is invalid or expires within two weeks."
-      description: "`./murmur health` on this agent shows the cause. Create a join token with `./murmur invite`, start an issuer, or renew the delegation."
+      summary: "Agent AGENT cannot obtain or renew its passport, or is an issuer whose delegation is invalid or expires within 30 days."
+      description: "`./murmur health` on this agent shows the cause. `./murmur delegate --key authority.key` renews all delegations. Otherwise start an issuer, or create a join token with `./murmur invite`."
       more: "See [enrolment](admission.md#when-it-fails)."
+
+    - alert: MurmurRenewalDue
+      expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="renewal"}) > 0
+      for: 5m
+      severity: warning
+      summary: "Agent AGENT holds a long-lived join token that expires within a week, or a long-lived passport of the authority that expires within 30 days."
+      description: "`./murmur health` on this agent shows which, and the command that replaces it."
+      more: "See [what expires](admission.md#what-expires)."
 
     # One week, like the warning in the agent's log. Agents without security.passport have no such series.
     - alert: MurmurPassportEnds

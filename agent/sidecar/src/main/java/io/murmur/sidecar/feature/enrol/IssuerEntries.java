@@ -22,9 +22,14 @@ public final class IssuerEntries implements Observer {
     private static final int SWEEP_SECONDS = 60;
 
     private final PublishedIndex<Hash> index = new PublishedIndex<>(
-            name -> name.equals(LISTING) || name.startsWith(TOKEN) || name.startsWith(OFFER),
+            name -> name.equals(LISTING) || hasId(name, TOKEN) || hasId(name, OFFER),
             (_, entry) -> entry.key(),
             (_, _, _) -> {});
+
+    /** With one name for each agent, a member can have it verify only one offer at a time. */
+    private static boolean hasId(String name, String prefix) {
+        return name.startsWith(prefix) && name.length() == prefix.length() + 2 * Long.BYTES;
+    }
 
     @Override
     public void event(Event event) {

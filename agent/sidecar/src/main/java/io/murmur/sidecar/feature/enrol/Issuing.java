@@ -6,6 +6,10 @@ import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.authority.DelegationFile;
+import io.murmur.sidecar.trust.authority.Credential;
+import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.authority.SwarmFileException;
+import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.nio.file.Path;
@@ -75,6 +79,19 @@ final class Issuing {
         delegation.poll(offers);
         directory.publish(delegation.current());
         share();
+        RenewalTrouble.check(
+                node.troubles(),
+                passport(),
+                delegation.current() == null ? List.of() : tokens.longLived(),
+                trust.clock().millis());
+    }
+
+    private @Nullable Credential passport() {
+        try {
+            return SwarmFile.CREDENTIAL.read(Path.of(node.config().security().passport()));
+        } catch (SwarmFileException reportedElsewhere) {
+            return null;
+        }
     }
 
     /** Exchanges the tokens with the other issuers now. */

@@ -45,6 +45,9 @@ public final class JoinTokens {
     /** Outlasts the delegation of an issuer that stopped before the deletion, and whose report still counts. */
     static final long DELETED_RETENTION_MILLIS = TimeUnit.DAYS.toMillis(Delegation.DAYS_MAX + 35);
 
+    /** The end of a token that was valid for longer is announced. */
+    static final long LONG_LIFE_MILLIS = TimeUnit.DAYS.toMillis(14);
+
     private static final Logger LOG = System.getLogger("io.murmur.sidecar.enrol.JoinTokens");
 
     private final Path directory;
@@ -281,6 +284,8 @@ public final class JoinTokens {
                 tokens.remove(record.terms().id());
             } else if (record.terms().authority() != current) {
                 token.update(record.deleted(nowMillis));
+            } else if (record.terms().untilMillis() - nowMillis > LONG_LIFE_MILLIS) {
+                token.update(record.asLongLived());
             }
         }
     }
@@ -313,6 +318,15 @@ public final class JoinTokens {
         return nowMillis - token.terms().untilMillis() < EXPIRED_RETENTION_MILLIS
                 && nowMillis - token.deletedMillis() < DELETED_RETENTION_MILLIS
                 && token.sources().stream().noneMatch(revoked::test);
+    }
+
+    /** Returns the long-lived tokens that are neither deleted nor spent. */
+    synchronized List<TokenTerms> longLived() {
+        return tokens.values().stream()
+                .map(StoredToken::record)
+                .filter(token -> token.longLived() && !token.isDeleted() && !token.isSpent())
+                .map(TokenRecord::terms)
+                .toList();
     }
 
     /** Returns what to publish: the confirmed tokens that have not expired. */

@@ -17,6 +17,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import io.murmur.sidecar.trust.security.LruMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,7 @@ final class OwnDelegation {
     /** A renewal needs the offline key. */
     static final Duration WARNING = Duration.ofDays(30);
 
+    private static final int VERIFIED_MAX = 64;
     private static final Logger LOG = System.getLogger("io.murmur.sidecar.enrol.OwnDelegation");
 
     private final List<Path> files;
@@ -34,6 +37,10 @@ final class OwnDelegation {
     private final Bytes self;
     private final Trust trust;
     private final Troubles troubles;
+
+    /** Whether an authority has signed a file. Each poll sees the same few. */
+    private final Map<Map.Entry<DelegationFile, Bytes>, Boolean> verified = new LruMap<>(VERIFIED_MAX);
+
     private volatile @Nullable DelegationFile loaded;
 
     OwnDelegation(Path file, Bytes self, Trust trust, Troubles troubles) {
@@ -94,7 +101,7 @@ final class OwnDelegation {
     /** Any member can publish a delegation without its permit, so the one with the permit wins. */
     private Comparator<DelegationFile> order() {
         return Comparator.<DelegationFile, Boolean>comparing(
-                        file -> file.isSignedBy(trust.authority(), trust.signatures()))
+                        file -> isSigned(file, trust.authority()))
                 .thenComparingLong(file -> file.delegation().untilMillis())
                 .thenComparing(file -> file.permit() != null);
     }
@@ -169,13 +176,17 @@ final class OwnDelegation {
     /** Returns the end of a sentence that says why this agent cannot use a delegation, or an empty string. */
     private String problem(DelegationFile file) {
         Delegation delegation = file.delegation();
-        if (!trust.authorities().anySigned(key -> file.isSignedBy(key, trust.signatures()))) {
+        if (!trust.authorities().anySigned(key -> isSigned(file, key))) {
             return " is not signed by the key in security.authority";
         }
         if (!delegation.issuer().equals(self)) {
             return " is for another agent, " + Encodings.hex(OwnerKey.idOf(delegation.issuer()));
         }
         return trust.isInForce(delegation) ? "" : " expired at " + end(delegation);
+    }
+
+    private boolean isSigned(DelegationFile file, Bytes authority) {
+        return verified.computeIfAbsent(Map.entry(file, authority), _ -> file.isSignedBy(authority, trust.signatures()));
     }
 
     private static void log(DelegationFile file) {

@@ -13,10 +13,11 @@ import java.util.stream.Stream;
  * What issuers know of a join token: a state-based CRDT, whose uses are a PN-counter. Immutable.
  *
  * @param deletedMillis when it was first deleted, or {@link TokenTerms#NEVER}
+ * @param longLived whether an issuer has seen it with much time left, so that its end deserves a warning
  * @param tallies by the id of the issuer that redeemed them
  * @param sources the issuers through which the holder learnt of the token, its creator first. Empty at the creator
  */
-record TokenRecord(TokenTerms terms, long deletedMillis, Map<Long, Tally> tallies, List<Long> sources) {
+record TokenRecord(TokenTerms terms, long deletedMillis, boolean longLived, Map<Long, Tally> tallies, List<Long> sources) {
     /** A token with this many tallies is spent, so dropping further ones frees no use. */
     static final int TALLIES_MAX = 16;
 
@@ -37,7 +38,7 @@ record TokenRecord(TokenTerms terms, long deletedMillis, Map<Long, Tally> tallie
     }
 
     static TokenRecord of(TokenTerms terms) {
-        return new TokenRecord(terms, TokenTerms.NEVER, Map.of(), List.of());
+        return new TokenRecord(terms, TokenTerms.NEVER, false, Map.of(), List.of());
     }
 
     boolean isDeleted() {
@@ -64,11 +65,15 @@ record TokenRecord(TokenTerms terms, long deletedMillis, Map<Long, Tally> tallie
             all.pollLastEntry();
         }
         return new TokenRecord(
-                terms.intersect(other.terms), Math.min(deletedMillis, other.deletedMillis), Map.copyOf(all), sources);
+                terms.intersect(other.terms), Math.min(deletedMillis, other.deletedMillis), longLived || other.longLived, Map.copyOf(all), sources);
     }
 
     TokenRecord deleted(long nowMillis) {
-        return new TokenRecord(terms, Math.min(deletedMillis, nowMillis), tallies, sources);
+        return new TokenRecord(terms, Math.min(deletedMillis, nowMillis), longLived, tallies, sources);
+    }
+
+    TokenRecord asLongLived() {
+        return new TokenRecord(terms, deletedMillis, true, tallies, sources);
     }
 
     /** Adds to an issuer's tally. */
@@ -78,7 +83,7 @@ record TokenRecord(TokenTerms terms, long deletedMillis, Map<Long, Tally> tallie
         Tally after = new Tally(allTaken, Math.clamp((long) before.returned + returned, 0, allTaken));
         return after.equals(before)
                 ? this
-                : merge(new TokenRecord(terms, deletedMillis, Map.of(issuer, after), sources));
+                : merge(new TokenRecord(terms, deletedMillis, longLived, Map.of(issuer, after), sources));
     }
 
     /** Returns the record as learnt from an issuer. */
@@ -86,6 +91,7 @@ record TokenRecord(TokenTerms terms, long deletedMillis, Map<Long, Tally> tallie
         return new TokenRecord(
                 terms,
                 deletedMillis,
+                longLived,
                 tallies,
                 Stream.concat(sources.stream(), Stream.of(issuer)).toList());
     }
@@ -99,6 +105,7 @@ record TokenRecord(TokenTerms terms, long deletedMillis, Map<Long, Tally> tallie
                 .u32(terms.uses())
                 .u8(terms.deliversKeys() ? 1 : 0)
                 .u64(deletedMillis)
+                .u8(longLived ? 1 : 0)
                 .u8(tallies.size());
         new TreeMap<>(tallies)
                 .forEach((issuer, tally) -> to.u64(issuer).u32(tally.taken).u32(tally.returned));
@@ -113,6 +120,7 @@ record TokenRecord(TokenTerms terms, long deletedMillis, Map<Long, Tally> tallie
         TokenTerms terms =
                 new TokenTerms(from.bytes(EpochVoter.KEY_BYTES), from.u64(), from.u64(), from.u32(), from.u8() == 1);
         long deletedMillis = from.u64();
+        boolean longLived = from.u8() == 1;
         from.check(terms.untilMillis() > 0 && terms.uses() > 0 && deletedMillis > 0);
         Map<Long, Tally> tallies = new TreeMap<>();
         for (int left = from.u8(); left > 0; left--) {
@@ -123,6 +131,6 @@ record TokenRecord(TokenTerms terms, long deletedMillis, Map<Long, Tally> tallie
         }
         List<Long> sources = from.list(from.u8(), RecordReader::u64);
         from.check(tallies.size() <= TALLIES_MAX && sources.size() <= SOURCES_MAX);
-        return new TokenRecord(terms, deletedMillis, Map.copyOf(tallies), sources);
+        return new TokenRecord(terms, deletedMillis, longLived, Map.copyOf(tallies), sources);
     }
 }

@@ -168,6 +168,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
             case SEEDS, ADDRESS -> AgentTrouble.SEEDS;
             case TELEMETRY -> AgentTrouble.TELEMETRY;
             case ENROLMENT, DELEGATION -> AgentTrouble.ENROLMENT;
+            case RENEWAL -> AgentTrouble.RENEWAL;
             case QUORUM -> AgentTrouble.QUORUM;
             case PASSPORT -> null; // has its own gauge, which only agents with passports export
             case LEDGER -> null; // has its own gauge, by cause

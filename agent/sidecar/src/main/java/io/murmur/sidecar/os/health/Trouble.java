@@ -28,6 +28,8 @@ public enum Trouble {
     ENROLMENT(true),
     /** The issuer's delegation is invalid or revoked, or expires soon. */
     DELEGATION(true),
+    /** A long-lived join token, or a long-lived passport that the authority signed, expires soon. */
+    RENEWAL(true),
     /** The API's token file is invalid. */
     TOKENS(true),
     /** The API's certificate expires soon, or its files are invalid. */
