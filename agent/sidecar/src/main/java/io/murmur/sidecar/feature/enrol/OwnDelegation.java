@@ -7,6 +7,7 @@ import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.authority.DelegationFile;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
+import io.murmur.sidecar.trust.security.LruMap;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import java.lang.System.Logger;
 import java.nio.file.Files;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import io.murmur.sidecar.trust.security.LruMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,8 +100,7 @@ final class OwnDelegation {
 
     /** Any member can publish a delegation without its permit, so the one with the permit wins. */
     private Comparator<DelegationFile> order() {
-        return Comparator.<DelegationFile, Boolean>comparing(
-                        file -> isSigned(file, trust.authority()))
+        return Comparator.<DelegationFile, Boolean>comparing(file -> isSigned(file, trust.authority()))
                 .thenComparingLong(file -> file.delegation().untilMillis())
                 .thenComparing(file -> file.permit() != null);
     }
@@ -186,7 +185,8 @@ final class OwnDelegation {
     }
 
     private boolean isSigned(DelegationFile file, Bytes authority) {
-        return verified.computeIfAbsent(Map.entry(file, authority), _ -> file.isSignedBy(authority, trust.signatures()));
+        return verified.computeIfAbsent(
+                Map.entry(file, authority), _ -> file.isSignedBy(authority, trust.signatures()));
     }
 
     private static void log(DelegationFile file) {

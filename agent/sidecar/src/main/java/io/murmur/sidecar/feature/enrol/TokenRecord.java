@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  * @param tallies by the id of the issuer that redeemed them
  * @param sources the issuers through which the holder learnt of the token, its creator first. Empty at the creator
  */
-record TokenRecord(TokenTerms terms, long deletedMillis, boolean longLived, Map<Long, Tally> tallies, List<Long> sources) {
+record TokenRecord(
+        TokenTerms terms, long deletedMillis, boolean longLived, Map<Long, Tally> tallies, List<Long> sources) {
     /** A token with this many tallies is spent, so dropping further ones frees no use. */
     static final int TALLIES_MAX = 16;
 
@@ -65,7 +66,11 @@ record TokenRecord(TokenTerms terms, long deletedMillis, boolean longLived, Map<
             all.pollLastEntry();
         }
         return new TokenRecord(
-                terms.intersect(other.terms), Math.min(deletedMillis, other.deletedMillis), longLived || other.longLived, Map.copyOf(all), sources);
+                terms.intersect(other.terms),
+                Math.min(deletedMillis, other.deletedMillis),
+                longLived || other.longLived,
+                Map.copyOf(all),
+                sources);
     }
 
     TokenRecord deleted(long nowMillis) {

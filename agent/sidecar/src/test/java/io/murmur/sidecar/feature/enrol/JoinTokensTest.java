@@ -102,7 +102,9 @@ class JoinTokensTest {
             hear(two, one);
             two = issuer(2);
         }
-        assertEquals(List.of(1, 1), List.of(status(one, token).used(), status(two, token).used()));
+        assertEquals(
+                List.of(1, 1),
+                List.of(status(one, token).used(), status(two, token).used()));
     }
 
     @Test
@@ -146,7 +148,13 @@ class JoinTokensTest {
         OwnerKey secret = newKey();
         Files.write(
                 Files.createDirectories(directory(1)).resolve(Encodings.hex(secret.id()) + ".token"),
-                new RecordWriter().u8(1).bytes(secret.publicKey()).u64(now + DAY).u32(1).u64(101).toArray());
+                new RecordWriter()
+                        .u8(1)
+                        .bytes(secret.publicKey())
+                        .u64(now + DAY)
+                        .u32(1)
+                        .u64(101)
+                        .toArray());
         assertNull(issuer(1).use(secret.id(), 101, now));
         assertEquals(Denial.EXHAUSTED_TOKEN, issuer(1).use(secret.id(), 102, now));
         assertFalse(status(issuer(1), secret.id()).deliversKeys());
@@ -215,7 +223,10 @@ class JoinTokensTest {
         JoinTokens one = issuer(1);
         List<TokenReport> flood = Stream.iterate(0, number -> number + 1)
                 .limit(JoinTokens.TOKENS_MAX + 10)
-                .map(number -> new RecordWriter().u32(number).bytes(Bytes.of(new byte[28])).toBytes())
+                .map(number -> new RecordWriter()
+                        .u32(number)
+                        .bytes(Bytes.of(new byte[28]))
+                        .toBytes())
                 .map(key -> new TokenTerms(key, OwnerKey.idOf(authority), now + DAY, TokenTerms.UNLIMITED, false))
                 .map(terms -> new TokenReport(2, TokenRecord.of(terms), List.of()))
                 .toList();

@@ -24,15 +24,17 @@ class TokenRecordProperties {
     Arbitrary<TokenRecord> records() {
         Arbitrary<Long> times = Arbitraries.of(1L, 2L, TokenTerms.NEVER);
         Arbitrary<Boolean> flags = Arbitraries.of(true, false);
-        Arbitrary<TokenTerms> terms = Combinators.combine(times, Arbitraries.of(1, 20, 500, TokenTerms.UNLIMITED), flags)
+        Arbitrary<TokenTerms> terms = Combinators.combine(
+                        times, Arbitraries.of(1, 20, 500, TokenTerms.UNLIMITED), flags)
                 .as((until, uses, keys) -> new TokenTerms(KEY, 7, until, uses, keys));
         Arbitrary<Integer> counts = Arbitraries.of(0, 1, 2, 9, Integer.MAX_VALUE);
-        Arbitrary<Tally> tally =
-                Combinators.combine(counts, counts).as((one, other) -> new Tally(Math.max(one, other), Math.min(one, other)));
+        Arbitrary<Tally> tally = Combinators.combine(counts, counts)
+                .as((one, other) -> new Tally(Math.max(one, other), Math.min(one, other)));
         Arbitrary<Map<Long, Tally>> tallies =
                 Arbitraries.maps(Arbitraries.longs().between(-12, 12), tally).ofMaxSize(TokenRecord.TALLIES_MAX);
         return Combinators.combine(terms, times, flags, tallies)
-                .as((allowed, deleted, longLived, used) -> new TokenRecord(allowed, deleted, longLived, used, List.of()));
+                .as((allowed, deleted, longLived, used) ->
+                        new TokenRecord(allowed, deleted, longLived, used, List.of()));
     }
 
     @Property(tries = 300)
