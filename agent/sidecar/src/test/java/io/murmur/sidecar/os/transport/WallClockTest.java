@@ -43,13 +43,13 @@ class WallClockTest {
     void countsSuspendsAndStepsAsJumpsButNeitherCorrectionsNorPauses() {
         machine.set(SECOND / 10);
         machine.pass(3_600 * SECOND);
-        clock.getAsLong();
+        var _ = clock.getAsLong();
         assertEquals(0, clock.jumps());
 
         machine.set(-SECOND);
-        clock.getAsLong();
+        var _ = clock.getAsLong();
         machine.sleep(SECOND);
-        clock.getAsLong();
+        var _ = clock.getAsLong();
         assertEquals(2, clock.jumps());
     }
 
