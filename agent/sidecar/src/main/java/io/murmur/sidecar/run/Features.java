@@ -207,11 +207,11 @@ final class Features {
         add(issuerEntries.start(node));
         add(Enrolment.of(
                 node,
-                store.owner(),
+                store,
                 admission.authorities(),
                 admission.revocations(),
                 issuerEntries,
-                operations.keys()::ring));
+                new Enrolment.Keys(operations.keys()::ring, operations.keys()::receive)));
 
         if (telemetry != null) {
             telemetry.observeApplications(registrations, handlers, dns);

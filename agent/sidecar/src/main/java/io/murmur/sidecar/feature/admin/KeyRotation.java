@@ -303,6 +303,33 @@ public final class KeyRotation implements Feature {
                         + ": copy the key file of an agent that has it, and run `murmur reload`";
     }
 
+    /**
+     * Takes the keys that an issuer has delivered, if this agent lacks their primary. An issuer that was off itself may
+     * deliver a key that the swarm has retired, and that changes nothing. Returns whether the keys have changed.
+     */
+    public boolean receive(List<String> delivered) {
+        synchronized (keys) {
+            Keyring next = Keyring.of(node.config().swarm().id(), delivered);
+            int primary = next.keyIds().getFirst();
+            if (keys.ring().encoded().contains(delivered.getFirst())
+                    || entries.plans().stream()
+                            .filter(permits::allows)
+                            .limit(1)
+                            .anyMatch(newest -> newest.value().plan().retired().contains(primary))) {
+                return false;
+            }
+            try {
+                save(next);
+            } catch (IOException e) {
+                // Without the keys the agent is of no use, and it can ask again after a restart.
+                LOG.log(Logger.Level.WARNING, "cannot save the keys that an issuer has delivered: " + e.getMessage());
+            }
+            keys.apply(node.config(), next);
+            LOG.log(Logger.Level.INFO, "an issuer has delivered the keys {0}", text(next.keyIds()));
+            return true;
+        }
+    }
+
     private void save(Keyring next) throws IOException {
         KeyFile file = source.keyFile(node.config());
         if (file == null) {

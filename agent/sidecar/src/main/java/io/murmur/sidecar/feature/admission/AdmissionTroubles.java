@@ -19,13 +19,13 @@ final class AdmissionTroubles {
     static final Duration REJECTION_TTL = Duration.ofMinutes(2);
 
     private final PassportAdmission admission;
-    private final String remedy;
+    private final String passportFile;
     private final Troubles troubles;
     private final InstantSource clock;
 
     AdmissionTroubles(PassportAdmission admission, Config.Security security, Troubles troubles, InstantSource clock) {
         this.admission = admission;
-        this.remedy = remedy(security);
+        this.passportFile = security.passport();
         this.troubles = troubles;
         this.clock = clock;
     }
@@ -56,20 +56,18 @@ final class AdmissionTroubles {
         }
     }
 
-    private static String remedy(Config.Security security) {
-        if (security.enrols()) {
+    private String remedy() {
+        if (admission.requestsPassport()) {
             return "It is requesting one, and reports the trouble `enrolment` if that fails";
         }
         return "Run `murmur ca issue` on its request, and install the passport "
-                + (security.passport().isEmpty()
-                        ? "in a file that security.passport names"
-                        : "at " + security.passport());
+                + (passportFile.isEmpty() ? "in a file that security.passport names" : "at " + passportFile);
     }
 
     private String explain(Refusal reason) {
         return switch (reason) {
-            case NO_PASSPORT -> "it has no passport. " + remedy;
-            case EXPIRED_PASSPORT -> "its passport and the grace period have expired. " + remedy;
+            case NO_PASSPORT -> "it has no passport. " + remedy();
+            case EXPIRED_PASSPORT -> "its passport and the grace period have expired. " + remedy();
             case REVOKED ->
                 admission.isIssuerRevoked()
                         ? "the issuer of its passport is revoked. Give it a join token from another issuer"

@@ -197,6 +197,11 @@ public final class PassportAdmission implements Admission {
         return loaded == null ? Bytes.NONE : loaded.encode();
     }
 
+    /** Returns whether this agent obtains its next passport by itself. */
+    boolean requestsPassport() {
+        return own != null && own.requests();
+    }
+
     /** Returns the seconds until this agent's passport expires, or 0 if there is none. */
     public long secondsLeft() {
         return own == null ? 0 : own.secondsLeft();

@@ -1,37 +1,55 @@
 package io.murmur.sidecar.feature.enrol;
 
-import io.murmur.config.HostPort;
 import io.murmur.protocol.roster.Address;
-import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.os.transport.Addresses;
+import io.murmur.sidecar.trust.authority.Authority;
 import io.murmur.sidecar.trust.authority.Credential;
-import io.murmur.sidecar.trust.authority.SwarmFile;
-import io.murmur.sidecar.trust.authority.SwarmFileException;
+import io.murmur.sidecar.trust.security.LruMap;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import io.murmur.voting.epoch.Passport;
+import io.murmur.sidecar.trust.security.SealedBox;
 import java.io.IOException;
 import java.lang.System.Logger;
-import java.net.UnknownHostException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a delegated passport in this agent's passport file: exchanges the join token for the first, and renews it. A
- * passport that the authority signed is never replaced, because it may carry a vote. Blocks, and runs on one thread.
+ * Keeps this agent admitted: exchanges the join token for the first passport, renews it, and asks for the swarm's keys
+ * when it may have missed a rotation. Blocks, and runs on one thread.
  */
 final class Applicant {
     private static final Logger LOG = System.getLogger("io.murmur.sidecar.enrol.Applicant");
     private static final int POLL_TICKS = 2;
     private static final int URGENT_RETRY_TICKS_MAX = 15;
+    private static final int KEYS_RETRY_TICKS_MAX = 60;
     private static final int RETRY_TICKS_MAX = 600;
 
     /** The number of requests without a response after which an agent without a passport reports it. */
     private static final int SILENT_ATTEMPTS = 2;
+
+    /** After a step of the clock, a valid passport waits one to three times this long, as the step may be undone. */
+    static final int STEP_TICKS = 15;
+
+    /** How long an agent is cut off before it doubts its keys. */
+    private static final int CUT_OFF_TICKS = 3;
+
+    /** Machines that were off together find each other under their old key, so each also asks when it starts. */
+    private static final int START_ATTEMPTS = 2;
+
+    /** How many issuers, and how many other agents, one attempt asks for keys. */
+    private static final int FANOUT = 2;
+
+    private static final int ASKED_MAX = 2 * FANOUT + JoinSeal.ISSUERS_MAX;
 
     /** The applicant's view of its agent and of the issuers. */
     interface Environment {
@@ -45,29 +63,51 @@ final class Applicant {
         @Nullable
         Credential issueOwn();
 
-        /** Returns the issuers that can renew a passport, the preferred one first. */
+        /** Returns the other issuers that can renew a passport, the preferred one first. */
         List<Address> issuersFor(Credential credential);
 
+        /** Returns the other addresses at which the swarm may be: seeds, and peers of the last run. Blocks. */
+        List<Address> contacts();
+
+        /** Returns whether the settings say that the issuers deliver keys. */
+        boolean deliversKeys();
+
+        /** Returns whether the agent is alone, is refused, or lacks a key. */
+        boolean isCutOff();
+
+        /** Takes the keys in a grant, unless the agent has them or later ones. Returns whether it did. */
+        boolean adopt(Grant grant) throws IOException;
+
         void send(Address issuer, EnrolmentRequest request);
+
+        void send(Address to, JoinRequest request);
     }
+
+    /** A request without the swarm's key, and where it went. */
+    private record Exchange(SealedBox box, JoinSeal seal, JoinRequest request, Set<Address> asked) {}
 
     private final OwnerKey key;
     private final String name;
-    private final Path file;
+    private final HeldPassport held;
     private final Trust trust;
     private final Troubles troubles;
     private final Environment environment;
     private final RandomGenerator random;
 
-    /** The renewable passport in the file, as of the last attempt. */
-    private @Nullable Credential held;
+    /** The reasons in the log since the last success. Attempts alternate between issuers, and so do reasons. */
+    private final Map<String, Boolean> logged = new LruMap<>(8);
 
     /** The issuer whose response is outstanding. */
     private @Nullable Address awaited;
 
     private volatile long nonce;
+    private volatile @Nullable Exchange exchange;
     private int attempts;
+    private int startAttempts = START_ATTEMPTS;
     private int waitTicks;
+    private int stepTicks;
+    private int cutOffTicks;
+    private long tickMillis;
 
     Applicant(
             OwnerKey key,
@@ -79,22 +119,35 @@ final class Applicant {
             RandomGenerator random) {
         this.key = key;
         this.name = name;
-        this.file = file;
+        this.held = new HeldPassport(key.publicKey(), file, trust);
         this.trust = trust;
         this.troubles = troubles;
         this.environment = environment;
         this.random = random;
         this.nonce = random.nextLong();
+        this.tickMillis = trust.clock().millis();
     }
 
-    /** Requests a passport if one is needed and the previous attempt has timed out. Call it once a second. */
+    /** Sends a request if one is needed and the previous attempt has timed out. Call it once a second. */
     void tick() {
+        watchClock();
+        cutOffTicks = environment.isCutOff() ? Math.min(cutOffTicks + 1, CUT_OFF_TICKS + 1) : 0;
+        if (cutOffTicks == CUT_OFF_TICKS) {
+            waitTicks = Math.min(waitTicks, URGENT_RETRY_TICKS_MAX);
+        }
         if (--waitTicks > 0) {
             return;
         }
         try {
             if (needsPassport()) {
                 attempt();
+                return;
+            }
+            clearTrouble();
+            Credential credential = held.get();
+            if (credential != null && doubtsKeys(credential)) {
+                backOff(KEYS_RETRY_TICKS_MAX);
+                askForKeys(credential);
             } else {
                 finish();
             }
@@ -103,86 +156,166 @@ final class Applicant {
         }
     }
 
-    private boolean needsPassport() throws IOException {
-        held = null;
-        if (Files.notExists(file) || Files.size(file) == 0) {
-            return environment.enrols();
+    /** What failed before a step of the clock may succeed after it. */
+    private void watchClock() {
+        long nowMillis = trust.clock().millis();
+        stepTicks = Math.max(0, stepTicks - 1);
+        if (Math.abs(nowMillis - tickMillis) > Authority.CLOCK_SKEW.toMillis()) {
+            stepTicks = STEP_TICKS + random.nextInt(2 * STEP_TICKS);
+            attempts = 0;
+            waitTicks = 0;
         }
-        Credential saved;
-        try {
-            saved = SwarmFile.CREDENTIAL.read(file);
-        } catch (SwarmFileException e) {
-            if (environment.enrols()) {
-                // the setting may name the wrong file, which must not be overwritten
-                throw new IOException(e.getMessage() + "; if it is a damaged passport, delete it", e);
-            }
-            return false;
-        }
-        if (saved.delegation() == null) {
-            return false;
-        }
-        if (!saved.passport().key().equals(key.publicKey())
-                || trust.checkRenewal(saved, java.time.Duration.ZERO) != null) {
-            return true;
-        }
-        held = saved;
-        // Between 33 % and 45 % of the lifetime, so that agents that enrolled together do not renew together.
-        return hasUsed(saved, 0.33 + Math.floorMod(key.id(), 1_200) / 10_000.0);
+        tickMillis = nowMillis;
     }
 
-    private boolean hasUsed(Credential credential, double share) {
-        long lifetimeMillis = credential.passport().untilMillis() - credential.issuedMillis();
-        return trust.clock().millis() - credential.issuedMillis() >= share * lifetimeMillis;
+    private boolean needsPassport() throws IOException {
+        held.poll(environment.enrols());
+        return held.isDue() && !(stepTicks > 0 && held.isValid());
+    }
+
+    private boolean doubtsKeys(Credential credential) {
+        if (Math.abs(tickMillis - credential.issuedMillis()) < RETRY_TICKS_MAX * 1_000L) {
+            startAttempts = 0; // it has just enrolled, perhaps with a whole fleet
+        }
+        return (startAttempts > 0 || cutOffTicks >= CUT_OFF_TICKS) && asksForKeys();
+    }
+
+    private boolean asksForKeys() {
+        JoinToken token = environment.deliversKeys() ? null : tokenIfAny();
+        boolean asks = environment.deliversKeys() || (token != null && token.deliversKeys());
+        startAttempts = asks ? startAttempts : 0;
+        return asks;
+    }
+
+    private @Nullable JoinToken tokenIfAny() {
+        try {
+            return environment.token();
+        } catch (IOException e) {
+            return null;
+        }
     }
 
     private void attempt() throws IOException {
         if (awaited != null && attempts >= SILENT_ATTEMPTS) {
             fail("the issuer at " + Addresses.text(awaited) + " does not respond. It must be running, be reachable"
-                    + " over UDP, and have security.delegation and the same security.keys and swarm.id");
+                    + " over UDP, and have a delegation, and either security.deliverKey or the same security.keys and"
+                    + " swarm.id");
         }
         awaited = null;
         Credential own = environment.issueOwn();
+        Credential credential = held.get();
         if (own != null) {
-            backOff();
-            save(own);
-        } else if (held == null) {
+            backOff(retryTicksMax());
+            held.save(own);
+            finish();
+            // An issuer that was off needs the others' keys, although its passport is new.
+            if (credential != null && startAttempts > 0 && asksForKeys()) {
+                askForKeys(own);
+            }
+        } else if (credential == null) {
             JoinToken token = environment.token(); // without one, look again at the next tick
-            backOff();
-            send(resolve(token.seeds().getFirst()), EnrolmentRequest.of(nonce, trust.authority(), key, name, token));
+            backOff(retryTicksMax());
+            enrol(token);
         } else {
-            backOff();
-            renew(held);
+            backOff(retryTicksMax());
+            // Only the issuers know whether they still renew a passport that has lapsed.
+            JoinToken token = trust.hasLapsed(credential) && attempts % 3 == 0 ? tokenIfAny() : null;
+            if (token == null) {
+                renew(credential);
+            } else {
+                enrol(token);
+            }
         }
     }
 
+    private int retryTicksMax() {
+        Credential credential = held.get();
+        if (credential == null || !held.isValid() || !trust.isCurrent(credential)) {
+            return URGENT_RETRY_TICKS_MAX;
+        }
+        return cutOffTicks >= CUT_OFF_TICKS && asksForKeys() ? KEYS_RETRY_TICKS_MAX : RETRY_TICKS_MAX;
+    }
+
     /** Starts an attempt, which times out later than the one before. */
-    private void backOff() {
-        int ticks = Math.min(1 << Math.min(attempts++, 10), held == null ? URGENT_RETRY_TICKS_MAX : RETRY_TICKS_MAX);
+    private void backOff(int ticksMax) {
+        int ticks = Math.min(1 << Math.min(attempts++, 10), ticksMax);
         waitTicks = ticks + random.nextInt(ticks / 2 + 1);
         nonce = random.nextLong();
     }
 
+    /** Asks one issuer at a time, so that two rarely count the same agent. */
+    private void enrol(JoinToken token) throws IOException {
+        if (token.deliversKeys() && !trust.authorities().anySigned(token::belongsTo)) {
+            throw new IOException("the join token is of another swarm, or of another key than security.authority");
+        }
+        List<Address> seeds = Joining.resolve(token.seeds());
+        if (seeds.isEmpty()) {
+            throw new IOException("the issuer's address " + token.seeds().getFirst() + " does not resolve");
+        }
+        // Every third attempt may be a token's, and must not always meet the same of three seeds.
+        int turn = held.get() == null ? attempts : attempts / 3;
+        Address issuer = seeds.get(Math.floorMod(key.id() + turn, seeds.size()));
+        awaited = issuer;
+        if (token.deliversKeys()) {
+            SealedBox box = new SealedBox();
+            ask(List.of(issuer), open(box, JoinRequest.of(box.publicKey(), tickMillis, key, name, token)));
+        } else {
+            environment.send(issuer, EnrolmentRequest.of(nonce, trust.authority(), key, name, token));
+        }
+    }
+
+    /** Tries under the swarm's key first, which issuers of every release understand, and which hides the passport. */
     private void renew(Credential credential) throws IOException {
+        boolean keyless = (attempts > 1 || startAttempts > 0 || !held.isValid()) && asksForKeys();
         List<Address> issuers = environment.issuersFor(credential);
+        if (keyless) {
+            askForKeys(credential);
+        } else if (issuers.isEmpty() && !held.isValid()) {
+            issuers = environment.contacts(); // its list of issuers may be as old as its passport
+        }
         if (issuers.isEmpty()) {
             throw new IOException("the swarm has no issuer with a valid delegation for this agent's principal");
         }
-        send(
-                issuers.get((attempts - 1) % issuers.size()),
-                EnrolmentRequest.of(nonce, trust.authority(), key, name, credential));
-    }
-
-    private static Address resolve(HostPort issuer) throws IOException {
-        try {
-            return Addresses.of(issuer.resolve());
-        } catch (UnknownHostException e) {
-            throw new IOException("the issuer's address " + issuer + " does not resolve", e);
-        }
-    }
-
-    private void send(Address issuer, EnrolmentRequest request) {
+        Address issuer = issuers.get((attempts - 1) % issuers.size());
         awaited = issuer;
-        environment.send(issuer, request);
+        environment.send(issuer, EnrolmentRequest.of(nonce, trust.authority(), key, name, credential));
+    }
+
+    /** Also asks agents that were no issuers: they may have become one, or know the present ones. */
+    private void askForKeys(Credential credential) {
+        startAttempts = Math.max(0, startAttempts - 1);
+        List<Address> issuers = environment.issuersFor(credential);
+        JoinToken token = tokenIfAny();
+        List<Address> others = Stream.concat(
+                        environment.contacts().stream(),
+                        token == null ? Stream.empty() : Joining.resolve(token.seeds()).stream())
+                .distinct()
+                .filter(other -> !issuers.contains(other))
+                .toList();
+        SealedBox box = new SealedBox();
+        Exchange opened = open(box, JoinRequest.of(box.publicKey(), tickMillis, key, name, credential));
+        ask(sample(issuers), opened);
+        ask(sample(others), opened);
+    }
+
+    private List<Address> sample(List<Address> addresses) {
+        List<Address> shuffled = new ArrayList<>(addresses);
+        Collections.shuffle(shuffled, random);
+        return shuffled.subList(0, Math.min(FANOUT, shuffled.size()));
+    }
+
+    private Exchange open(SealedBox box, JoinRequest request) {
+        Exchange opened = new Exchange(box, new JoinSeal(box.publicKey(), key.publicKey()), request, new HashSet<>());
+        exchange = opened;
+        return opened;
+    }
+
+    private void ask(List<Address> addresses, Exchange open) {
+        for (Address address : addresses) {
+            if (open.asked.size() < ASKED_MAX && open.asked.add(address)) {
+                environment.send(address, open.request);
+            }
+        }
     }
 
     /** Returns whether the agent is trying to get a passport. */
@@ -195,6 +328,12 @@ final class Applicant {
         return response.nonce() == nonce;
     }
 
+    /** Returns whether a datagram claims to respond to the latest request without the swarm's key. Thread-safe. */
+    boolean expects(Bytes datagram) {
+        Exchange open = exchange;
+        return open != null && open.seal.matches(datagram);
+    }
+
     void receive(EnrolmentResponse response) {
         Address issuer = awaited;
         if (issuer == null || !expects(response)) {
@@ -203,63 +342,91 @@ final class Applicant {
         awaited = null;
         try {
             switch (response) {
-                case EnrolmentResponse.Granted granted -> {
-                    // An operator may have installed a passport in the meantime.
-                    if (needsPassport()) {
-                        save(granted.credential());
-                    }
-                }
-                case EnrolmentResponse.Denied denied ->
-                    fail("the issuer at " + Addresses.text(issuer) + " refused: " + denied.denial().explanation);
+                case EnrolmentResponse.Granted granted -> take(granted.credential());
+                case EnrolmentResponse.Denied denied -> refused(issuer, denied.denial().explanation);
             }
         } catch (IOException e) {
             fail(String.valueOf(e.getMessage()));
         }
     }
 
-    private void save(Credential credential) throws IOException {
-        Passport.ValidationError error = trust.validate(credential);
-        if (error == Passport.ValidationError.FOREIGN
-                || !credential.passport().key().equals(key.publicKey())) {
-            throw new IOException("the issuer's passport is not for this agent and the key in security.authority");
+    void receive(Address from, Bytes datagram) {
+        Exchange open = exchange;
+        if (open == null) {
+            return;
         }
-        if (error != null) {
-            throw new IOException("the issuer's passport is not valid now: its clock or this machine's is wrong");
+        try {
+            switch (open.seal.open(datagram, open.box, trust.authorities().all()::contains)) {
+                case null -> {}
+                case JoinResponse.Referral referral -> ask(referral.issuers(), open);
+                case JoinResponse.Unknown _ ->
+                    refused(
+                            from,
+                            open.request.renewed() == null
+                                    ? Denial.UNKNOWN_TOKEN.explanation
+                                    : Denial.OTHER_AUTHORITY.explanation);
+                case JoinResponse.Denied denied -> refused(from, denied.denial().explanation);
+                case JoinResponse.Granted granted -> {
+                    // This also rules out an issuer that is revoked, or whose delegation has ended.
+                    held.verify(granted.grant().credential());
+                    awaited = null;
+                    startAttempts = 0;
+                    if (environment.adopt(granted.grant())) {
+                        exchange = null; // a slower issuer may still have the former keys
+                    }
+                    take(granted.grant().credential());
+                }
+            }
+        } catch (IOException e) {
+            fail(String.valueOf(e.getMessage()));
         }
-        Denial denial = trust.checkRenewal(credential, java.time.Duration.ZERO);
-        if (denial != null) {
-            throw new IOException(denial.explanation);
+    }
+
+    private void refused(Address issuer, String explanation) {
+        awaited = issuer.equals(awaited) ? null : awaited;
+        fail("the issuer at " + Addresses.text(issuer) + " refused: " + explanation);
+    }
+
+    private void take(Credential credential) throws IOException {
+        // An operator may have installed a passport in the meantime, or another issuer was faster.
+        if (needsPassport()) {
+            held.save(credential);
+            held.poll(environment.enrols());
+            finish();
         }
-        if (held != null
-                && credential.passport().untilMillis() <= held.passport().untilMillis()) {
-            throw new IOException(Denial.DELEGATION_ENDS.explanation);
-        }
-        SwarmFile.CREDENTIAL.replace(file, credential);
-        LOG.log(
-                Logger.Level.INFO,
-                "saved a passport from issuer "
-                        + Encodings.hex(OwnerKey.idOf(credential.issuers().getFirst())) + " in " + file);
-        finish();
     }
 
     private void finish() {
         attempts = 0;
         awaited = null;
         waitTicks = POLL_TICKS;
+        clearTrouble();
+    }
+
+    private void clearTrouble() {
+        logged.clear();
         troubles.clear(Trouble.ENROLMENT, "the agent has a current passport");
     }
 
     /** A failed renewal becomes a trouble only at half of the lifetime, so that an issuer's restart alerts nobody. */
     private void fail(String cause) {
-        String reason = (held == null ? "cannot enrol: " : "cannot renew the passport: ") + cause;
-        if (held != null && !hasUsed(held, 0.5)) {
-            LOG.log(Logger.Level.INFO, reason);
+        Credential credential = held.get();
+        if (credential != null && !held.isDue()) {
+            LOG.log(Logger.Level.DEBUG, "cannot check the swarm''s keys: {0}", cause);
             return;
         }
-        String known = troubles.reason(Trouble.ENROLMENT);
+        boolean renews = credential != null && !trust.hasLapsed(credential);
+        String reason = (renews ? "cannot renew the passport: " : "cannot enrol: ") + cause;
+        if (credential != null && held.isValid() && !held.hasUsed(credential, 0.5)) {
+            if (logged.put(cause, true) == null) {
+                LOG.log(Logger.Level.INFO, reason);
+            }
+            return;
+        }
+        boolean raised = !troubles.reason(Trouble.ENROLMENT).isEmpty();
         troubles.raise(Trouble.ENROLMENT, reason);
-        if (!known.isEmpty() && !known.equals(reason)) {
-            // Only the start of a trouble is logged automatically, and this is a new reason.
+        // Only the start of a trouble is logged automatically.
+        if (logged.put(reason, true) == null && raised) {
             LOG.log(Logger.Level.WARNING, reason);
         }
     }

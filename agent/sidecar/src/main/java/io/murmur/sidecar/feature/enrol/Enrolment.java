@@ -12,14 +12,13 @@ import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.admission.Revocations;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.View;
+import io.murmur.sidecar.host.store.Store;
 import io.murmur.sidecar.trust.authority.Authorities;
-import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.pair.HostChannel;
 import io.murmur.sidecar.trust.pair.SourceLimit;
 import io.murmur.sidecar.trust.security.Keyring;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.VoteSignatures;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -30,6 +29,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -63,27 +63,35 @@ public final class Enrolment implements Feature {
     private final Rest rest = new Rest(InstantSource.system());
     private volatile boolean hasNoWork;
 
+    /**
+     * The swarm's keys at this agent.
+     *
+     * @param receiver takes the keys that an issuer has delivered, in Base64, and returns whether they were new
+     */
+    public record Keys(Supplier<Keyring> ring, Predicate<List<String>> receiver) {}
+
     /** Starts enrolment. An agent without a passport file gets only the routes, which explain that it is no issuer. */
     public static Feature of(
             Node node,
-            OwnerKey key,
+            Store store,
             Authorities authorities,
             Revocations revocations,
             IssuerEntries entries,
-            Supplier<Keyring> keys) {
+            Keys keys) {
         if (!node.config().security().passport().isEmpty()) {
-            return new Enrolment(node, key, authorities, revocations, entries, keys);
+            return new Enrolment(node, store, authorities, revocations, entries, keys);
         }
         return new JoinTokenRoutes(node, null);
     }
 
     private Enrolment(
             Node node,
-            OwnerKey key,
+            Store store,
             Authorities authorities,
             Revocations revocations,
             IssuerEntries entries,
-            Supplier<Keyring> keys) {
+            Keys keys) {
+        OwnerKey key = store.owner();
         Config.Security security = node.config().security();
         Trust trust = new Trust(
                 authorities,
@@ -101,26 +109,28 @@ public final class Enrolment implements Feature {
                 Path.of(security.passport()),
                 trust,
                 node.troubles(),
-                new NodeEnvironment(),
+                new AgentEnvironment(
+                        node, issuing, issuer, keys, store.restored().peers()),
                 new SecureRandom());
         channel.listen(REQUEST, this::onRequest);
         channel.listen(RESPONSE, (_, body) -> onResponse(body));
-        if (security.deliverKey()) {
-            KeyDelivery delivery =
-                    new KeyDelivery(key, issuer, trust, node.config().swarm(), returnWithin, keys, this::listed);
-            channel.listenKeyless((from, datagram) -> onKeyless(delivery, from, datagram));
-        }
+        KeyDelivery delivery = security.deliverKey()
+                ? new KeyDelivery(key, issuer, trust, node.config().swarm(), returnWithin, keys.ring, this::listed)
+                : null;
+        channel.listenKeyless((from, datagram) -> onKeyless(delivery, from, datagram));
     }
 
-    private void onKeyless(KeyDelivery delivery, Address from, Bytes datagram) {
-        if (JoinRequest.matches(datagram)) {
+    private boolean onKeyless(@Nullable KeyDelivery delivery, Address from, Bytes datagram) {
+        if (delivery != null && JoinRequest.matches(datagram)) {
             serve(from, () -> {
                 Bytes response = delivery.respond(from, datagram);
                 if (response != null) {
                     channel.sendKeyless(from, response);
                 }
             });
+            return true;
         }
+        return applicant.expects(datagram) && submit(() -> applicant.receive(from, datagram));
     }
 
     private List<Address> listed() {
@@ -206,33 +216,6 @@ public final class Enrolment implements Feature {
             var _ = worker.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private final class NodeEnvironment implements Applicant.Environment {
-        @Override
-        public boolean enrols() {
-            return node.config().security().enrols() || issuing.delegation().isIssuer();
-        }
-
-        @Override
-        public JoinToken token() throws IOException {
-            return JoinToken.configured(node.config().security());
-        }
-
-        @Override
-        public @Nullable Credential issueOwn() {
-            return issuer.issueOwn(node.self().name());
-        }
-
-        @Override
-        public List<Address> issuersFor(Credential credential) {
-            return issuing.directory().issuersFor(credential);
-        }
-
-        @Override
-        public void send(Address to, EnrolmentRequest request) {
-            channel.send(to, REQUEST, request.encode());
         }
     }
 }

@@ -1,13 +1,11 @@
 package io.murmur.sidecar.trust.authority;
 
-import io.murmur.config.text.FileVersion;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import io.murmur.voting.epoch.Passport;
-import io.murmur.voting.epoch.SignatureCheck;
 import java.lang.System.Logger;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,34 +13,39 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
-import java.util.Objects;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks this agent's passport file, which operators replace while the agent runs. The agent also works without a
- * passport. An invalid file does not invalidate the passport that was loaded earlier.
+ * passport. An invalid file does not invalidate the passport that was loaded earlier. While the file's passport is not
+ * valid, a delegated one from a file beside it stands in.
  */
 public final class OwnPassport {
     /** How long an expired passport is still admitted. Without it, a forgotten renewal would end the whole swarm. */
     public static final Duration GRACE = Duration.ofDays(7);
 
     /** How long before expiry the warnings start. The alert {@code MurmurPassportEnds} uses the same threshold. */
-    private static final Duration RENEWAL_WINDOW = Duration.ofDays(7);
+    public static final Duration RENEWAL_WINDOW = Duration.ofDays(7);
 
     private static final Duration WARNING_INTERVAL = Duration.ofDays(1);
     private static final Logger LOG = System.getLogger("io.murmur.sidecar.authority.OwnPassport");
 
-    private final Path file;
+    private final PassportFile file;
+    private final List<PassportFile> spares;
     private final Authorities authorities;
     private final Bytes self;
     private final boolean enrols;
     private final Troubles troubles;
     private final InstantSource clock;
-    private final SignatureCheck signatures = new VoteSignatures();
 
-    private @Nullable Reading last;
     private long nextWarningMillis;
     private volatile @Nullable Credential loaded;
+    private volatile boolean requests;
+
+    /** The end of the delegated passport that will succeed the authority's; 0 if there is none. */
+    private volatile long successorMillis;
 
     /**
      * Creates a tracker that has not read the file yet.
@@ -53,7 +56,9 @@ public final class OwnPassport {
      */
     public OwnPassport(
             Path file, Authorities authorities, Bytes self, boolean enrols, Troubles troubles, InstantSource clock) {
-        this.file = file;
+        this.file = new PassportFile(file, authorities);
+        this.spares = List.of(this.file.enrolled(), this.file.previous());
+        this.requests = enrols;
         this.authorities = authorities;
         this.self = self;
         this.enrols = enrols;
@@ -61,73 +66,87 @@ public final class OwnPassport {
         this.clock = clock;
     }
 
-    /**
-     * The result of reading the file.
-     *
-     * @param version null if the file is missing
-     * @param credential null if the file is unreadable
-     * @param error why it is unreadable; null otherwise
-     */
-    private record Reading(
-            @Nullable FileVersion version,
-            @Nullable Credential credential,
-            @Nullable String error) {}
-
     /** Reloads the file if it has changed, and checks expiry. Returns the valid passport, or null if there is none. */
     public @Nullable Passport poll() {
         long nowMillis = clock.millis();
-        Reading before = last;
-        FileVersion version = FileVersion.of(file);
-        boolean unchanged = before != null && Objects.equals(before.version, version);
-        // An unreadable file is always retried, because a change of permissions does not change its version.
-        Reading reading = before != null && unchanged && before.credential != null ? before : read(version);
-        last = reading;
-        if (reading.credential != null) {
-            validate(reading.credential, nowMillis);
-        } else if (unchanged && reading.error != null) {
+        boolean changed = file.poll();
+        Credential credential = file.credential();
+        if (credential != null) {
+            validate(credential, nowMillis);
+        } else if (!changed) {
             // A file that has just changed may be half written, so an error is reported only on the second poll.
-            reject(reading.error, nowMillis);
+            requests = enrols;
+            reject(file.error(), nowMillis);
         }
         return current(nowMillis);
     }
 
-    private Reading read(@Nullable FileVersion version) {
-        try {
-            return new Reading(version, SwarmFile.CREDENTIAL.read(file), null);
-        } catch (SwarmFileException e) {
-            return new Reading(version, null, e.getMessage());
-        }
-    }
-
     private void validate(Credential credential, long nowMillis) {
         Passport passport = credential.passport();
-        Passport.ValidationError error = authorities.validate(credential, nowMillis, signatures);
-        if (error == null && passport.key().equals(self)) {
-            accept(credential);
-            return;
+        Passport.ValidationError error = file.validate(nowMillis);
+        boolean valid = error == null && passport.key().equals(self);
+        boolean direct = credential.delegation() == null;
+        List<Credential> others = valid && !direct ? List.of() : spares();
+        Credential spare = others.stream()
+                .filter(other -> covers(other.passport(), nowMillis))
+                .findFirst()
+                .orElse(null);
+        requests = enrols || !others.isEmpty() || (!direct && file.credentialOf(self) != null);
+        successorMillis = direct && spare != null ? spare.passport().untilMillis() : 0;
+        if (valid) {
+            accept(credential, file.path() + " is valid now");
+        } else if (direct && spare != null && error == Passport.ValidationError.EXPIRED) {
+            accept(spare, "a passport from an issuer has taken over");
+        } else {
+            Stream.concat(Stream.ofNullable(file.credentialOf(self)), others.stream())
+                    .forEach(other -> standIn(other, nowMillis));
+            reject(explain(error, passport), nowMillis);
         }
-        Passport previous = passport();
-        if (error == Passport.ValidationError.EXPIRED
-                && passport.key().equals(self)
-                && (previous == null || previous.untilMillis() < passport.untilMillis())) {
-            loaded = credential; // for its grace period
-        }
-        reject(
-                switch (error) {
-                    case FOREIGN -> file + " is not signed by the key in security.authority";
-                    case EARLY ->
-                        file + " is not valid before " + time(passport.fromMillis())
-                                + ", according to this machine's clock, which may be wrong";
-                    case EXPIRED ->
-                        file + " expired at " + time(passport.untilMillis())
-                                + "; the end of its grace period for admission is "
-                                + time(passport.untilMillis() + GRACE.toMillis());
-                    case null -> file + " is for agent " + id(passport.key()) + ", and this one is " + id(self);
-                },
-                nowMillis);
     }
 
-    private void accept(Credential credential) {
+    private List<Credential> spares() {
+        spares.forEach(PassportFile::poll);
+        return spares.stream()
+                .flatMap(spare -> Stream.ofNullable(spare.credentialOf(self)))
+                .toList();
+    }
+
+    /** Loads a passport if it has begun, even for its grace period, unless the loaded one lasts as long. */
+    private void standIn(Credential other, long nowMillis) {
+        Credential present = loaded;
+        if (nowMillis >= other.passport().fromMillis()
+                && (present == null
+                        || nowMillis < present.passport().fromMillis()
+                        || present.passport().untilMillis() < other.passport().untilMillis()
+                        || (!present.equals(other) && isForeign(present)))) {
+            loaded = other;
+        }
+    }
+
+    private boolean isForeign(Credential credential) {
+        return authorities.validate(credential, 0, new VoteSignatures()) == Passport.ValidationError.FOREIGN;
+    }
+
+    private static boolean covers(Passport passport, long nowMillis) {
+        return nowMillis >= passport.fromMillis() && nowMillis < passport.untilMillis();
+    }
+
+    private String explain(Passport.@Nullable ValidationError error, Passport passport) {
+        return file.path()
+                + switch (error) {
+                    case FOREIGN -> " is not signed by the key in security.authority";
+                    case EARLY ->
+                        " is not valid before " + time(passport.fromMillis())
+                                + ", according to this machine's clock, which may be wrong";
+                    case EXPIRED ->
+                        " expired at " + time(passport.untilMillis())
+                                + "; the end of its grace period for admission is "
+                                + time(passport.untilMillis() + GRACE.toMillis());
+                    case null -> " is for agent " + id(passport.key()) + ", and this one is " + id(self);
+                };
+    }
+
+    private void accept(Credential credential, String recovery) {
         if (!credential.equals(loaded)) {
             loaded = credential;
             nextWarningMillis = 0;
@@ -136,12 +155,16 @@ public final class OwnPassport {
                     "the agent has a passport until "
                             + time(credential.passport().untilMillis()));
         }
-        troubles.clear(Trouble.PASSPORT, file + " is valid now");
+        troubles.clear(Trouble.PASSPORT, recovery);
     }
 
     private void reject(String error, long nowMillis) {
         Passport previous = current(nowMillis);
-        String reason = error + "; " + remedy("there")
+        String reason = error + "; "
+                + (successorMillis > 0
+                        ? "install a valid passport there, or move "
+                                + spares.getFirst().path() + " there"
+                        : remedy("there"))
                 + (previous == null ? "" : ". The previous passport is valid until " + time(previous.untilMillis()));
         String known = troubles.reason(Trouble.PASSPORT);
         troubles.raise(Trouble.PASSPORT, reason);
@@ -152,24 +175,30 @@ public final class OwnPassport {
     }
 
     private String remedy(String where) {
-        Credential credential = loaded;
-        return (credential == null ? enrols : credential.delegation() != null)
+        return requests
                 ? "the agent is requesting a passport, and reports the trouble `enrolment` if that fails"
                 : "run `murmur ca issue` on this agent's request, and install the passport " + where;
     }
 
     private @Nullable Passport current(long nowMillis) {
         Passport passport = passport();
-        if (passport == null || nowMillis >= passport.untilMillis()) {
+        if (passport == null || !covers(passport, nowMillis)) {
             return null;
         }
-        if (passport.untilMillis() - nowMillis <= RENEWAL_WINDOW.toMillis() && nowMillis >= nextWarningMillis) {
+        if (Math.max(passport.untilMillis(), successorMillis) - nowMillis <= RENEWAL_WINDOW.toMillis()
+                && (nowMillis >= nextWarningMillis || nextWarningMillis - nowMillis > WARNING_INTERVAL.toMillis())) {
             nextWarningMillis = nowMillis + WARNING_INTERVAL.toMillis();
             LOG.log(
                     Logger.Level.WARNING,
-                    "the agent's passport expires at " + time(passport.untilMillis()) + ": " + remedy("in " + file));
+                    "the agent's passport expires at " + time(passport.untilMillis()) + ": "
+                            + remedy("in " + file.path()));
         }
         return passport;
+    }
+
+    /** Returns whether the agent obtains its next passport by itself. Thread-safe. */
+    public boolean requests() {
+        return requests;
     }
 
     /** Returns the passport to present to other agents, which may have expired; null if there is none. Thread-safe. */
@@ -182,10 +211,12 @@ public final class OwnPassport {
         return credential == null ? null : credential.passport();
     }
 
-    /** Returns the seconds until the passport expires, or 0 if there is none. Thread-safe. */
+    /** Returns the seconds until the agent has no valid passport left, or 0 if there is none. Thread-safe. */
     public long secondsLeft() {
         Passport passport = passport();
-        return passport == null ? 0 : Math.max(0, (passport.untilMillis() - clock.millis()) / 1_000);
+        return passport == null
+                ? 0
+                : Math.max(0, (Math.max(passport.untilMillis(), successorMillis) - clock.millis()) / 1_000);
     }
 
     private static String id(Bytes key) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /** What features may do on the gossip port, beside the kernel. Thread-safe; calls on a stopped agent have no effect. */
@@ -53,8 +54,11 @@ public final class HostChannel {
         tryExecute(() -> channel.sendKeyless(to, datagram));
     }
 
-    /** Sets the listener for whole datagrams that start with {@link #KEYLESS}. Anyone can send those. */
-    public void listenKeyless(Listener listener) {
+    /**
+     * Sets the listener for whole datagrams that start with {@link #KEYLESS}, which anyone can send. It runs as a
+     * {@link Listener} does, and returns false for a datagram to be counted as malformed.
+     */
+    public void listenKeyless(BiPredicate<Address, Bytes> listener) {
         tryExecute(() -> channel.listenKeyless(listener));
     }
 

@@ -19,6 +19,7 @@ import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -53,7 +54,7 @@ public final class SecureChannel {
     private final SourceLimit replays = new SourceLimit(new Rate(1, 2), new Rate(200, 128));
     private final SourceLimit prompts = new SourceLimit(new Rate(10, 1), new Rate(2_000, 1_024));
     private final Map<Integer, HostChannel.Listener> listeners = new HashMap<>();
-    private HostChannel.@Nullable Listener keyless;
+    private BiPredicate<Address, Bytes> keyless = (_, _) -> false;
 
     /** Sends UDP datagrams. */
     @FunctionalInterface
@@ -162,8 +163,9 @@ public final class SecureChannel {
     /** Handles what arrived. Returns whether it is a datagram for the kernel, which {@link #opened} then holds. */
     public boolean receive(InetSocketAddress source, byte[] bytes, int offset, int length) {
         Address from = Addresses.of(source);
-        if (keyless != null && length > 0 && bytes[offset] == HostChannel.KEYLESS) {
-            keyless.received(from, Bytes.copyOf(bytes, offset, length));
+        if (length > 0
+                && bytes[offset] == HostChannel.KEYLESS
+                && keyless.test(from, Bytes.copyOf(bytes, offset, length))) {
             return false;
         }
         OpenResult result = envelope.open(bytes, offset, length, pairKeys);
@@ -327,7 +329,7 @@ public final class SecureChannel {
         transmitter.sendKeyless(to, datagram);
     }
 
-    void listenKeyless(HostChannel.Listener listener) {
+    void listenKeyless(BiPredicate<Address, Bytes> listener) {
         keyless = listener;
     }
 

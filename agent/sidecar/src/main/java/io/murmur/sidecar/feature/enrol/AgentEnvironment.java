@@ -1,0 +1,84 @@
+package io.murmur.sidecar.feature.enrol;
+
+import io.murmur.protocol.roster.Address;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.os.health.Trouble;
+import io.murmur.sidecar.trust.authority.Credential;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the {@link Applicant} of a running agent sees.
+ *
+ * @param remembered the peers that the previous run saved
+ */
+record AgentEnvironment(Node node, Issuing issuing, Issuer issuer, Enrolment.Keys keys, List<Address> remembered)
+        implements Applicant.Environment {
+    @Override
+    public boolean enrols() {
+        return node.config().security().enrols() || issuing.delegation().isIssuer();
+    }
+
+    @Override
+    public JoinToken token() throws IOException {
+        return JoinToken.configured(node.config().security());
+    }
+
+    @Override
+    public @Nullable Credential issueOwn() {
+        return issuer.issueOwn(node.self().name());
+    }
+
+    @Override
+    public List<Address> issuersFor(Credential credential) {
+        return others(issuing.directory().issuersFor(credential).stream());
+    }
+
+    @Override
+    public List<Address> contacts() {
+        return others(Stream.concat(Joining.resolve(node.config().agent().join()).stream(), remembered.stream()));
+    }
+
+    private List<Address> others(Stream<Address> addresses) {
+        return addresses
+                .filter(address -> !address.equals(node.self().address()))
+                .distinct()
+                .toList();
+    }
+
+    @Override
+    public boolean deliversKeys() {
+        return node.config().security().deliverKey();
+    }
+
+    @Override
+    public boolean isCutOff() {
+        return node.view().roster().live() <= 1
+                || !node.troubles().reason(Trouble.ADMISSION).isEmpty()
+                || !node.troubles().reason(Trouble.KEYRING).isEmpty();
+    }
+
+    @Override
+    public boolean adopt(Grant grant) throws IOException {
+        if (!grant.swarmId().equals(node.config().swarm().id())) {
+            throw new IOException("the issuer has another swarm.id: " + grant.swarmId());
+        }
+        try {
+            return keys.receiver().test(grant.keys());
+        } catch (IllegalArgumentException e) {
+            throw new IOException("the issuer's keys are invalid: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void send(Address to, EnrolmentRequest request) {
+        node.channel().send(to, Enrolment.REQUEST, request.encode());
+    }
+
+    @Override
+    public void send(Address to, JoinRequest request) {
+        node.channel().sendKeyless(to, request.encode());
+    }
+}
