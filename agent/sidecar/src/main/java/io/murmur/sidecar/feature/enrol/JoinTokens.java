@@ -10,6 +10,7 @@ import java.lang.System.Logger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -163,17 +164,21 @@ public final class JoinTokens {
             return false;
         }
         if (tokens.size() >= RECORDS_MAX) {
-            TokenTerms first = tokens.values().stream()
-                    .map(each -> each.record().terms())
-                    .min(Comparator.comparingLong(TokenTerms::untilMillis))
-                    .orElseThrow();
-            if (nowMillis < first.untilMillis()) {
+            StoredToken first = Collections.min(
+                    tokens.values(),
+                    Comparator.comparingLong(each -> each.record().terms().untilMillis()));
+            if (nowMillis < first.record().terms().untilMillis()) {
                 return false;
             }
-            tokens.remove(first.id()).erase();
+            erase(first);
         }
         tokens.put(token.terms().id(), StoredToken.create(directory, token));
         return true;
+    }
+
+    private void erase(StoredToken token) throws IOException {
+        token.erase();
+        tokens.remove(token.record().terms().id());
     }
 
     /** Returns a token, even a deleted or expired one, or null. */
@@ -280,8 +285,7 @@ public final class JoinTokens {
         for (StoredToken token : new ArrayList<>(tokens.values())) {
             TokenRecord record = token.record();
             if (!isKept(record, revoked, nowMillis)) {
-                token.erase();
-                tokens.remove(record.terms().id());
+                erase(token);
             } else if (record.terms().authority() != current) {
                 token.update(record.deleted(nowMillis));
             } else if (record.terms().untilMillis() - nowMillis > LONG_LIFE_MILLIS) {

@@ -37,10 +37,13 @@ final class TokenSharing {
     private final IssuerEntries entries;
     private final IssuerDirectory directory;
     private final LongPredicate revoked;
-    private final long startNanos;
     private final List<CompletableFuture<Outcome>> writes = new ArrayList<>();
 
     private boolean waiting;
+
+    /** Counts from the first exchange: an issuer without a valid delegation may not have been admitted before. */
+    private long startNanos = Long.MAX_VALUE;
+
     private long firstPeerMillis = Long.MAX_VALUE;
 
     TokenSharing(
@@ -50,7 +53,6 @@ final class TokenSharing {
         this.entries = entries;
         this.directory = directory;
         this.revoked = revoked;
-        this.startNanos = node.nowNanos();
         // Only at the first start of a swarm's first agent can nobody know more.
         waiting = !node.config().agent().join().isEmpty()
                 || entries.find(node.view(), IssuerEntries.LISTING, this::isSelf)
@@ -67,6 +69,7 @@ final class TokenSharing {
 
     /** Merges the reports of the valid issuers, and publishes what this one's entries lack. */
     synchronized void exchange(Delegation own) throws IOException {
+        startNanos = Math.min(startNanos, node.nowNanos());
         View view = node.view();
         long nowMillis = System.currentTimeMillis();
         Map<String, Entry> published = new HashMap<>();
