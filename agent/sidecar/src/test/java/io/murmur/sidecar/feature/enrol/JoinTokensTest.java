@@ -98,8 +98,9 @@ class JoinTokensTest {
         assertNull(one.use(token, 101, now));
         assertNull(two.use(token, 101, now));
         for (int round = 0; round < 3; round++) {
+            List<TokenReport> crossing = one.reports(now);
             hear(one, two);
-            hear(two, one);
+            two.merge(crossing, revoked::contains, now);
             two = issuer(2);
         }
         assertEquals(
