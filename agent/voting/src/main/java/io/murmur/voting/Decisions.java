@@ -41,7 +41,10 @@ import io.murmur.voting.proof.DecisionCodec;
 import io.murmur.voting.proof.DecisionCodec.Content;
 import io.murmur.voting.proof.Evidence;
 import io.murmur.voting.voter.Voter;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +56,6 @@ import org.jspecify.annotations.Nullable;
 public final class Decisions {
     private final AgentContext local;
     private final SignatureCheck signatures;
-    private final Bytes authority;
     private final AuthorityStore store;
     private final Hash identity;
     private final Questions questions;
@@ -64,6 +66,10 @@ public final class Decisions {
     private final CertificateIntake certificateIntake;
 
     private final Bytes publicKey;
+
+    /** The current authority first. */
+    private List<Bytes> authorities;
+
     private @Nullable Countersigner countersigner;
 
     /** Null until the authority has published an attestation. */
@@ -87,7 +93,7 @@ public final class Decisions {
             DecisionStore store) {
         this.local = local;
         this.signatures = signatures;
-        this.authority = authority;
+        this.authorities = List.of(authority);
         this.publicKey = own.publicKey();
         this.store = new AuthorityStore(store);
         this.questions = new Questions(this::isUndecided, local::nowMillis);
@@ -107,15 +113,50 @@ public final class Decisions {
         return this;
     }
 
+    /** Sets the trusted authorities, the current one first. Call it before {@link #start}. */
+    public Decisions trusting(List<Bytes> keys) {
+        authorities = List.copyOf(keys);
+        passports.trust(authorities);
+        return this;
+    }
+
+    /**
+     * Changes the trusted authorities of a started instance. The voters, their questions and their results stay, and
+     * what only a retired authority has signed no longer takes effect.
+     */
+    public void trust(long nowNanos, List<Bytes> keys) {
+        local.now(nowNanos);
+        store.share(trusting(keys).authorities);
+        forgetRetiredEpochs();
+        follower.onChange();
+        rescan();
+        afterInput();
+    }
+
+    private void forgetRetiredEpochs() {
+        Chain chain = follower.chain();
+        store.persistAsync(
+                follower.epochs().retain(each -> signer(each) >= 0, chain == null ? Hash.ZERO : chain.successor()));
+    }
+
+    /** Returns the index of the authority that signed an epoch, or -1. */
+    private int signer(SignedEpoch epoch) {
+        return IntStream.range(0, authorities.size())
+                .filter(index -> epoch.isSignedBy(authorities.get(index), signatures, hasher()))
+                .findFirst()
+                .orElse(-1);
+    }
+
     private Hasher hasher() {
         return local.tools().hasher();
     }
 
     /** Restores the state persisted before a restart. */
     public void start() {
-        Map<String, Bytes> records = store.open(authority, signatures, hasher());
+        Map<String, Bytes> records = store.open(authorities, signatures, hasher());
         droppedQuestions.restore(records);
         follower.restore(records);
+        forgetRetiredEpochs();
         rescan();
     }
 
@@ -261,16 +302,17 @@ public final class Decisions {
         Chain now = follower.chain();
         Epochs epochs = follower.epochs();
         boolean isNamed = now != null && now.successor().equals(epoch.hash());
-        boolean isSignedByAuthority = found.isSignedBy(authority, signatures, hasher());
+        int signer = signer(found);
+        boolean isSignedByAuthority = signer >= 0;
         SignedEpoch verified = isSignedByAuthority ? found : new SignedEpoch(epoch, Bytes.NONE);
         if (isNamed || isSignedByAuthority) {
-            store.persistAsync(epochs.learn(verified));
+            store.persistAsync(epochs.learn(verified, signer == 0));
         }
         if (epochs.get(epoch.hash()) != null) {
             follower.publisher().onPublished(DecisionNames.epoch(epoch));
         }
         if (isNamed || (now == null && isSignedByAuthority && epoch.number() == 0)) {
-            follower.enter(verified);
+            follower.enter(Objects.requireNonNullElse(epochs.get(epoch.hash()), verified));
         } else if (isSignedByAuthority) {
             follower.onChange();
         }
@@ -278,7 +320,7 @@ public final class Decisions {
 
     private void onAttestationEntry(Entry entry) {
         Attestation attestation = Attestation.read(Bytes.of(entry.value()));
-        if (countersigner != null && attestation != null && attestation.isSignedBy(authority, signatures, hasher())) {
+        if (countersigner != null && attestation != null && authorities.stream().anyMatch(key -> attestation.isSignedBy(key, signatures, hasher()))) {
             if (countersigning == null) {
                 countersigning = new Countersigning(local, publicKey, countersigner, follower.epochs());
             }

@@ -40,6 +40,7 @@ import io.murmur.voting.epoch.WeightRule;
 import io.murmur.voting.proof.Ballot;
 import io.murmur.voting.proof.DecisionCodec;
 import io.murmur.voting.proof.Question;
+import io.murmur.voting.proof.StartedEpoch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -63,6 +64,7 @@ public final class DecidingSwarm {
     private final DecisionSettings settings;
     private final Map<String, Entry> asked = new HashMap<>();
     private Bytes authority = AUTHORITY;
+    private List<Bytes> trusted = List.of(AUTHORITY);
     private int restarts;
     private @Nullable Epoch epoch;
 
@@ -116,7 +118,28 @@ public final class DecidingSwarm {
     /** Restarts all running agents with the key of an authority. */
     void trust(Bytes next) {
         authority = next;
+        trusted = List.of(next);
         IntStream.range(0, swarm.size()).filter(swarm::runs).forEach(this::restart);
+    }
+
+    /** Changes the authorities of all agents without a restart. The first one signs from now on. */
+    void trustAll(Bytes... keys) {
+        authority = keys[0];
+        trusted = List.of(keys);
+        IntStream.range(0, swarm.size())
+                .filter(swarm::runs)
+                .forEach(index -> swarm.act(index, agent -> decisions(agent).trust(swarm.nowNanos(), trusted)));
+    }
+
+    /** Has an agent publish its signed epochs with the current authority's signature. */
+    void carryEpochs(int index) {
+        for (StartedEpoch started : decisions(index).view().epochs().values()) {
+            if (started.signedEpoch().isSigned()) {
+                Epoch each = started.signedEpoch().epoch();
+                Bytes signature = sign(authority, SignedEpoch.subject(each, hasher));
+                write(index, DecisionNames.epoch(each), new SignedEpoch(each, signature).encode());
+            }
+        }
     }
 
     /** Crashes an agent unless it is down, and restarts it from its disk. */
@@ -213,7 +236,7 @@ public final class DecidingSwarm {
             }
         };
         Disk disk = disks.computeIfAbsent(local.id(), _ -> new Disk());
-        Decisions decisions = new Decisions(local, settings, own, signatures(), authority, disk);
+        Decisions decisions = new Decisions(local, settings, own, signatures(), authority, disk).trusting(trusted);
         return extensions.apply(local, decisions);
     }
 

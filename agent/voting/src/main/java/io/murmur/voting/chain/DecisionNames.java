@@ -38,7 +38,7 @@ public final class DecisionNames {
     public static final String SUPPORT_REQUEST = "murmur/support-request";
 
     /** The passport of the key's owner. */
-    static final String PASSPORT = "murmur/passport";
+    public static final String PASSPORT = "murmur/passport";
 
     /** A revocation signed by the authority, followed by the revoked agent's id. */
     public static final String REVOCATION = "murmur/revocation/";

@@ -12,10 +12,12 @@ import io.murmur.voting.proof.StartedEpoch;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,18 +95,47 @@ public final class Epochs {
      * @return the records to persist; empty if nothing changed
      */
     public Map<String, Bytes> learn(SignedEpoch signedEpoch) {
+        return learn(signedEpoch, false);
+    }
+
+    /**
+     * Adds an epoch as {@link #learn(SignedEpoch)} does.
+     *
+     * @param isCurrent whether the current authority signed it, whose signature replaces that of a former one
+     */
+    public Map<String, Bytes> learn(SignedEpoch signedEpoch, boolean isCurrent) {
         Epoch epoch = signedEpoch.epoch();
         SignedEpoch before = known.get(epoch.hash());
         if (before == null
                 ? known.size() - started.size() >= WAITING_MAX
-                : before.isSigned() || !signedEpoch.isSigned()) {
+                : before.equals(signedEpoch) || !signedEpoch.isSigned() || (before.isSigned() && !isCurrent)) {
             return Collections.emptyMap();
         }
         known.put(epoch.hash(), signedEpoch);
         started.computeIfPresent(
                 epoch.number(),
-                (_, each) -> each.signedEpoch().equals(before) ? new StartedEpoch(signedEpoch, each.namedBy()) : each);
+                (_, each) -> each.signedEpoch().epoch().equals(epoch) ? new StartedEpoch(signedEpoch, each.namedBy()) : each);
         return Collections.singletonMap(EPOCH + epoch.hash().hex(), signedEpoch.encode());
+    }
+
+    /**
+     * Forgets the signed epochs that have not started, unless a trusted authority signed them or a block names them.
+     *
+     * @param named the hash of the epoch that the last block names
+     * @return the records to persist
+     */
+    public Map<String, Bytes> retain(Predicate<SignedEpoch> isTrusted, Hash named) {
+        Map<String, Bytes> changes = new TreeMap<>();
+        for (SignedEpoch each : List.copyOf(known.values())) {
+            Hash hash = each.epoch().hash();
+            SignedEpoch begun = of(each.epoch().number());
+            boolean isNeeded = hash.equals(named) || (begun != null && begun.epoch().hash().equals(hash));
+            if (!isNeeded && each.isSigned() && !isTrusted.test(each)) {
+                known.remove(hash);
+                changes.put(EPOCH + hash.hex(), Bytes.NONE);
+            }
+        }
+        return changes;
     }
 
     /**

@@ -10,6 +10,7 @@ import io.murmur.voting.epoch.Passport;
 import io.murmur.voting.epoch.Revocation;
 import io.murmur.voting.epoch.RevocationTable;
 import io.murmur.voting.epoch.SignatureCheck;
+import io.murmur.voting.epoch.TrustedRevocations;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -29,11 +30,11 @@ public final class Passports {
     private static final Comparator<Passport> BY_AGE =
             Comparator.comparingLong(Passport::fromMillis).thenComparingLong(Passport::serial);
 
-    private final Bytes authority;
     private final SignatureCheck signatures;
     private final Hasher hasher;
     private final Map<Bytes, Passport> passports = new HashMap<>();
-    private final RevocationTable revocations;
+    private final TrustedRevocations revocations;
+    private List<Bytes> authorities;
 
     /**
      * Creates an empty set.
@@ -41,10 +42,25 @@ public final class Passports {
      * @param authority the public key that must have signed passports and revocations
      */
     public Passports(Bytes authority, SignatureCheck signatures, Hasher hasher) {
-        this.authority = authority;
+        this.authorities = List.of(authority);
         this.signatures = signatures;
         this.hasher = hasher;
-        this.revocations = new RevocationTable(authority, signatures, hasher, RevocationTable.CAPACITY);
+        this.revocations = new TrustedRevocations(authorities, signatures, hasher, RevocationTable.CAPACITY);
+    }
+
+    /** Changes the trusted authorities, and forgets what only others have signed. */
+    public void trust(List<Bytes> next) {
+        boolean hasRetired = !next.containsAll(authorities);
+        authorities = next;
+        revocations.trust(next);
+        if (hasRetired) {
+            passports.values().removeIf(passport -> !isSigned(passport));
+        }
+    }
+
+    private boolean isSigned(Passport passport) {
+        return authorities.stream()
+                .anyMatch(key -> signatures.verify(key, passport.subject(hasher), passport.signature()));
     }
 
     /** Returns the key under which an agent publishes its passport. */
@@ -98,7 +114,7 @@ public final class Passports {
         Passport known = passports.get(passport.key());
         boolean isNew = known == null ? hasCapacity(passport) : BY_AGE.compare(passport, known) > 0;
         // verify the signature last, because it is the expensive check
-        if (!isNew || !signatures.verify(authority, passport.subject(hasher), passport.signature())) {
+        if (!isNew || !isSigned(passport)) {
             return false;
         }
         passports.put(passport.key(), passport);

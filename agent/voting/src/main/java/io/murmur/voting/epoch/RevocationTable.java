@@ -61,7 +61,7 @@ public final class RevocationTable {
     }
 
     /** The later one wins a tie, so that the order of arrival does not matter. */
-    private static boolean isWider(Revocation one, Revocation other) {
+    static boolean isWider(Revocation one, Revocation other) {
         return one.fromMillis() != other.fromMillis()
                 ? one.fromMillis() > other.fromMillis()
                 : one.atMillis() > other.atMillis();
@@ -70,11 +70,6 @@ public final class RevocationTable {
     /** Returns the revocation of the agent with an id, or null. */
     public @Nullable Revocation get(long id) {
         return byId.get(id);
-    }
-
-    /** Returns the revocation of the agent with a public key, or null. */
-    public @Nullable Revocation get(Bytes key) {
-        return byId.get(Revocation.idOf(key, hasher));
     }
 
     /** Returns the revocation that ends first if the table is full; otherwise null. */
