@@ -15,12 +15,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Lists the swarm's encryption keys. Its subcommands are the three steps of a key rotation. */
+/** Lists the swarm's encryption keys. Its subcommands rotate them, at once or in three steps. */
 @Command(
         name = "keys",
         description = {
@@ -28,8 +29,8 @@ import picocli.CommandLine.Parameters;
             "Without a command, lists the numbers of each agent's keys. An agent encrypts with its first key, the primary, and decrypts with any of them. For a large tree, counts the agents that have the same keys instead."
         },
         footerHeading = "%nExamples:%n",
-        footer = {"  murmur keys add", "  murmur keys use 3c4d", "  murmur keys remove 1a2b"},
-        subcommands = {KeysCommand.Permit.class, KeysCommand.Add.class, KeysCommand.Use.class, KeysCommand.Remove.class
+        footer = {"  murmur keys rotate", "  murmur keys add", "  murmur keys use 3c4d", "  murmur keys remove 1a2b"},
+        subcommands = {RotateKeyCommand.class, KeysCommand.Permit.class, KeysCommand.Add.class, KeysCommand.Use.class, KeysCommand.Remove.class
         })
 public final class KeysCommand extends ApiCommand {
     @Mixin
@@ -42,7 +43,7 @@ public final class KeysCommand extends ApiCommand {
         return 0;
     }
 
-    private static String text(List<String> keys) {
+    static String text(List<String> keys) {
         return keys.isEmpty() ? "unknown" : String.join(" ", keys);
     }
 
@@ -110,7 +111,7 @@ public final class KeysCommand extends ApiCommand {
 
         /** Names some of the live agents that have not applied the step, and counts the rest. */
         private String pendingLive(KeysDocument keys) {
-            List<String> named = pending(keys, false);
+            List<String> named = pending(keys, false, held -> isApplied(held, String.valueOf(keys.key())));
             List<String> shown = named.subList(0, Math.min(named.size(), NAMES_MAX));
             int counted = Objects.requireNonNullElse(keys.sets(), List.<KeySetDocument>of()).stream()
                     .filter(set -> !isApplied(set.keys(), String.valueOf(keys.key())))
@@ -130,18 +131,23 @@ public final class KeysCommand extends ApiCommand {
             } else {
                 out.println(successMessage(String.valueOf(keys.key())));
             }
-            List<String> dead = pending(keys, true);
+            reportDead(keys, held -> isApplied(held, String.valueOf(keys.key())), out);
+        }
+
+        static void reportDead(KeysDocument keys, Predicate<List<String>> isApplied, PrintWriter out) {
+            List<String> dead = pending(keys, true, isApplied);
             if (!dead.isEmpty()) {
                 out.println("not applied at dead agents: " + String.join(", ", dead)
-                        + ". An agent that returns after its keys were removed needs another agent's key file");
+                        + ". An agent that returns after its keys were removed needs another agent's key file, unless"
+                        + " it is enrolled and an issuer has security.deliverKey");
             }
         }
 
         /** Returns the names of the dead agents, or of the live ones, that have not applied the step. */
-        private List<String> pending(KeysDocument keys, boolean dead) {
+        private static List<String> pending(KeysDocument keys, boolean dead, Predicate<List<String>> isApplied) {
             return keys.agents().stream()
                     .filter(agent -> agent.status().equals("dead") == dead)
-                    .filter(agent -> !isApplied(agent.keys(), String.valueOf(keys.key())))
+                    .filter(agent -> !isApplied.test(agent.keys()))
                     .map(KeyHolderDocument::name)
                     .toList();
         }

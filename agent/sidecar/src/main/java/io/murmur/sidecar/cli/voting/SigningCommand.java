@@ -18,7 +18,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The base of the {@code murmur ca} subcommands that need the authority's secret key. */
-abstract class SigningCommand implements Callable<Integer> {
+public abstract class SigningCommand implements Callable<Integer> {
     static final String KEY_FILE = "authority.key";
 
     @Spec
@@ -46,7 +46,8 @@ abstract class SigningCommand implements Callable<Integer> {
         return key(file);
     }
 
-    static Authority authority(Path file) throws IOException {
+    /** Loads the authority from the file with its secret key. */
+    public static Authority authority(Path file) throws IOException {
         return new Authority(key(file), InstantSource.system(), new SecureRandom());
     }
 

@@ -38,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * off a live agent is rejected. Thread-safe.
  */
 public final class KeyRotation implements Feature {
+    /** The number of keys that a swarm can have at once. */
+    public static final int KEYS_MAX = KeyPlan.KEYS_MAX;
+
     private static final Logger LOG = System.getLogger("io.murmur.sidecar.admin.KeyRotation");
 
     private final Node node;
