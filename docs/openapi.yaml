@@ -3336,6 +3336,172 @@ paths:
                 $ref: "#/components/schemas/Admission"
         default:
           $ref: "#/components/responses/Problem"
+  /v1/authority:
+    get:
+      operationId: getAuthority
+      summary: Counts the live agents by the authorities that they trust.
+      parameters:
+        - name: group
+          in: query
+          required: false
+          description: "Whether to answer for this agent's group only, from its own state. A flat swarm is one group."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+        - name: within
+          in: query
+          required: false
+          description: "How long to wait for other groups, from `100ms` to `1m`. Those that take longer count as missing."
+          schema:
+            type: string
+            default: 3s
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Authority"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-authority`: Voting is not configured."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/authority/former:
+    get:
+      operationId: getAuthorityFormer
+      summary: "Lists what a former authority has signed, and the current one has not."
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Former"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-authority`: Voting is not configured."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/authority/plans:
+    post:
+      operationId: postAuthorityPlans
+      summary: "Publishes a step in the replacement of the authority, from `murmur ca rotate`."
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Published"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
+        "403":
+          $ref: "#/components/responses/Problem"
+          description: "`forged`: The authority did not sign this."
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-authority`: Voting is not configured."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`cut`: Agents would be cut off."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: Precondition failed."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`copies`: Fewer copies than requested."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/authority/passports:
+    post:
+      operationId: postAuthorityPassports
+      summary: Sends an agent its passport with the signature of the new authority.
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Published"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
+        "403":
+          $ref: "#/components/responses/Problem"
+          description: "`forged`: The authority did not sign this."
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-authority`: Voting is not configured."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: Precondition failed."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`copies`: Fewer copies than requested."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
   /v1/ledger/{key}:
     get:
       operationId: getLedgerByKey
@@ -6320,6 +6486,53 @@ components:
           type: integer
           format: int32
           description: how many of them have a post-quantum key in it
+    Authority:
+      description: The authorities that the agents trust.
+      type: object
+      required:
+        - keys
+        - sets
+        - coverage
+      properties:
+        keys:
+          type: array
+          items:
+            type: string
+          description: "this agent's public keys in hexadecimal, the current one first"
+        sets:
+          type: array
+          items:
+            $ref: "#/components/schemas/AuthoritySet"
+          description: "the live agents, counted by their progress in a replacement of the authority"
+        coverage:
+          $ref: "#/components/schemas/Coverage"
+          description: whom the answer covers
+    AuthoritySet:
+      description: "The live agents that trust the same authorities, and wait for the same."
+      type: object
+      required:
+        - authorities
+        - pending
+        - agents
+        - example
+      properties:
+        authorities:
+          type: array
+          items:
+            type: string
+          description: "the ids of the keys, the current one first. Empty if the agents have not published them, which is normal until the first replacement"
+        pending:
+          type: array
+          items:
+            type: string
+          description: "what they hold only from a former authority: `passport`, `revocations` or `voters`"
+        agents:
+          type: integer
+          format: int32
+          description: how many they are
+        example:
+          type: string
+          description: the name of one of them
     Census:
       description: "A question to every agent of a roll. Other agents than the asker have counts only once it has closed, and they have only the asker's word for the result: the proof is the certificate."
       type: object
@@ -7155,6 +7368,29 @@ components:
         current:
           $ref: "#/components/schemas/Field"
           description: the field after the change; absent if it was removed
+    Former:
+      description: "What the current authority has yet to sign, as the texts of files. Verify each with the former key first."
+      type: object
+      required:
+        - revocations
+        - epochs
+        - passports
+      properties:
+        revocations:
+          type: array
+          items:
+            type: string
+          description: revocations of former authorities
+        epochs:
+          type: array
+          items:
+            type: string
+          description: "voter sets and checkpoints, oldest first"
+        passports:
+          type: array
+          items:
+            type: string
+          description: passports that a former authority signed itself
     Group:
       description: "The agent's own group, or a group above it."
       type: object
@@ -8082,6 +8318,15 @@ components:
         ended:
           type: boolean
           description: "`true` if the entry has expired and is hidden from readers; absent otherwise. It can be proved until it is deleted, some seconds later or once all members are back"
+    Published:
+      description: A plan or passport that the agent has published.
+      type: object
+      required:
+        - name
+      properties:
+        name:
+          type: string
+          description: the name of its entry
     Quantile:
       description: An estimate of the lowest number that a fraction of the agents do not exceed.
       type: object

@@ -63,6 +63,8 @@ public enum Domain {
     ENROLMENT("murmur 2026 v1 enrolment"),
     /** The authority's permit to change the swarm's keys, without its signature. */
     KEY_CHANGE("murmur 2026 v1 key change"),
+    /** The authority's order to trust other authorities, without its signature. */
+    AUTHORITY_PLAN("murmur 2026 v1 authority plan"),
     /** A question put to every agent of a roll. */
     CENSUS("murmur 2026 v1 census"),
     /** What the authority signs of a roll. */

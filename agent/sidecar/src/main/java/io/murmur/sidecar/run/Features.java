@@ -16,6 +16,9 @@ import io.murmur.sidecar.feature.admission.RevocationEntries;
 import io.murmur.sidecar.feature.aggregate.AggregateRoutes;
 import io.murmur.sidecar.feature.aggregate.OwnReadings;
 import io.murmur.sidecar.feature.aggregate.ReportRoutes;
+import io.murmur.sidecar.feature.authority.AuthorityEntries;
+import io.murmur.sidecar.feature.authority.AuthorityFollower;
+import io.murmur.sidecar.feature.authority.AuthorityRoutes;
 import io.murmur.sidecar.feature.bridge.RemoteAgents;
 import io.murmur.sidecar.feature.bridge.SwarmCopies;
 import io.murmur.sidecar.feature.census.CensusLog;
@@ -104,6 +107,7 @@ final class Features {
     private final Refusals refusals;
     private final PassportAdmission admission;
     private final RevocationEntries revocationEntries;
+    private final AuthorityEntries authorityEntries;
     private final @Nullable LedgerGossip ledgerGossip;
 
     /** The started features that the command line, programs and tests call directly. */
@@ -119,6 +123,7 @@ final class Features {
     Features(Config config, HeapShares heap, Troubles troubles, PassportAdmission admission) {
         this.admission = admission;
         revocationEntries = new RevocationEntries(admission.revocations());
+        authorityEntries = new AuthorityEntries(admission.id());
         feed = new Feed(new SecureRandom().nextLong(), config.api().watchHistory(), heap.historyBytes());
         isolation = new IsolationWatch(config.agent().join(), troubles, System::nanoTime);
         memory = new MemoryTrouble(heap, troubles);
@@ -137,6 +142,7 @@ final class Features {
         List<Observer> observers = new ArrayList<>(List.of(
                 feed, isolation, memory, refusals, revocationEntries, keyEntries, remoteAgents, catalogue, handlers));
         observers.add(censusLog);
+        observers.add(authorityEntries);
         observers.add(issuerEntries);
         observers.add(collection);
         if (ledgerGossip != null) {
@@ -188,6 +194,7 @@ final class Features {
         add(new CensusRoutes(voting, store.owner()));
         add(new AdmissionRoutes(node, entries, admission, id -> IssuerDirectory.delegationOf(node, id)));
         add(new Enforcement(node, admission));
+        add(new AuthorityRoutes(voting, entries, admission, authorityEntries));
         LedgerHost ledger = startLedger(node, store, operations, telemetry);
         add(new LedgerRoutes(node, ledger));
         add(EventRoutes.of(node, entries, counts, watches, tags, signals));
@@ -255,6 +262,7 @@ final class Features {
             return;
         }
         add(new OwnCredentials(node, store, admission, revocationEntries));
+        add(new AuthorityFollower(voting, store, admission, authorityEntries));
         if (telemetry != null && !node.config().security().passport().isEmpty()) {
             telemetry.observePassport(admission::secondsLeft);
         }

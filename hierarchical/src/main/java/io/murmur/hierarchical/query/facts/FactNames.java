@@ -12,6 +12,7 @@ public final class FactNames {
     public static final String TAGS = OwnedName.RESERVED + "tags";
     public static final String CONDITION = AgentCondition.NAME;
     public static final String KEYS = OwnedName.RESERVED + "keys";
+    public static final String AUTHORITY = OwnedName.RESERVED + "authority";
     public static final String READINGS = OwnedName.RESERVED + "readings";
     /** The prefix of all services. */
     public static final String SERVICE = OwnedName.RESERVED + "service/";
@@ -33,6 +34,7 @@ public final class FactNames {
         return name.equals(TAGS)
                         || name.equals(CONDITION)
                         || name.equals(KEYS)
+                        || name.equals(AUTHORITY)
                         || name.equals(READINGS)
                         || name.startsWith(SERVICE)
                 ? name

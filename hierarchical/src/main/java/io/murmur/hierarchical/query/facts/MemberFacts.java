@@ -5,6 +5,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -32,6 +33,9 @@ public record MemberFacts(
         List<Integer> keys,
         List<ServiceFact> services,
         @Nullable Entry readingsEntry) {
+    /** Keeps one agent from filling the answer of a tally. */
+    private static final int AUTHORITY_BYTES_MAX = 200;
+
     /** The facts of an agent that has published none. */
     public static final MemberFacts NONE =
             new MemberFacts(0, List.of(), Collections.emptyMap(), null, List.of(), List.of(), null);
@@ -48,6 +52,7 @@ public record MemberFacts(
         Entry tags = byName.remove(FactNames.TAGS);
         Entry condition = byName.remove(FactNames.CONDITION);
         Entry keys = byName.remove(FactNames.KEYS);
+        byName.remove(FactNames.AUTHORITY);
         Entry readings = byName.remove(FactNames.READINGS);
         EntryFields fields = tags == null ? null : EntryFields.read(tags.value());
         List<ServiceFact> services = new ArrayList<>();
@@ -72,6 +77,17 @@ public record MemberFacts(
     /** Returns the values that the agent reports. */
     public Readings readings() {
         return readingsEntry == null ? Readings.NONE : Readings.decode(Bytes.of(readingsEntry.value()));
+    }
+
+    /** Returns the text in which the agent says which authorities it trusts; empty if it has published none. */
+    public String authority() {
+        return entries.stream()
+                .filter(entry -> FactNames.AUTHORITY.equals(FactNames.of(entry)))
+                .max(Comparator.comparingLong(Entry::version))
+                .map(Entry::value)
+                .filter(value -> value.length <= AUTHORITY_BYTES_MAX)
+                .map(value -> new String(value, StandardCharsets.UTF_8))
+                .orElse("");
     }
 
     /** Returns the value of a {@link FactNames#KEYS} entry. */

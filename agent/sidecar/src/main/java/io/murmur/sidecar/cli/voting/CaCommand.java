@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "ca",
-        description = "Issue and revoke passports, and appoint voters. Needs no agent.",
+        description = "Issue and revoke passports, and appoint voters. Only rotate needs an agent.",
         subcommands = {
             CaCommand.Init.class,
             PassportCommands.Issue.class,
@@ -29,7 +29,8 @@ import picocli.CommandLine.Spec;
             AttestCommand.class,
             PassportCommands.Revoke.class,
             PermitCommand.class,
-            RollCommand.class
+            RollCommand.class,
+            RotateAuthorityCommand.class
         })
 public final class CaCommand implements Runnable {
     @Spec
@@ -38,6 +39,17 @@ public final class CaCommand implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(spec.commandLine(), "Specify a subcommand.");
+    }
+
+    /** Generates an authority's key pair, and overwrites neither file. */
+    static void generate(Path secret, Path publicKey) throws FileAlreadyExistsException, SwarmFileException {
+        // The new secret key must not end up next to the public key of another authority.
+        if (Files.exists(publicKey)) {
+            throw new FileAlreadyExistsException(publicKey.toString());
+        }
+        OwnerKey key = OwnerKey.generate(new SecureRandom(), new Hasher());
+        SwarmFile.AUTHORITY_KEY.createPrivate(secret, key);
+        SwarmFile.AUTHORITY.create(publicKey, key.publicKey());
     }
 
     @Command(name = "init", description = "Generate an authority's key pair.")
@@ -56,13 +68,7 @@ public final class CaCommand implements Runnable {
             Path secret = directory.resolve(SigningCommand.KEY_FILE);
             Path publicKey = directory.resolve("authority.pub");
             try {
-                // The new secret key must not end up next to the public key of another authority.
-                if (Files.exists(publicKey)) {
-                    throw new FileAlreadyExistsException(publicKey.toString());
-                }
-                OwnerKey key = OwnerKey.generate(new SecureRandom(), new Hasher());
-                SwarmFile.AUTHORITY_KEY.createPrivate(secret, key);
-                SwarmFile.AUTHORITY.create(publicKey, key.publicKey());
+                generate(secret, publicKey);
             } catch (FileAlreadyExistsException e) {
                 throw new Failure(
                         Failure.NEGATIVE,

@@ -113,7 +113,9 @@ public record AdmissionRoutes(
         byte[] key = Passports.key(node.publicKey(), revocation, hasher);
         Revocation published = Revocation.read(value(key));
         // An earlier revocation must not overwrite a later one, which covers more passports.
-        if (published == null || published.fromMillis() < revocation.fromMillis()) {
+        if (published == null
+                || published.fromMillis() < revocation.fromMillis()
+                || !published.isSignedBy(admission.authorities().current(), new VoteSignatures(), hasher)) {
             var _ = entries.put(key, revocation.encode().toArray(), Scope.SWARM, Condition.NONE);
         }
         return document(revocation);

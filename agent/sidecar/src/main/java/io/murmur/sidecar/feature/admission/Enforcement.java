@@ -43,6 +43,7 @@ public final class Enforcement implements Feature {
         admission.onRevoked((peer, revocation) -> node.channel().send(peer, REVOCATION, revocation.encode()));
         node.channel().listen(REVOCATION, (_, body) -> receive(body));
         admission.addListener(this::onChange);
+        admission.authorities().addListener(this::evictForeign);
         onChange(); // a revocation may have arrived since the agent started
         troubles.update(true);
     }
@@ -63,6 +64,15 @@ public final class Enforcement implements Feature {
             node.channel().evictIf(peer -> {
                 Credential credential = Credential.read(peer.credential());
                 return credential == null || admission.recheck(credential) != null;
+            });
+        }
+    }
+
+    private void evictForeign() {
+        if (admission.isRequired()) {
+            node.channel().evictIf(peer -> {
+                Credential credential = Credential.read(peer.credential());
+                return credential == null || !admission.isTrusted(credential);
             });
         }
     }

@@ -35,19 +35,23 @@ public final class OwnCredentials implements Feature {
                 Feature.every(RevocationEntries.RECONCILE_SECONDS, () -> entries.reconcile(node)));
         writeRequest(node.config(), store);
         entries.restore(node.view().state());
+        admission.authorities().addListener(entries::reread);
         publish();
     }
 
     /**
      * Where greetings carry passports, only voters publish theirs: a million would not fit into the state. Without a
-     * valid passport the entry is left as it is, because a passport carries its own expiry.
+     * valid passport the entry is left as it is, because a passport carries its own expiry. While the authority is
+     * being replaced, its successor finds the passports to sign in these entries.
      */
     private void publish() {
         Passport passport = admission.reload();
         if (passport != null) {
             String name = PublishedIndex.name(Passports.key(passport.key(), new Hasher()));
             boolean delegated = !passport.encode().equals(admission.credential());
-            var _ = passport.votes() || (!delegated && node.config().security().envelopeMin() < 3)
+            boolean isNeeded = node.config().security().envelopeMin() < 3
+                    || admission.authorities().all().size() > 1;
+            var _ = passport.votes() || (!delegated && isNeeded)
                     ? publisher.publish(name, passport.encode(), Lifetime.FOREVER)
                     : publisher.withdraw(name);
         }

@@ -26,6 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which agents may be members, and holds this agent's own credential. Thread-safe. */
@@ -48,7 +49,7 @@ public final class PassportAdmission implements Admission {
     private final @Nullable OwnPassport own;
 
     /** By agent id, the last credential that was admissible when it was presented. */
-    private final Cache<Long, Credential> admissible = Caffeine.newBuilder()
+    private final Cache<Long, Admitted> admissible = Caffeine.newBuilder()
             .maximumSize(ADMISSIBLE_MAX)
             .executor(Runnable::run)
             .build();
@@ -59,6 +60,10 @@ public final class PassportAdmission implements Admission {
     private volatile @Nullable Rejection rejection;
     private volatile BiConsumer<Address, Revocation> onRevoked = (_, _) -> {};
 
+    private volatile Consumer<Address> onDistrusted = _ -> {};
+
+    private record Admitted(Credential credential, Bytes authority) {}
+
     /** Another agent's claim that this one is not admitted. */
     record Rejection(Address peer, Refusal reason, long millis) {}
 
@@ -68,7 +73,12 @@ public final class PassportAdmission implements Admission {
         this.authorities = Authorities.read(security.authority());
         this.self = store.owner().publicKey();
         this.clock = clock;
-        this.revocations = new Revocations(authorities.current(), store.decisions(), RevocationTable.CAPACITY, () -> {
+        this.revocations = new Revocations(authorities.all(), store.decisions(), RevocationTable.CAPACITY, () -> {
+            store.save();
+            notifyListeners();
+        });
+        authorities.addListener(() -> {
+            revocations.trust(authorities.all());
             store.save();
             notifyListeners();
         });
@@ -78,6 +88,11 @@ public final class PassportAdmission implements Admission {
         if (own != null) {
             var _ = own.poll();
         }
+    }
+
+    /** Returns this agent's id. */
+    public long id() {
+        return OwnerKey.idOf(self);
     }
 
     /** Returns whether members need a passport. */
@@ -100,13 +115,13 @@ public final class PassportAdmission implements Admission {
         if (presented == null || !presented.passport().key().equals(key)) {
             return Refusal.INVALID_PASSPORT;
         }
-        Passport.ValidationError error = authorities.validate(presented, clock.millis(), signatures);
-        if (error != null && error != Passport.ValidationError.EXPIRED) {
+        Bytes authority = authorities.signerOf(presented, signatures);
+        if (authority == null || clock.millis() < presented.passport().fromMillis()) {
             return Refusal.INVALID_PASSPORT;
         }
         Refusal refusal = recheck(presented);
         if (refusal == null) {
-            admissible.put(OwnerKey.idOf(key), presented);
+            admissible.put(OwnerKey.idOf(key), new Admitted(presented, authority));
         }
         return refusal;
     }
@@ -128,8 +143,20 @@ public final class PassportAdmission implements Admission {
         if (id == OwnerKey.idOf(self)) {
             return checkSelf() == null;
         }
-        Credential credential = admissible.getIfPresent(id);
-        return credential != null && recheck(credential) == null;
+        Admitted admitted = admissible.getIfPresent(id);
+        return admitted != null
+                && authorities.all().contains(admitted.authority)
+                && recheck(admitted.credential) == null;
+    }
+
+    /** Returns whether a peer's credential chains to a trusted authority. Verifies only what it has not seen. */
+    boolean isTrusted(Credential credential) {
+        Admitted admitted =
+                admissible.getIfPresent(OwnerKey.idOf(credential.passport().key()));
+        return (admitted != null
+                        && admitted.credential.equals(credential)
+                        && authorities.all().contains(admitted.authority))
+                || authorities.signerOf(credential, signatures) != null;
     }
 
     /** Returns why an agent that requires passports would refuse this one, or null. */
@@ -161,6 +188,14 @@ public final class PassportAdmission implements Admission {
                 rejection = new Rejection(peer, reason, clock.millis());
             default -> {}
         }
+        if (reason == Refusal.INVALID_PASSPORT) {
+            onDistrusted.accept(peer);
+        }
+    }
+
+    /** Sets the action for a peer that may not know this agent's authority yet. It runs on the event loop. */
+    public void onDistrusted(Consumer<Address> action) {
+        onDistrusted = action;
     }
 
     @Override

@@ -67,6 +67,11 @@ public final class RevocationEntries implements Observer {
         index.restore(state);
     }
 
+    /** Reads all entries again, because an authority that was unknown when they arrived may be trusted now. */
+    void reread() {
+        index.items().forEach(item -> revocations.add(item.value()));
+    }
+
     /** Republishes missing revocations, and deletes this agent's entries of revocations that it has dropped. */
     void reconcile(Node node) {
         index.sweep(() -> node.view().state());

@@ -7,9 +7,12 @@ import io.murmur.sidecar.trust.authority.OwnPassport;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import io.murmur.voting.chain.DecisionStore;
 import io.murmur.voting.epoch.Revocation;
-import io.murmur.voting.epoch.RevocationTable;
+import io.murmur.voting.epoch.TrustedRevocations;
+import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,20 +27,51 @@ public final class Revocations {
     private final DecisionStore store;
     private final Runnable onAdded;
     private final Hasher hasher = new Hasher();
-    private final RevocationTable table;
+    private final TrustedRevocations table;
+
+    /** By agent id, the saved revocations of authorities that are no longer trusted. They revoke nothing. */
+    private final Map<Long, Revocation> retired = new HashMap<>();
 
     /** Loads the saved revocations. {@code onAdded} runs after each new one, on the thread that added it. */
-    Revocations(Bytes authority, DecisionStore store, int capacity, Runnable onAdded) {
+    Revocations(List<Bytes> authorities, DecisionStore store, int capacity, Runnable onAdded) {
         this.store = store;
         this.onAdded = onAdded;
-        this.table = new RevocationTable(authority, new VoteSignatures(), hasher, capacity);
+        this.table = new TrustedRevocations(authorities, new VoteSignatures(), hasher, capacity);
         store.readAll().forEach((name, bytes) -> {
             Revocation saved = name.startsWith(RECORD) ? Revocation.read(bytes) : null;
-            if (saved != null) {
-                table.add(saved);
+            if (saved != null && !table.add(saved)) {
+                retired.put(saved.id(hasher), saved);
             }
         });
     }
+
+    /** Changes the trusted authorities. */
+    synchronized void trust(List<Bytes> authorities) {
+        retired.putAll(table.toMap());
+        table.trust(authorities);
+        retired.values().forEach(table::add);
+        Map<String, Bytes> records = new HashMap<>();
+        table.toMap().forEach((id, revocation) -> {
+            retired.remove(id, revocation);
+            records.put(name(revocation), revocation.encode());
+        });
+        if (!records.isEmpty()) {
+            store.persistAsync(records);
+        }
+    }
+
+    /**
+     * Returns the revocations that the current authority has yet to sign.
+     *
+     * @param withRetired whether to include those of authorities that are no longer trusted, whose signatures are
+     *     unverified
+     */
+    public synchronized List<Revocation> uncarried(boolean withRetired) {
+        return Stream.concat(table.toMap().values().stream(), withRetired ? retired.values().stream() : Stream.empty())
+                .filter(revocation -> !table.isCarried(revocation))
+                .toList();
+    }
+
 
     /** Adds a revocation, unless it is forged or covers nothing new. */
     void add(Revocation revocation) {
@@ -54,7 +88,8 @@ public final class Revocations {
         if (first != null && table.get(first.id(hasher)) == null) {
             store.persistAsync(Map.of(name(first), Bytes.NONE));
         }
-        store.persistAsync(Map.of(name(revocation), revocation.encode()));
+        Revocation widest = Objects.requireNonNull(table.get(revocation.id(hasher)));
+        store.persistAsync(Map.of(name(widest), widest.encode()));
         return true;
     }
 

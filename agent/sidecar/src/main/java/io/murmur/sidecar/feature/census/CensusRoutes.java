@@ -58,7 +58,7 @@ public final class CensusRoutes implements Feature {
                 ? null
                 : new RollLoader(
                         Path.of(security.roll()),
-                        voting.authorities().current(),
+                        voting.authorities(),
                         voting.board().censuses(),
                         task -> Thread.ofPlatform().daemon().name("murmur-roll").start(task));
         this.requests = new CensusRequests(voting, owner, loader);

@@ -3,6 +3,7 @@ package io.murmur.sidecar.feature.census;
 import io.murmur.bls.BlsUnavailableException;
 import io.murmur.config.text.FileVersion;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
 import io.murmur.sidecar.trust.roll.CensusBoard;
 import io.murmur.sidecar.trust.roll.RollFile;
@@ -10,6 +11,7 @@ import io.murmur.voting.census.proof.Roll;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -23,22 +25,24 @@ final class RollLoader {
     private static final int RETRY_POLLS = 30;
 
     private final Path file;
-    private final Bytes authority;
+    private final Authorities authorities;
     private final CensusBoard board;
     private final Executor background;
 
     private @Nullable FileVersion version;
+    private List<Bytes> trusted;
     private int polls;
     private CompletableFuture<String> loading;
     private String error = "";
 
     /** Starts loading. A million places take seconds, so {@code background} must not be a thread that others share. */
-    RollLoader(Path file, Bytes authority, CensusBoard board, Executor background) {
+    RollLoader(Path file, Authorities authorities, CensusBoard board, Executor background) {
         this.file = file;
-        this.authority = authority;
+        this.authorities = authorities;
         this.board = board;
         this.background = background;
         version = FileVersion.of(file);
+        trusted = authorities.all();
         loading = CompletableFuture.supplyAsync(this::load, background);
     }
 
@@ -63,18 +67,19 @@ final class RollLoader {
     }
 
     private boolean hasChanged() {
-        return !Objects.equals(FileVersion.of(file), version);
+        return !Objects.equals(FileVersion.of(file), version) || !trusted.equals(authorities.all());
     }
 
     /** Loads run one after another, so that an earlier roll never displaces a later one. */
     private void reload() {
         version = FileVersion.of(file);
+        trusted = authorities.all();
         loading = loading.thenApplyAsync(_ -> load(), background);
     }
 
     private String load() {
         try {
-            Roll roll = RollFile.read(file, authority);
+            Roll roll = RollFile.read(file, authorities);
             board.roll(roll);
             LOG.log(
                     Level.INFO,

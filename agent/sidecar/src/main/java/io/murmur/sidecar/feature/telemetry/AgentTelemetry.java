@@ -164,7 +164,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
             case MEMORY, RETENTION -> AgentTrouble.MEMORY;
             case KEY -> AgentTrouble.KEY;
             case CENSUS -> AgentTrouble.CENSUS;
-            case KEYRING -> AgentTrouble.KEYRING;
+            case KEYRING, AUTHORITY -> AgentTrouble.KEYRING;
             case SEEDS, ADDRESS -> AgentTrouble.SEEDS;
             case TELEMETRY -> AgentTrouble.TELEMETRY;
             case ENROLMENT, DELEGATION -> AgentTrouble.ENROLMENT;

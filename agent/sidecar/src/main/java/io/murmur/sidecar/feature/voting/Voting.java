@@ -24,6 +24,14 @@ public record Voting(Node node, DecisionBoard board, Authorities authorities) {
         return node.execute((agent, now) -> command.apply(running(agent, DecisionBoard.of(agent)), now));
     }
 
+    /** Passes the trusted authorities to the decision protocol. An agent that is silent reads them when it resumes. */
+    public void trustAgain() {
+        var _ = decide((decisions, now) -> {
+            decisions.trust(now, authorities.all());
+            return true;
+        });
+    }
+
     /** Casts this agent's ballot. The event loop waits only briefly for the disk, so a slow save is retried once. */
     public CompletableFuture<VoteOutcome> vote(Hash question, int choice) {
         return node.durability()

@@ -5,7 +5,6 @@ import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.ValueInterner;
-import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.host.node.Protocols;
 import io.murmur.sidecar.host.store.Store;
 import io.murmur.sidecar.trust.authority.Authorities;
@@ -23,17 +22,17 @@ public record VotingKernel(DecisionBoard board, Authorities authorities) impleme
         if (config.security().authority().isEmpty()) {
             return BASIC.extension(config, store);
         }
-        Bytes authority = authorities.current();
         VoteSignatures signatures = new VoteSignatures();
         return local -> {
             Decisions decisions = new Decisions(
-                            local, DecisionSettings.LOCAL, store.owner(), signatures, authority, store.decisions())
+                            local, DecisionSettings.LOCAL, store.owner(), signatures, authorities.current(), store.decisions())
+.trusting(authorities.all())
                     .countersigningWith(new PostQuantumKey(store.owner()));
             Extension extension =
                     config.factory().extension(local, KnownTree.NONE, store.elections(), ValueInterner.NONE, decisions);
             ((Decider) extension)
                     .enableCensuses(new AgentCensusHost(
-                            store.owner(), authority, signatures, store.decisions(), board.censuses()));
+                            store.owner(), authorities, signatures, store.decisions(), board.censuses()));
             return extension;
         };
     }

@@ -46,6 +46,8 @@ public enum Trouble {
     TOPOLOGY(true),
     /** The agent lacks a key that the swarm has distributed, or cannot save a change of keys. */
     KEYRING(true),
+    /** The agent cannot load {@code security.authority}, or cannot follow the replacement of the authority. */
+    AUTHORITY(true),
     /** Groups of the tree are lost, so answers about the swarm are partial. */
     LOST(true),
     /** The agent is in no group, or cannot reach the leader of the swarm. */

@@ -44,13 +44,17 @@ public final class Authorities {
             if (setting.isEmpty()) {
                 return new Authorities(List.of());
             }
-            return new Authorities(
-                    setting.contains("-----BEGIN ")
-                            ? SwarmFile.AUTHORITY.parseAll(setting)
-                            : SwarmFile.AUTHORITY.readAll(Path.of(setting)));
+            Path file = fileOf(setting);
+            List<Bytes> keys = file == null ? SwarmFile.AUTHORITY.parseAll(setting) : SwarmFile.AUTHORITY.readAll(file);
+            return new Authorities(keys.stream().distinct().toList());
         } catch (SwarmFileException | InvalidPathException e) {
             throw new IllegalArgumentException("security.authority: " + e.getMessage(), e);
         }
+    }
+
+    /** Returns the file that the setting {@code security.authority} names, or null if it holds the keys itself. */
+    public static @Nullable Path fileOf(String setting) {
+        return setting.contains("-----BEGIN ") ? null : Path.of(setting);
     }
 
     /** Returns the key that new passports should chain to; empty in a swarm without an authority. */
@@ -67,6 +71,25 @@ public final class Authorities {
     /** Returns whether {@code isSignedBy} accepts a trusted key. */
     public boolean anySigned(Predicate<Bytes> isSignedBy) {
         return keys.stream().anyMatch(isSignedBy);
+    }
+
+    /** Returns the trusted key that a passport chains to, or null. */
+    public @Nullable Bytes signerOf(Credential credential, SignatureCheck signatures) {
+        return keys.stream()
+                .filter(key ->
+                        credential.validate(key, 0, signatures, new Hasher()) != Passport.ValidationError.FOREIGN)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns a check for code that knows one authority: it accepts the signature of any trusted key for that one's. */
+    public SignatureCheck asOne(SignatureCheck signatures) {
+        return (key, subject, signature) -> {
+            List<Bytes> now = keys;
+            return now.contains(key)
+                    ? now.stream().anyMatch(each -> signatures.verify(each, subject, signature))
+                    : signatures.verify(key, subject, signature);
+        };
     }
 
     /** Returns why a passport is invalid under every trusted key, or null if it is valid. Ignores revocations. */

@@ -81,6 +81,21 @@ public final class Authority {
         return new KeyPermit(agent, now - CLOCK_SKEW.toMillis(), now + lifetime.toMillis(), Bytes.NONE).signedBy(key);
     }
 
+    /** Orders the agents that trust {@code before}, of which this authority must be the first, to trust {@code after}. */
+    public AuthorityPlan plan(List<Bytes> before, List<Bytes> after) {
+        return AuthorityPlan.signed(key, before, after);
+    }
+
+    /** Signs a former authority's revocation, unchanged. */
+    public Revocation carry(Revocation revocation) {
+        return revocation.signed(key.sign(revocation.subject(hasher)));
+    }
+
+    /** Signs a former authority's passport, unchanged, so that every revocation of it still applies. */
+    public Passport carry(Passport passport) {
+        return passport.signed(key.sign(passport.subject(hasher)));
+    }
+
     /** Signs an epoch, which makes it a trust anchor for certificates. */
     public SignedEpoch sign(Epoch epoch) {
         return new SignedEpoch(epoch, key.sign(SignedEpoch.subject(epoch, hasher)));

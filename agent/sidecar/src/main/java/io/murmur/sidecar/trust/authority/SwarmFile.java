@@ -56,6 +56,13 @@ public final class SwarmFile<T> {
             key -> key,
             (bytes, hasher) -> bytes.length() == EpochVoter.KEY_BYTES ? bytes : null);
 
+    /** A step in the replacement of the authority. */
+    public static final SwarmFile<AuthorityPlan> AUTHORITY_PLAN = new SwarmFile<>(
+            "AUTHORITY PLAN",
+            "A step in the replacement of a swarm's authority.",
+            AuthorityPlan::encode,
+            (bytes, hasher) -> AuthorityPlan.read(bytes));
+
     /** An agent's request for a passport. */
     public static final SwarmFile<PassportRequest> REQUEST = new SwarmFile<>(
             "REQUEST",

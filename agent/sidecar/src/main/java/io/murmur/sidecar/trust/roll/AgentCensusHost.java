@@ -8,6 +8,7 @@ import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
+import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.voting.census.CensusHost;
 import io.murmur.voting.census.proof.AggregateScheme;
@@ -29,24 +30,27 @@ public final class AgentCensusHost implements CensusHost {
     private static final int PLACES_MAX = 8;
 
     private final OwnerKey owner;
-    private final Bytes authority;
+    private final Authorities authorities;
     private final SignatureCheck signatures;
     private final DecisionStore store;
     private final CensusBoard board;
     private @Nullable List<Place> places;
 
+    /** The authorities that {@link #places} were checked against. */
+    private List<Bytes> checked = List.of();
+
     public AgentCensusHost(
-            OwnerKey owner, Bytes authority, SignatureCheck signatures, DecisionStore store, CensusBoard board) {
+            OwnerKey owner, Authorities authorities, SignatureCheck signatures, DecisionStore store, CensusBoard board) {
         this.owner = owner;
-        this.authority = authority;
-        this.signatures = signatures;
+        this.authorities = authorities;
+        this.signatures = authorities.asOne(signatures);
         this.store = store;
         this.board = board;
     }
 
     @Override
     public Bytes authority() {
-        return authority;
+        return authorities.current();
     }
 
     @Override
@@ -96,10 +100,11 @@ public final class AgentCensusHost implements CensusHost {
 
     /** A new authority may sign the same rows, so the root alone does not show that a stored place is still valid. */
     private List<Place> places() {
-        if (places == null) {
+        if (places == null || !checked.equals(authorities.all())) {
+            checked = authorities.all();
             RecordReader from = new RecordReader(store.readAll().getOrDefault(PLACES, Bytes.NONE));
             places = from.list(from.u8(), Place::read).stream()
-                    .filter(place -> place.isSignedBy(authority, signatures, new Hasher()))
+                    .filter(place -> place.isSignedBy(authority(), signatures, new Hasher()))
                     .toList();
         }
         return places;

@@ -6,6 +6,7 @@ import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
+import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
 import io.murmur.sidecar.trust.security.VoteSignatures;
@@ -109,10 +110,15 @@ public final class RollFile {
 
     /** Loads a roll, and verifies that the authority signed exactly these rows. */
     public static Roll read(Path file, Bytes authority) throws SwarmFileException {
+        return read(file, Authorities.of(authority));
+    }
+
+    /** Reads a roll that one of several authorities has signed. */
+    public static Roll read(Path file, Authorities authorities) throws SwarmFileException {
         CRC32 checksum = new CRC32();
         try (DataInputStream in = new DataInputStream(
                 new CheckedInputStream(new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES), checksum))) {
-            Roll roll = places(in, header(in, authority, file), file);
+            Roll roll = places(in, header(in, authorities, file), file);
             int expected = (int) checksum.getValue();
             if (in.readInt() != expected || in.read() >= 0) {
                 throw damaged(file, "its checksum is wrong");
@@ -129,7 +135,7 @@ public final class RollFile {
         }
     }
 
-    private static RollHeader header(DataInputStream in, Bytes authority, Path file) throws IOException {
+    private static RollHeader header(DataInputStream in, Authorities authorities, Path file) throws IOException {
         if (!Arrays.equals(MAGIC, in.readNBytes(MAGIC.length))) {
             throw new SwarmFileException(false, file + " is not a roll, as `murmur ca roll` writes it");
         }
@@ -138,7 +144,7 @@ public final class RollFile {
         if (!from.isComplete()) {
             throw damaged(file, "its header is malformed");
         }
-        if (!header.isSignedBy(authority, new VoteSignatures(), new Hasher())) {
+        if (!authorities.anySigned(key -> header.isSignedBy(key, new VoteSignatures(), new Hasher()))) {
             throw new SwarmFileException(false, file + " is not signed by this authority");
         }
         long heapBytes = 2L * header.size() * LoadedRoll.PLACE_BYTES;

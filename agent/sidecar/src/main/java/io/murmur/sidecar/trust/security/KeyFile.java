@@ -39,8 +39,13 @@ public record KeyFile(Path path) {
 
     /** Replaces the keys and syncs the file. A comment stays with the key below it. */
     public void write(List<String> keys) throws IOException {
+        overwrite(path, text(TextFile.lines(path), keys));
+    }
+
+    /** Replaces the content of an existing file and syncs it. Keeps its owner, its permissions and links to it. */
+    public static void overwrite(Path path, String content) throws IOException {
         Path file = path.toRealPath();
-        byte[] text = text(TextFile.lines(file), keys).getBytes(StandardCharsets.UTF_8);
+        byte[] text = content.getBytes(StandardCharsets.UTF_8);
         try {
             replace(file, text);
         } catch (FileSystemException e) {

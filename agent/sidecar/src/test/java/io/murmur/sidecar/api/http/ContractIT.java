@@ -84,7 +84,7 @@ class ContractIT {
         HttpResponse<String> response = api.send(builder);
         boolean isMissing = path.contains("/0")
                 || path.matches(
-                        "/v1/(census.*|questions.*|locks.*|voters.*|epoch.*|post-quantum.*|revocations|join-tokens|issuers|delegations|ledger.*|sessions)");
+                        "/v1/(census.*|questions.*|locks.*|voters.*|epoch.*|post-quantum.*|revocations|authority.*|join-tokens|issuers|delegations|ledger.*|sessions)");
         boolean hasNoKeyFile = request.equals("POST /v1/keys");
         int status = response.statusCode() == 204 ? 200 : response.statusCode();
         int otherwise = request.equals("POST /v1/key-permits") ? 400 : 200; // the body is no permit

@@ -216,7 +216,7 @@ class PassportAdmissionTest {
         for (int seed = 0; seed < 10; seed++) {
             Collections.shuffle(all, new Random(seed));
             DecisionStore saved = new EphemeralStore(0).decisions();
-            Revocations revocations = new Revocations(authorityKey.publicKey(), saved, 3, () -> {});
+            Revocations revocations = new Revocations(List.of(authorityKey.publicKey()), saved, 3, () -> {});
             all.forEach(revocations::add);
             assertEquals(Set.of(4L, 5L, 6L), revocations.all().keySet());
             assertEquals(3, saved.readAll().size());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.roll.CensusBoard;
 import io.murmur.sidecar.trust.roll.TestRoll;
 import io.murmur.voting.census.proof.RollHeader;
@@ -26,7 +27,7 @@ class RollLoaderTest {
             throws IOException {
         Path file = folder.resolve("roll");
         CensusBoard board = new CensusBoard();
-        RollLoader loader = new RollLoader(file, AUTHORITY.publicKey(), board, Runnable::run);
+        RollLoader loader = new RollLoader(file, Authorities.of(AUTHORITY.publicKey()), board, Runnable::run);
         assertEquals("security.roll: there is no file " + file, loader.poll());
         assertNull(board.roll());
 
@@ -49,7 +50,7 @@ class RollLoaderTest {
         TestRoll.write(file, AUTHORITY, 1, 1);
         CensusBoard board = new CensusBoard();
         Queue<Runnable> loads = new ArrayDeque<>();
-        RollLoader loader = new RollLoader(file, AUTHORITY.publicKey(), board, loads::add);
+        RollLoader loader = new RollLoader(file, Authorities.of(AUTHORITY.publicKey()), board, loads::add);
 
         RollHeader second = TestRoll.write(file, AUTHORITY, 1, 1, 1).header();
         CompletableFuture<String> current = loader.current();

@@ -82,6 +82,7 @@ class TracedRoutesIT {
             "/v1/censuses/{question}/certificate",
             "/v1/revocations",
             "/v1/admission",
+            "/v1/authority/former",
             "/v1/queries/{name}",
             "/v1/events",
             "/v1/aggregates",
@@ -115,11 +116,14 @@ class TracedRoutesIT {
             "GET /v1/member-keys/{id}",
             "DELETE /v1/groups/{id}");
 
-    /** The routes that write one entry like a PUT, but need a signed file or a swarm that these tests do not have. */
+    /** The routes that write one entry like a PUT, or gather like a count, but need a signed file or a swarm that these tests do not have. */
     private static final Set<String> NOT_CALLED = Set.of(
+            "GET /v1/authority",
             "POST /v1/epoch/support",
             "POST /v1/post-quantum/attestation",
             "POST /v1/revocations",
+            "POST /v1/authority/plans",
+            "POST /v1/authority/passports",
             "POST /v1/delegations",
             "POST /v1/key-permits");
 

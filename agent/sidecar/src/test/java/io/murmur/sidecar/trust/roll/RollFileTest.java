@@ -12,6 +12,7 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.host.store.EphemeralStore;
+import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.VoteSignatures;
@@ -132,6 +133,6 @@ class RollFileTest {
 
     private static CensusHost host(OwnerKey authority, DecisionStore store) {
         return new AgentCensusHost(
-                TestRoll.key(1), authority.publicKey(), new VoteSignatures(), store, new CensusBoard());
+                TestRoll.key(1), Authorities.of(authority.publicKey()), new VoteSignatures(), store, new CensusBoard());
     }
 }

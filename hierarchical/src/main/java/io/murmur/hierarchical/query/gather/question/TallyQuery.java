@@ -14,7 +14,9 @@ public record TallyQuery(MemberFilter filter, By by) implements PagedQuery<Tally
         /** The name of the member's {@link Status}. */
         STATUS,
         /** Its {@link MemberFacts#keys}, separated by commas. */
-        KEYS
+        KEYS,
+        /** Its {@link MemberFacts#authority}. */
+        AUTHORITY
     }
 
     /**
@@ -46,6 +48,7 @@ public record TallyQuery(MemberFilter filter, By by) implements PagedQuery<Tally
     private String value(Member member, GroupState group) {
         return switch (by) {
             case STATUS -> member.status().name();
+            case AUTHORITY -> group.facts().get(member.id()).authority();
             case KEYS ->
                 group.facts().get(member.id()).keys().stream()
                         .map(String::valueOf)

@@ -1,0 +1,248 @@
+package io.murmur.sidecar.cli.voting;
+
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.cli.base.Display;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.Patience;
+import io.murmur.sidecar.feature.authority.AuthorityDocuments.AuthorityDocument;
+import io.murmur.sidecar.feature.authority.AuthorityDocuments.AuthoritySetDocument;
+import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuerDocument;
+import io.murmur.sidecar.trust.authority.Authority;
+import io.murmur.sidecar.trust.authority.AuthorityPlan;
+import io.murmur.sidecar.trust.authority.SwarmFile;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Keeps no state: the keys that the agent trusts show which step is next. */
+@Command(
+        name = "rotate",
+        description = {
+            "Replace the authority of a running swarm, through any one agent.",
+            "The new key signs the revocations, voters, delegations and passports again. Once all live agents have"
+                    + " theirs, the old key is retired. Exits with 1 if a step is not confirmed in time. After that or"
+                    + " an interruption, run it again."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  murmur ca rotate --key authority.key --new next.key",
+            "  murmur ca rotate --former old/authority.pub --new authority.key"
+        })
+final class RotateAuthorityCommand extends ApiCommand {
+    private static final String AGAIN = "The swarm keeps working; see `murmur health` at these agents, and run this"
+            + " command again. With --force it goes on without them";
+
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
+            description =
+                    "The old authority's secret key, which is not sent (default: ./" + SigningCommand.KEY_FILE + ").")
+    private Path oldFile = Path.of(SigningCommand.KEY_FILE);
+
+    @Option(
+            names = "--former",
+            paramLabel = "FILE",
+            description = "The old authority's public key, in place of --key if the agents have the new one first.")
+    private @Nullable Path formerFile;
+
+    @Option(
+            names = "--new",
+            required = true,
+            paramLabel = "FILE",
+            description = "The new authority's secret key. If it does not exist, it is generated, with its public key"
+                    + " beside it.")
+    private Path newFile = Path.of("");
+
+    @Option(
+            names = "--keep-old",
+            description = "Do not retire the old key yet, so that agents that are off can still return.")
+    private boolean keepOld;
+
+    @Option(
+            names = "--force",
+            description = "Go on when a step times out. This cuts off the agents that have not confirmed it.")
+    private boolean force;
+
+    @Mixin
+    private final Patience patience = new Patience();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        var _ = patience.timeout();
+        Authority old = formerFile == null ? SigningCommand.authority(oldFile) : null;
+        Bytes former = old != null ? old.publicKey() : SwarmFile.AUTHORITY.read(Objects.requireNonNull(formerFile));
+        boolean isFirst = trusted().getFirst().equals(former);
+        if (isFirst && old == null) {
+            throw new Failure(
+                    Failure.NEGATIVE,
+                    "the old key is still the current one. Pass its secret key with --key, or put the new public key"
+                            + " before it in security.authority at every agent");
+        }
+        Authority successor = successor(isFirst, former);
+        Bytes next = successor.publicKey();
+        if (isFirst && old != null) {
+            order(old, List.of(former, next));
+            awaitTrust(next);
+            order(old, List.of(next, former));
+        } else if (trusted().size() > 1) {
+            awaitTrust(next);
+        }
+        carryOver(former, successor);
+        if (!keepOld) {
+            order(successor, List.of(next));
+            await(() -> obstacle(set -> set.authorities().contains(id(former)) ? "trusting the old key" : ""));
+        }
+        show(client().get("/v1/authority"), AuthorityDocument.class, (_, out) -> conclude(former, out));
+        return 0;
+    }
+
+    /** Generates the key only for a replacement that starts now, so that a mistyped name cannot start another. */
+    private Authority successor(boolean isFirst, Bytes former) throws IOException {
+        List<Bytes> keys = trusted();
+        if (Files.notExists(newFile) && isFirst && keys.size() == 1) {
+            Path publicKey =
+                    newFile.resolveSibling(newFile.getFileName().toString().replaceFirst("\\.key$", "") + ".pub");
+            try {
+                CaCommand.generate(newFile, publicKey);
+            } catch (FileAlreadyExistsException e) {
+                throw new Failure(
+                        Failure.NEGATIVE, e.getFile() + " already exists and is left unchanged: choose another --new");
+            }
+            say("wrote " + newFile + ", which is secret: keep it offline, with a backup. Verifiers need " + publicKey);
+        }
+        Authority successor = SigningCommand.authority(newFile);
+        Bytes next = successor.publicKey();
+        if (next.equals(former)) {
+            throw new Failure(Failure.MISUSE, "the new key is the old one");
+        }
+        if (keys.size() > AuthorityPlan.KEYS_MAX) {
+            throw new Failure(
+                    Failure.NEGATIVE, "the agent trusts more than two keys: remove the others from security.authority");
+        }
+        if (!isFirst && !(keys.getFirst().equals(next) && List.of(next, former).containsAll(keys))) {
+            throw new Failure(
+                    Failure.NEGATIVE,
+                    "the agent trusts "
+                            + keys.stream().map(RotateAuthorityCommand::id).collect(Collectors.joining(" and "))
+                            + ", but the old key is " + id(former) + " and the new one " + id(next));
+        }
+        return successor;
+    }
+
+    /** Has the agents trust other keys, and waits until this agent does. */
+    private void order(Authority current, List<Bytes> after) throws IOException, InterruptedException {
+        List<Bytes> before = trusted();
+        if (before.equals(after)) {
+            return;
+        }
+        byte[] plan = SwarmFile.AUTHORITY_PLAN.text(current.plan(before, after)).getBytes(StandardCharsets.UTF_8);
+        patience.await(this, "Run this command again", () -> {
+            var _ = client().post("/v1/authority/plans", plan);
+            return "";
+        });
+        patience.await(
+                this,
+                "See `murmur health`",
+                () -> trusted().equals(after) ? "" : "this agent has not changed its security.authority");
+    }
+
+    /** Nothing may carry the new signature until every agent accepts it. */
+    private void awaitTrust(Bytes next) throws IOException, InterruptedException {
+        await(() -> obstacle(set -> set.authorities().contains(id(next)) ? "" : "without the new key"));
+        say("the agents trust the new authority " + id(next));
+    }
+
+    private void carryOver(Bytes former, Authority successor) throws IOException, InterruptedException {
+        CarryOver carry = new CarryOver(client(), former, successor, votersFile(), this::say);
+        String next = id(successor.publicKey());
+        await(() -> {
+            if (carry.run()) {
+                return "the new signatures are on their way";
+            }
+            List<IssuerDocument> issuers = carry.formerIssuers();
+            if (!issuers.isEmpty()) {
+                return "issuer " + issuers.getFirst().id() + " has not saved its new delegation";
+            }
+            return obstacle(set -> set.authorities().indexOf(next) > 0
+                            || set.authorities().equals(List.of(id(former)))
+                    ? "with the old key first"
+                    : set.pending().isEmpty() ? "" : "with the old key's " + String.join(" and ", set.pending()));
+        });
+    }
+
+    private void await(Patience.Attempt attempt) throws IOException, InterruptedException {
+        if (force) {
+            String obstacle = patience.obstacleAfterWaiting(this, attempt);
+            if (!obstacle.isEmpty()) {
+                warn("going on despite: " + Display.line(obstacle));
+            }
+        } else {
+            patience.await(this, AGAIN, attempt);
+        }
+    }
+
+    /** Returns the live agents that lag behind, as {@code lag} describes them, or that the count is partial. */
+    private String obstacle(Function<AuthoritySetDocument, String> lag) {
+        AuthorityDocument swarm = Json.read(client().get("/v1/authority"), AuthorityDocument.class);
+        Stream<String> lagging = swarm.sets().stream()
+                .filter(set -> !lag.apply(set).isEmpty())
+                .map(set -> set.example()
+                        + (set.agents() > 1 ? " and " + (set.agents() - 1) + " more " : " ")
+                        + lag.apply(set)
+                        + (set.authorities().isEmpty() ? " (not reported, as by release 0.3)" : ""));
+        Stream<String> partial = swarm.coverage().partial()
+                ? Stream.of("the count is partial: " + swarm.coverage().explanation())
+                : Stream.empty();
+        return Stream.concat(lagging, partial).collect(Collectors.joining("; "));
+    }
+
+    /** Returns the keys that the agent trusts, the current one first. */
+    private List<Bytes> trusted() {
+        return Json.read(client().get("/v1/authority?group=true"), AuthorityDocument.class).keys().stream()
+                .map(key -> Bytes.of(HexFormat.of().parseHex(key)))
+                .toList();
+    }
+
+    private void conclude(Bytes former, PrintWriter out) {
+        out.println(
+                keepOld
+                        ? "the old key " + id(former) + " is still trusted. To retire it, repeat without --keep-old"
+                        : "the old key " + id(former)
+                                + " is retired. An agent that was off needs a new token or passport");
+        out.println("join tokens have ended: create new ones with `murmur invite`. Sign rolls and attestations again");
+        out.println("keep the old public key to verify earlier certificates");
+        if (Files.exists(votersFile())) {
+            out.println("to replace voters, pass " + votersFile() + " to `murmur ca found --after`");
+        }
+    }
+
+    private Path votersFile() {
+        return newFile.resolveSibling(newFile.getFileName() + ".epoch");
+    }
+
+    private static String id(Bytes key) {
+        return Display.id(key);
+    }
+
+    private void say(String line) {
+        if (!json()) {
+            out().println(line);
+            out().flush();
+        }
+    }
+}
