@@ -1,4 +1,5 @@
 # The configuration of this machine's agent. `murmur agent --print-config` lists and explains all settings.
+# While this file is unedited, `sudo murmur init` or `sudo murmur join TOKEN` replaces it with that of a secure swarm.
 swarm:
   id: murmur            # the same on all machines of a swarm
 

@@ -1,5 +1,6 @@
 """The Debian package and the cloud-init file, on a minimal Debian."""
 
+import base64
 import hashlib
 import os
 import shutil
@@ -14,16 +15,17 @@ from support import (
     WorkspaceTest,
     built,
     folder_in,
+    on_bridge,
     program,
     require_isolation,
     run,
     stop,
-    swarm_key,
     until,
     write,
 )
 
 USER_DATA = SOURCES / "cloud-init/user-data.yaml"
+CONFIG = "etc/murmur/murmur.yaml"
 UNIT = "usr/lib/systemd/system/murmur.service"
 
 # Settings with the paths that the manual suggests.
@@ -31,6 +33,22 @@ MANUAL_SETTINGS = """
 api: {socket: /run/murmur/api.sock, audit: /var/log/murmur/audit.log}
 ledger: {bind: "127.0.0.1:7948", founders: [ada], replicas: 1, shardSize: 1MiB}
 """
+
+
+def user_data_script(token: str, checksum: str = "") -> str:
+    """Returns a script that applies the cloud-init file, without cloud-init."""
+    words = {
+        "TOKEN_BASE64": base64.b64encode(token.encode()).decode(),
+        "PACKAGE_URL": "file:///murmur.deb",
+        "PACKAGE_SHA256": checksum or hashlib.sha256(built("murmur_*.deb").read_bytes()).hexdigest(),
+    }
+    text = USER_DATA.read_text()
+    for word, value in words.items():
+        text = text.replace(word, value)
+    user_data = yaml.safe_load(text)
+    (file,) = user_data["write_files"]
+    written = f"echo {file['content']} | base64 -d >{file['path']} && chmod {file['permissions']} {file['path']}"
+    return "\n".join([written, *user_data["runcmd"]])
 
 
 class LintTest(WorkspaceTest):
@@ -97,7 +115,7 @@ class ChangedRootTest(WorkspaceTest):
         self.assertIn("masked", self.inside("systemctl", "is-enabled", "murmur", code=1))
 
     def test_only_a_first_installation_writes_the_configuration(self) -> None:
-        config = self.root / "etc/murmur/murmur.yaml"
+        config = self.root / CONFIG
         self.install()
         self.assertEqual(2, yaml.safe_load(config.read_text())["security"]["envelopeMin"])
         self.inside("dpkg", "--purge", "murmur")
@@ -118,64 +136,60 @@ class ChangedRootTest(WorkspaceTest):
         self.install()
         self.assertEqual(earlier, config.read_text())
 
-    def boot(self, key: str, checksum: str, code: int = 0) -> None:
-        """Applies the cloud-init file, without cloud-init."""
-        text = USER_DATA.read_text()
-        words = {
-            "SWARM_KEY": key,
-            "SEEDS": "127.0.0.1:7946, localhost:7946",
-            "PACKAGE_URL": "file:///murmur.deb",
-            "PACKAGE_SHA256": checksum,
-        }
-        for word, value in words.items():
-            text = text.replace(word, value)
-        user_data = yaml.safe_load(text)
-        for file in user_data["write_files"]:
-            write(self.root / file["path"].lstrip("/"), file["content"], int(file["permissions"], 8))
-        self.inside("sh", "-c", "\n".join(user_data["runcmd"]), code=code)
-
-    def test_the_cloud_init_file_installs_an_agent_with_its_key(self) -> None:
-        key = swarm_key()
-        self.boot(key, hashlib.sha256(built("murmur_*.deb").read_bytes()).hexdigest())
-        self.assertEqual(key, (self.root / "etc/murmur/swarm.key").read_text().strip())
-        self.assertIn("0.0.0.0:7946", (self.root / "etc/murmur/murmur.yaml").read_text())
+    def test_the_cloud_init_file_makes_an_issuer_of_a_machine_with_an_issuers_token(self) -> None:
+        run("dpkg-deb", "--extract", built("murmur_*.deb"), "laptop")
+        run(self.work / "laptop/usr/bin/murmur", "init", "--secret", "secret", "--address", "127.0.0.1")
+        self.inside("sh", "-c", user_data_script(Path("secret/issuer-0.token").read_text()))
+        self.assertFalse((self.root / "run/murmur.token").exists())
+        self.assertIn("delegation", yaml.safe_load((self.root / CONFIG).read_text())["security"])
         self.assert_service_works()
 
     def test_the_cloud_init_file_rejects_a_package_with_another_checksum(self) -> None:
-        self.boot(swarm_key(), "0" * 64, code=1)
+        self.inside("sh", "-c", user_data_script("token", "0" * 64), code=1)
         self.assertFalse(Path(self.root / UNIT).exists())
 
 
+class Machine:
+    """A container in which systemd runs."""
+
+    def __init__(self, root: Path, init: str) -> None:
+        self.root, self.init = root, init
+
+    def inside(self, *words: Word, code: int = 0) -> str:
+        return run("nsenter", "--target", self.init, "--mount", "--net", "--pid", "--root", "--wd", *words, code=code)
+
+    def install(self) -> None:
+        self.inside("dpkg", "--force-unsafe-io", "--install", "/murmur.deb")
+
+
 class SystemdTest(WorkspaceTest):
-    """The package under a running systemd, in a container that shares only the check's own network."""
+    """The package under a running systemd, in containers on the check's own network."""
 
-    def setUp(self) -> None:
-        require_isolation()
-        nspawn = program("systemd-nspawn")
-        self.root = self.work / "root"
-        run("cp", "--archive", folder_in("DEBIAN_ROOT"), self.root)
-        shutil.copy(built("murmur_*.deb"), self.root / "murmur.deb")
-        options = [
-            "--boot",
-            "--register=no",
-            "--keep-unit",
-            "--link-journal=no",
-            "--resolv-conf=off",
-            "--console=passive",
-        ]
-        machine = self.start("systemd", "sh", "-c", self.own_control_groups(), "sh", nspawn, *options, "-D", self.root)
-        self.addCleanup(stop, machine)
-        children = Path(f"/proc/{machine.pid}/task/{machine.pid}/children")
+    @classmethod
+    def prepare(cls) -> None:
+        cls.add_bridge()
 
-        def booted() -> bool:
-            if machine.poll() is not None:
-                self.skipTest(f"systemd does not boot here: {Path('systemd.log').read_text().strip()}")
-            self.init = children.read_text().strip()
-            return self.inside("systemctl", "is-active", "multi-user.target") == "active"
+    def boot(self, address: str) -> Machine:
+        root = self.work / address
+        run("cp", "--archive", folder_in("DEBIAN_ROOT"), root)
+        shutil.copy(built("murmur_*.deb"), root / "murmur.deb")
+        options = "--boot --register=no --keep-unit --link-journal=no --resolv-conf=off --console=passive"
+        nspawn = on_bridge(address, program("systemd-nspawn"), *options.split(), "-D", root)
+        process = self.start(address, "sh", "-c", self.own_control_groups(address), "sh", *nspawn)
+        self.addCleanup(stop, process)
+        children = Path(f"/proc/{process.pid}/task/{process.pid}/children")
 
-        until(booted)
+        def booted() -> Machine:
+            if process.poll() is not None:
+                self.skipTest(f"systemd does not boot here: {Path(f'{address}.log').read_text().strip()}")
+            machine = Machine(root, children.read_text().strip())
+            assert Path("/proc", machine.init, "root").samefile(root)
+            machine.inside("systemctl", "is-active", "multi-user.target")
+            return machine
 
-    def own_control_groups(self) -> str:
+        return until(booted)
+
+    def own_control_groups(self, name: str) -> str:
         """Returns a script that runs its arguments in new control groups, since systemd rearranges its own."""
         script = ""
         for line in Path("/proc/self/cgroup").read_text().splitlines():
@@ -185,40 +199,62 @@ class SystemdTest(WorkspaceTest):
                 if (parent / "cgroup.procs").exists():
                     if not os.access(parent, os.W_OK):
                         self.skipTest("needs to make control groups")
-                    group = parent / self.work.name
+                    group = parent / f"{self.work.name}-{name}"
                     group.mkdir()
                     self.addCleanup(run, "find", group, "-type", "d", "-delete")
                     script += f"echo $$ >{group}/cgroup.procs && "
         return script + 'exec "$@"'
 
-    def inside(self, *words: Word, code: int = 0) -> str:
-        return run("nsenter", "--target", self.init, "--mount", "--pid", "--root", "--wd", *words, code=code)
-
-    def install(self) -> None:
-        self.inside("dpkg", "--force-unsafe-io", "--install", "/murmur.deb")
-
     def test_the_service_works_in_its_sandbox_and_obeys_the_administrator(self) -> None:
-        self.install()
-        self.inside("murmur", "put", "greeting", "hello")
+        machine = self.boot("10.244.0.2")
+        machine.install()
+        machine.inside("murmur", "put", "greeting", "hello")
 
-        config = self.root / "etc/murmur/murmur.yaml"
+        config = machine.root / CONFIG
         config.write_text(config.read_text().replace("agent:\n", "agent:\n  name: ada\n") + MANUAL_SETTINGS)
-        self.inside("systemctl", "restart", "murmur")
-        self.assertEqual("hello", self.inside("murmur", "get", "greeting", "--api", "unix:/run/murmur/api.sock"))
-        until(lambda: self.inside("murmur", "ledger", "put", "order", "first"))
-        until(lambda: "/v1/ledger/order" in (self.root / "var/log/murmur/audit.log").read_text())
-        self.inside("murmur", "keys", "add")
+        machine.inside("systemctl", "restart", "murmur")
+        self.assertEqual("hello", machine.inside("murmur", "get", "greeting", "--api", "unix:/run/murmur/api.sock"))
+        until(lambda: machine.inside("murmur", "ledger", "put", "order", "first"))
+        until(lambda: "/v1/ledger/order" in (machine.root / "var/log/murmur/audit.log").read_text())
+        machine.inside("murmur", "keys", "add")
+        self.assertIn("left unchanged", machine.inside("murmur", "init", code=1))
 
         config.write_text(config.read_text() + "events: {handlers: [{on: query, name: user, run: [id, -un]}]}\n")
-        self.inside("systemctl", "reload", "murmur")
-        until(lambda: "murmur" in self.inside("murmur", "query", "user"))
+        machine.inside("systemctl", "reload", "murmur")
+        until(lambda: "murmur" in machine.inside("murmur", "query", "user"))
 
-        self.inside("systemctl", "disable", "--now", "murmur")
-        self.assertEqual("success", self.inside("systemctl", "show", "--value", "--property=Result", "murmur"))
-        self.inside("/var/lib/dpkg/info/murmur.postinst", "configure", "0.1")
-        self.assertIn("inactive", self.inside("systemctl", "is-active", "murmur", code=3))
+        machine.inside("systemctl", "disable", "--now", "murmur")
+        self.assertEqual("success", machine.inside("systemctl", "show", "--value", "--property=Result", "murmur"))
+        machine.inside("/var/lib/dpkg/info/murmur.postinst", "configure", "0.1")
+        self.assertIn("inactive", machine.inside("systemctl", "is-active", "murmur", code=3))
 
-        self.inside("systemctl", "enable", "murmur")
-        write(self.root / "usr/sbin/policy-rc.d", "#!/bin/sh\nexit 101\n", 0o755)
-        self.inside("/var/lib/dpkg/info/murmur.postinst", "configure", "0.1")
-        self.assertIn("inactive", self.inside("systemctl", "is-active", "murmur", code=3))
+        machine.inside("systemctl", "enable", "murmur")
+        write(machine.root / "usr/sbin/policy-rc.d", "#!/bin/sh\nexit 101\n", 0o755)
+        machine.inside("/var/lib/dpkg/info/murmur.postinst", "configure", "0.1")
+        self.assertIn("inactive", machine.inside("systemctl", "is-active", "murmur", code=3))
+
+    def test_init_and_the_cloud_init_file_make_services_with_passports(self) -> None:
+        first, second = self.boot("10.244.0.3"), self.boot("10.244.0.4")
+        first.install()
+        self.assertIn("sudo", first.inside("runuser", "-u", "nobody", "murmur", "init", code=2))
+        *_, token = first.inside("sh", "-c", "umask 077 && murmur init --name ada").split()
+        second.inside("sh", "-c", user_data_script(token))
+        first.inside("murmur", "put", "greeting", "hello")
+        until(lambda: second.inside("murmur", "get", "greeting") == "hello")
+        self.assertIn("passport", until(lambda: second.inside("murmur", "doctor")))
+        first.inside("runuser", "-u", "murmur", "--", "test", "-r", "/etc/murmur/authority.key", code=1)
+        first.inside("murmur", "keys", "rotate")
+
+        def security(machine: Machine) -> list[bytes]:
+            files = CONFIG, "var/lib/murmur/data/swarm.key", "var/lib/murmur/data/authority.pub"
+            return [(machine.root / file).read_bytes() for file in files]
+
+        before = security(second)
+        second.install()
+        self.assertEqual(before, security(second))
+        first.inside("murmur", "put", "greeting", "again")
+        until(lambda: second.inside("murmur", "get", "greeting") == "again")
+
+        for machine, left in (second, []), (first, ["/etc/murmur/authority.key"]):
+            machine.inside("dpkg", "--purge", "murmur")
+            self.assertEqual(left, machine.inside("find", "/etc", "/var", "-path", "*/murmur/*").split())
