@@ -18,8 +18,6 @@ MODULE = Path(__file__).resolve().parents[3]
 SOURCES = MODULE / "src/main"
 # No locale, no Java and no settings: the environment of cron or a container.
 BARE = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin"}
-# The tests' own address on their bridge, which leads nowhere else.
-GATEWAY = "10.244.0.1"
 
 T = TypeVar("T")
 Word = str | Path
@@ -125,7 +123,6 @@ def on_bridge(address: str, *words: Word) -> list[Word]:
         ip link add eth0 type veth peer name {link} netns {os.getpid()}
         nsenter --target {os.getpid()} --net ip link set {link} master hosts up
         ip address add {address}/24 dev eth0 && ip link set eth0 up && ip link set lo up
-        ip route add default via {GATEWAY}
     """
     script = f'(set -e; PATH={BARE["PATH"]}; {network}) && exec "$@"'
     return ["/usr/bin/unshare", "--net", "/bin/sh", "-c", script, "sh", *words]
@@ -182,7 +179,7 @@ class WorkspaceTest(unittest.TestCase):
         require_isolation()
         run("ip", "link", "add", "hosts", "up", "type", "bridge")
         cls.addClassCleanup(run, "ip", "link", "delete", "hosts")
-        run("ip", "address", "add", f"{GATEWAY}/24", "dev", "hosts")
+        run("ip", "address", "add", "10.244.0.1/24", "dev", "hosts")
 
     @classmethod
     def print_logs(cls) -> None:
