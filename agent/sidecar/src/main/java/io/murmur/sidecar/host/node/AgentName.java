@@ -24,7 +24,8 @@ final class AgentName {
     /** Asks Linux first, because the JDK resolves the name, which stalls and fails where no DNS server knows it. */
     private static String hostName() {
         try {
-            String name = Files.isReadable(HOST_NAME) ? Files.readString(HOST_NAME).strip() : "";
+            String name =
+                    Files.isReadable(HOST_NAME) ? Files.readString(HOST_NAME).strip() : "";
             return name.isEmpty() ? InetAddress.getLocalHost().getHostName() : name;
         } catch (IOException e) {
             return "agent";
