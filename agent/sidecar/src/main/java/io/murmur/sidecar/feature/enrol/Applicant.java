@@ -102,6 +102,7 @@ final class Applicant {
 
     private volatile long nonce;
     private volatile @Nullable Exchange exchange;
+    private boolean usesToken;
     private int attempts;
     private int startAttempts = START_ATTEMPTS;
     private int waitTicks;
@@ -202,6 +203,7 @@ final class Applicant {
                     + " swarm.id");
         }
         awaited = null;
+        usesToken = false;
         Credential own = environment.issueOwn();
         Credential credential = held.get();
         if (own != null) {
@@ -220,6 +222,7 @@ final class Applicant {
             backOff(retryTicksMax());
             // Only the issuers know whether they still renew a passport that has lapsed.
             JoinToken token = trust.hasLapsed(credential) && attempts % 3 == 0 ? tokenIfAny() : null;
+            usesToken = token != null;
             if (token == null) {
                 renew(credential);
             } else {
@@ -415,7 +418,7 @@ final class Applicant {
             LOG.log(Logger.Level.DEBUG, "cannot check the swarm''s keys: {0}", cause);
             return;
         }
-        boolean renews = credential != null && !trust.hasLapsed(credential);
+        boolean renews = credential != null && !usesToken;
         String reason = (renews ? "cannot renew the passport: " : "cannot enrol: ") + cause;
         if (credential != null && held.isValid() && !held.hasUsed(credential, 0.5)) {
             if (logged.put(cause, true) == null) {

@@ -76,7 +76,7 @@ final class HeldPassport {
             var _ = enrolled.poll();
         }
         // A revocation of the last issuer ends the predecessor too.
-        if (target.credential() == null || isRenewable(target)) {
+        if (target.credentialOf(self) == null || isRenewable(target)) {
             best = Stream.of(target, previous)
                     .filter(this::isRenewable)
                     .min(Comparator.comparingInt(this::rank))

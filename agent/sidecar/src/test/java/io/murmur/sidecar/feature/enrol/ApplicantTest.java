@@ -357,7 +357,7 @@ class ApplicantTest {
         skew = Duration.ofDays(days);
         run(600);
         assertTrue(requests < 50, requests + " requests");
-        assertTrouble(days == 400 ? "cannot enrol" : "cannot renew");
+        assertTrouble("cannot renew");
         skew = Duration.ZERO;
         run(5);
         assertAdmitted();

@@ -10,6 +10,7 @@ import io.murmur.config.Config;
 import io.murmur.config.HostPort;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
@@ -20,6 +21,7 @@ import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.pair.HostChannel;
 import io.murmur.sidecar.trust.security.OwnerKey;
+import io.murmur.sidecar.trust.security.SealedBox;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import io.murmur.voting.epoch.Passport;
 import java.io.IOException;
@@ -85,6 +87,45 @@ class EnrolmentFormatTest {
             StziPaLDTcAQIyMnDrLWSAl8MgoPd5T4BkYdNDK96eAkaTtQPJzQa85j2wQ=""");
         Bytes written = Bytes.of(Arrays.copyOf(unpadded.toArray(), 610));
         assertEquals(EnrolmentRequest.of(7, trust.authority(), key(3), "ada", parsed), EnrolmentRequest.read(written));
+    }
+
+    @Test
+    void aTokenThatDeliversKeysAndItsExchangeKeepTheirBytes() throws IOException {
+        JoinToken parsed = JoinToken.parse(
+                "murmur-join2-AEsEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBEF4ZuaBbArsxYWU8Swh3_0AAAG6YNM4AAEACls6OjFdOjc5NDZUZt0l");
+        assertEquals(JoinToken.of(key(4), trust.authority(), NOW, token.seeds()).text(), parsed.text());
+        SealedBox box = SealedBox.of(new byte[32]);
+        Bytes request = bytes("""
+            RQFwpzaXiXEoEGV2WUj7ZgBsiYwlrNeJFpIjynM2z2IUbwAAAbpg0zgA7UkoxijRwsbq6QM4kFmVYSlZJzpcY/k2NsFGFKyHN9EA
+            A2FkYQAAABBBeGbmgWwK7MWFlPEsId/9tEN5H+KbhBIAQM0agYTRZRFb2NyDi04SYX18o6vlwy7bjVXc7sL0cWZToUwTZTr7id+y
+            TCOVN6mu/Ra4pDrVd/dV6ct4zQKUGgRyOoRtxHLTmoCmMgDbr5iFCQdfQkMknS7qYYPxtbHd7OimwxAMO94rCL6Evorv6lu9fjCt
+            LC7KucktHW6fxxAF""");
+        assertEquals(
+                Bytes.of(Arrays.copyOf(request.toArray(), 1_200)),
+                JoinRequest.of(box.publicKey(), NOW, key(3), "ada", parsed).encode());
+
+        JoinSeal seal = new JoinSeal(box.publicKey(), key(3).publicKey());
+        Bytes granted = bytes("""
+            RQNwpzaXiXEoEA3LSpKmsmKqteBJKaNYKCBSq/26d+Ngp+YxGjVxHmJIX7T7T3+StIRWoLN0EaOFqe3cbDUwIRd0PqW/123shDdf
+            xyLhmJH5evjAl/FARXWRztzuWuChp2v6voXt4413iuf2U5QDJ4IDiibVADMQ7lMNO04grJP00XWVABT63Yru2CT/9xsBf9X9Z2yf
+            cfZSqLKMYIGXHUqGULtgHKecl70y6ZtMtK0/CKQQ2OmzD/v73SA3gC5eIsuA9XOMy+Bf5o3fwUSm1MZiuQKJGgrHX9Ady72zBL6O
+            90pAZANkOEWehCwB12nLxRWdUTmvI6MT+ORjW7/STzNe+qjfzDtPTtaU7YceEyrQKxqiEZS6t8W8rn6+mCg3mMBdLMGCAfBc5+mn
+            3myHZGAFgx7Gh2bRcGrVNc3arwFA/hJX9NKJcVGPDSxtCuj4ORikL6rmJQ1KnxcVIMB3+id0HQS3xZiBoYEepDBtnz/NvI/Slt72
+            IPi1KrpKpbnukFpia9oslvUOprTn9r2GenisjFrkU2YxfJ8UghRMkW+DRPMhwGETU811cXsQxmvF0N0IZFOhlPjnyRttfcfqQtZb
+            ufWL0p2xuI9HAS3gDChLXRyCHqqGTa0SI2M8B/7L6wMqvjOxRSEUpjxdBN0LPA==""");
+        List<String> keys = List.of(Base64.getEncoder().encodeToString(key(6).secret()));
+        Grant grant = new Grant("swarm", true, keys, trust.authority(), credential, MONTH, List.of());
+        assertEquals(
+                new JoinResponse.Granted(grant, List.of(new Address(0, 1, 7946))),
+                seal.open(granted, box, parsed::belongsTo));
+        Bytes denied = bytes("""
+            RQNwpzaXiXEoEFR/pi/18kimI2T5QJD5JQHn7HveosojZe+HUkAOi99rZxdP/tf/od6tqsfZdNcIVhoNQV6Bec6xeX/Kpqx/u6lI
+            H8kiMOmiMuMKQ8j7d9+d5JIXNl7HzC3KfDK03uHYmHMKB3QSVL3VR/0E6MpASSrlA7ZrqofzAeD7mYmTOeSv3q6107WFKFwupdbm
+            S50lrrjwPWx/3PhfVN6/F7AghlvDxneDtAXxh9YVxXcx9rJQLDveZGOeHxX6yhH9048mEPm3twvc8YiCuPkEL2elLNsOqk/UP7M3
+            adamTeO0guuArHpbwxIaMxs65TL1mI8z5Oi0Mkks7rjB37UZZ6jn0le2DeOKXiCPUiHWMso/dqcxvLVj""");
+        assertEquals(
+                new JoinResponse.Denied(Denial.CLOCK, NOW, trust.authority(), delegation),
+                seal.open(denied, box, parsed::belongsTo));
     }
 
     @Test
