@@ -69,6 +69,9 @@ public final class JoinCommand extends SetupCommand {
                     Failure.MISUSE,
                     "specify the TOKEN that `murmur init` or `murmur invite` printed, --token-file or " + VARIABLE);
         }
+        if (home.hasAgent()) {
+            checkExisting(home);
+        }
         if (!text.isBlank()) {
             IssuerToken issuer = IssuerToken.isArmoured(text) ? IssuerToken.parse(text) : null;
             JoinToken token = issuer == null ? JoinToken.parse(text) : issuer.token();

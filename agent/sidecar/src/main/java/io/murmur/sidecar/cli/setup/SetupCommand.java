@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.setup;
 
+import java.nio.file.Files;
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.HostPort;
@@ -185,6 +186,7 @@ abstract class SetupCommand implements Callable<Integer> {
     Config config(Home home, Map<String, String> chosen) {
         Map<String, String> settings = new HashMap<>(chosen);
         settings.putAll(home.settings());
+        settings.keySet().removeAll(options().keySet()); // so that an error names the option
         settings.put("swarm.topology", "hierarchical");
         try {
             List<ConfigReader.Document> documents = new ArrayList<>();
@@ -239,6 +241,14 @@ abstract class SetupCommand implements Callable<Integer> {
         home.install(membership, chosen);
         if (isService()) {
             PackagedService.handOver();
+        }
+    }
+
+    /** Warns of options that cannot apply to an agent that is set up already. The others apply to this start. */
+    void checkExisting(Home home) throws IOException {
+        boolean lacksLedger = ledger && !Files.readString(home.config()).contains("\nledger:");
+        if (lacksLedger || (isService() && !options().isEmpty())) {
+            say("the agent is set up already, so " + (lacksLedger ? "--ledger has" : "the options have") + " no effect: edit " + home.config());
         }
     }
 
