@@ -5,7 +5,6 @@ help="Murmur: service discovery, shared state, locks and voting, without a serve
 Usage: murmur <command> [options]
 
   dev         Run a local swarm to develop against
-  demo        Run a swarm of five agents on this machine
   init        Create a secure swarm, and start its first agent
   join        Join a swarm with a token, and start the agent
   agent       Run an agent
@@ -13,14 +12,13 @@ Usage: murmur <command> [options]
   members     List the members of the swarm
   put         Write an entry
   get         Print an entry's value
-  watch       Print changes as they reach this agent, until interrupted
   service     Register, find and watch services
   lock        Run a command while holding a ledger lock
   health      Show this agent's health
 
-  State       delete batch list counter set map max min proof convergence
+  State       delete batch list watch counter set map max min proof convergence
   Swarm       forget tag event query choose report aggregate tree count leader
               patterns
   Agreement   ledger propose vote questions decisions cancel census found voters
               evidence attestation revoke delegate request ca verify
-  Operation   invite reload keys doctor completion token version"
+  Operation   invite reload keys doctor completion token version demo"

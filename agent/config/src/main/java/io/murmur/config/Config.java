@@ -23,7 +23,7 @@ public record Config(
         Swarm swarm,
         Agent agent,
         Security security,
-        Transport transport,
+        TransportConfig transport,
         GossipConfig gossip,
         MembershipConfig membership,
         TreeConfig tree,
@@ -65,7 +65,7 @@ public record Config(
             new Swarm("murmur", Topology.FLAT),
             new Agent("", new HostPort("127.0.0.1", 7946), "", List.of(), ConfigDuration.parse("500ms")),
             new Security(List.of(), "", Signatures.ED25519, 4_096),
-            new Transport(Sockets.AUTO, new Size(1_200), Size.parse("4MiB"), Size.parse("4MiB"), 8_192),
+            new TransportConfig(Sockets.AUTO, new Size(1_200), Size.parse("4MiB"), Size.parse("4MiB"), 8_192),
             GossipConfig.DEFAULT,
             MembershipConfig.DEFAULT,
             TreeConfig.DEFAULT,
@@ -301,33 +301,6 @@ public record Config(
         SINGLE,
         /** All entries written since the agent last sent any. */
         BATCH
-    }
-
-    /**
-     * The UDP transport.
-     *
-     * @param sockets the socket implementation
-     * @param mtu the maximum UDP payload of a datagram
-     * @param receiveBuffer the requested size of the socket's receive buffer
-     * @param sendBuffer the requested size of the socket's send buffer
-     * @param datagramsMax the send limit per gossip interval in a flat swarm; a tree has its own
-     */
-    public record Transport(Sockets sockets, Size mtu, Size receiveBuffer, Size sendBuffer, int datagramsMax)
-            implements Section {
-        /** A datagram must fit an entry with the longest key. */
-        private static final int MTU_MIN = 1_200;
-
-        private static final int MTU_MAX = 2_000;
-
-        public Transport {
-            Check.that(
-                    mtu.bytes() >= MTU_MIN && mtu.bytes() <= MTU_MAX,
-                    "mtu must be " + MTU_MIN + "B to " + MTU_MAX + "B");
-            Check.that(
-                    Math.max(receiveBuffer.bytes(), sendBuffer.bytes()) <= Integer.MAX_VALUE,
-                    "receiveBuffer and sendBuffer must be below 2GiB");
-            Check.that(datagramsMax >= 1, "datagramsMax must be at least 1");
-        }
     }
 
     /**

@@ -17,9 +17,8 @@ class LauncherPageTest {
     private static final int WIDTH = 80;
 
     /** These get a line each. The help only names the others. */
-    private static final List<String> EVERYDAY = List.of(
-            "dev", "demo", "init", "join", "agent", "sim", "members", "put", "get", "watch", "service", "lock",
-            "health");
+    private static final List<String> EVERYDAY =
+            List.of("dev", "init", "join", "agent", "sim", "members", "put", "get", "service", "lock", "health");
 
     private final Map<String, CommandLine> commands = Murmur.withAllCommands().getSubcommands();
 

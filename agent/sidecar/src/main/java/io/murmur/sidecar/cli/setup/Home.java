@@ -6,6 +6,7 @@ import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.host.store.DiskStore;
 import io.murmur.sidecar.trust.authority.DelegationFile;
 import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.security.KeyFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -114,6 +115,14 @@ record Home(Path config, Path data, Path authorityKey) {
         if (issuer != null) {
             issuer.write(directory);
         }
+    }
+
+    /** Replaces the keys and the passport of an agent that has enrolled again. */
+    void renew(Grant grant) throws IOException {
+        new KeyFile(data.resolve(SWARM_KEY)).write(grant.keys());
+        SwarmFile.AUTHORITY.replace(data.resolve(AUTHORITY), grant.authority());
+        SwarmFile.AUTHORITY.replace(data.resolve(JOINED), grant.authority());
+        SwarmFile.CREDENTIAL.replace(data.resolve(PASSPORT), grant.credential());
     }
 
     /** Creates a file that only its owner can read. */

@@ -1,7 +1,6 @@
 package io.murmur.sidecar.cli.setup;
 
 import io.murmur.config.Config;
-import io.murmur.config.ConfigDuration;
 import io.murmur.config.HostPort;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.LedgerJar;
@@ -22,7 +21,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -186,13 +184,11 @@ public final class InitCommand extends SetupCommand {
     }
 
     private Duration returnWithin() {
-        long nanos = returnWithin.equals("0")
-                ? 0
-                : parse("--return-within", returnWithin, ConfigDuration::parse).nanos();
-        if (nanos > TimeUnit.DAYS.toNanos(Delegation.DAYS_MAX)) {
+        Duration within = duration("--return-within", returnWithin);
+        if (within.compareTo(Duration.ofDays(Delegation.DAYS_MAX)) > 0) {
             throw new Failure(Failure.MISUSE, "--return-within must be at most " + Delegation.DAYS_MAX + "d");
         }
-        return Duration.ofNanos(nanos);
+        return within;
     }
 
     private static HostPort advertised(Config config) throws IOException {

@@ -1,9 +1,11 @@
 package io.murmur.sidecar.cli.setup;
 
 import io.murmur.config.Config;
-import io.murmur.config.ConfigDuration;
+import io.murmur.config.ConfigReader;
 import io.murmur.config.HostPort;
+import io.murmur.config.text.ConfigException;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.feature.enrol.Grant;
@@ -11,6 +13,8 @@ import io.murmur.sidecar.feature.enrol.JoinException;
 import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.feature.enrol.Joining;
 import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.store.DiskStore;
+import io.murmur.sidecar.host.store.StoreException;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -58,13 +62,19 @@ public final class JoinCommand extends SetupCommand {
             names = "--timeout",
             paramLabel = "DURATION",
             description = "How long to wait for an issuer; 0 waits forever (default: ${DEFAULT-VALUE}).")
-    private String timeout = "30s";
+    private String timeout = "1m";
+
+    @Option(
+            names = "--again",
+            description =
+                    "Enrol a stopped member again, keeping its identity and entries: after its issuer was revoked, or it was off for too long.")
+    private boolean again;
 
     @Override
     void run() throws IOException, InterruptedException {
         Home home = home();
         String text = text();
-        if (text.isBlank() && !home.hasAgent()) {
+        if (text.isBlank() && (again || !home.hasAgent())) {
             throw new Failure(
                     Failure.MISUSE,
                     "specify the TOKEN that `murmur init` or `murmur invite` printed, --token-file or " + VARIABLE);
@@ -77,11 +87,13 @@ public final class JoinCommand extends SetupCommand {
             JoinToken token = issuer == null ? JoinToken.parse(text) : issuer.token();
             if (!home.hasAgent()) {
                 setUp(home, token, issuer);
+            } else if (again) {
+                enrolAgain(home, token);
             } else if (!home.belongsTo(token)) {
                 throw new Failure(
                         Failure.NEGATIVE,
                         "the token is from another swarm than the agent in " + home.data()
-                                + ", which is left unchanged: choose another --dir, or delete that directory");
+                                + ", which is left unchanged: choose another --dir, or add --again if its authority was replaced");
             }
         }
         start(home, null);
@@ -98,13 +110,6 @@ public final class JoinCommand extends SetupCommand {
 
     private void setUp(Home home, JoinToken token, @Nullable IssuerToken issuer)
             throws IOException, InterruptedException {
-        List<HostPort> more = seeds.stream()
-                .map(seed -> parse("--join", seed, text -> HostPort.parse(text, GOSSIP_PORT)))
-                .toList();
-        Duration patience = timeout.equals("0")
-                ? Duration.ZERO
-                : Duration.ofNanos(
-                        parse("--timeout", timeout, ConfigDuration::parse).nanos());
         Map<String, String> chosen = chosen();
         Config config = config(home, chosen);
         check(home, config);
@@ -112,18 +117,52 @@ public final class JoinCommand extends SetupCommand {
         OwnerKey identity = issuer == null ? OwnerKey.generate(new SecureRandom(), new Hasher()) : issuer.identity();
         // Once an issuer's first delegation has ended, it enrols like any agent, and gets a later one from the swarm.
         Membership membership = issuer == null || issuer.hasEnded()
-                ? new Membership(identity, enrol(token, identity, name, more, patience), null)
+                ? new Membership(identity, enrol(token, identity, name), null)
                 : issuer.membership(
                         name,
-                        Stream.concat(token.seeds().stream(), more.stream()).toList());
+                        Stream.concat(token.seeds().stream(), seeds().stream())
+                                .distinct()
+                                .toList());
         install(home, membership, chosen);
         say(name + " has joined the swarm " + membership.grant().swarmId() + "; to start it again: " + restart(home));
     }
 
-    private Grant enrol(JoinToken token, OwnerKey identity, String name, List<HostPort> more, Duration patience)
-            throws IOException {
+    private void enrolAgain(Home home, JoinToken token) throws IOException, InterruptedException {
+        Config config;
+        OwnerKey identity;
+        if (isService()) {
+            PackagedService.stop();
+        }
         try {
-            return Joining.enrol(token, identity, name, more, patience, patience.isZero() ? this::say : _ -> {});
+            config = ConfigReader.read(home.config(), System.getenv());
+            identity = DiskStore.identity(home.data());
+        } catch (ConfigException | StoreException e) {
+            throw new Failure(Failure.MISUSE, String.valueOf(e.getMessage()));
+        }
+        Grant grant = enrol(token, identity, Node.name(config));
+        if (!grant.swarmId().equals(config.swarm().id())) {
+            throw new Failure(
+                    Failure.NEGATIVE,
+                    "the token is from another swarm, " + Display.line(grant.swarmId())
+                            + ", and the agent is left unchanged");
+        }
+        home.renew(grant);
+        if (isService()) {
+            PackagedService.handOver();
+        }
+        say(Node.name(config) + " has a new passport");
+    }
+
+    private List<HostPort> seeds() {
+        return seeds.stream()
+                .map(seed -> parse("--join", seed, text -> HostPort.parse(text, GOSSIP_PORT)))
+                .toList();
+    }
+
+    private Grant enrol(JoinToken token, OwnerKey identity, String name) throws IOException {
+        Duration patience = duration("--timeout", timeout);
+        try {
+            return Joining.enrol(token, identity, name, seeds(), patience, patience.isZero() ? this::say : _ -> {});
         } catch (JoinException e) {
             int code = switch (e.reason()) {
                 case MALFORMED -> Failure.MISUSE;

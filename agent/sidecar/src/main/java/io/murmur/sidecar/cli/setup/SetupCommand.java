@@ -1,7 +1,7 @@
 package io.murmur.sidecar.cli.setup;
 
-import java.nio.file.Files;
 import io.murmur.config.Config;
+import io.murmur.config.ConfigDuration;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.HostPort;
 import io.murmur.config.Setting;
@@ -15,7 +15,9 @@ import io.murmur.sidecar.run.Preflight;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -113,6 +115,12 @@ abstract class SetupCommand implements Callable<Integer> {
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new Failure(Failure.MISUSE, option + ": " + e.getMessage());
         }
+    }
+
+    static Duration duration(String option, String text) {
+        return text.equals("0")
+                ? Duration.ZERO
+                : Duration.ofNanos(parse(option, text, ConfigDuration::parse).nanos());
     }
 
     PrintWriter out() {
@@ -248,7 +256,8 @@ abstract class SetupCommand implements Callable<Integer> {
     void checkExisting(Home home) throws IOException {
         boolean lacksLedger = ledger && !Files.readString(home.config()).contains("\nledger:");
         if (lacksLedger || (isService() && !options().isEmpty())) {
-            say("the agent is set up already, so " + (lacksLedger ? "--ledger has" : "the options have") + " no effect: edit " + home.config());
+            say("the agent is set up already, so " + (lacksLedger ? "--ledger has" : "the options have")
+                    + " no effect: edit " + home.config());
         }
     }
 

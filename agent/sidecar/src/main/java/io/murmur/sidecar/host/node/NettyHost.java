@@ -2,6 +2,7 @@ package io.murmur.sidecar.host.node;
 
 import io.murmur.config.Config;
 import io.murmur.config.HeapShares;
+import io.murmur.config.TransportConfig;
 import io.murmur.hierarchical.agent.TreeView;
 import io.murmur.hierarchical.tree.group.TopEvent;
 import io.murmur.hierarchical.tree.group.TreeEvent;
@@ -99,7 +100,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         this.protocols = protocols;
         this.traces = traces;
         this.continuations = new Continuations(traces);
-        Config.Transport transport = config.transport();
+        TransportConfig transport = config.transport();
         int mtu = transport.mtu().intBytes();
         this.observer = observer;
         this.contents = store.contents();

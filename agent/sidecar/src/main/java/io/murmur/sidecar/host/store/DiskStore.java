@@ -73,7 +73,7 @@ public final class DiskStore implements Store, Saver.Source {
         Hasher hasher = new Hasher();
         facts = new HashMap<>(file.facts);
         elections = new HashMap<>(file.elections);
-        owner = owner(hasher);
+        owner = owner(facts, hasher);
         contents = new ContentStore(contentBytesMax, this::changed);
         file.contents(contents, hasher);
         restored = restore(file, hasher);
@@ -130,6 +130,15 @@ public final class DiskStore implements Store, Saver.Source {
     /** Creates the store of an agent whose key pair exists already. The directory must have no store. */
     public static void create(Path directory, OwnerKey owner) throws IOException {
         Saver.create(new DataDirectory(directory, ""), new InitialData(owner)).close();
+    }
+
+    /** Returns the key pair of the stopped agent in a data directory. */
+    public static OwnerKey identity(Path directory) throws StoreException {
+        return withFile(new DataDirectory(directory, ""), file -> {
+            OwnerKey owner = owner(file.facts, new Hasher());
+            file.close();
+            return owner;
+        });
     }
 
     /** An operation on an open file. */
@@ -202,7 +211,7 @@ public final class DiskStore implements Store, Saver.Source {
         public void synced() {}
     }
 
-    private OwnerKey owner(Hasher hasher) throws CorruptException {
+    private static OwnerKey owner(Map<String, byte[]> facts, Hasher hasher) throws CorruptException {
         byte[] format = facts.get("format");
         byte[] secret = facts.get(SECRET);
         if (format == null || !FORMAT.equals(new String(format, StandardCharsets.US_ASCII))) {

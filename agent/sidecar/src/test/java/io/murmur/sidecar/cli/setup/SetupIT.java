@@ -9,6 +9,7 @@ import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
 import io.murmur.sidecar.cli.CommandRun;
 import io.murmur.sidecar.feature.enrol.JoinToken;
+import io.murmur.sidecar.host.store.DiskStore;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.Launched;
@@ -23,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -137,6 +139,26 @@ class SetupIT {
                     assertTrue(run.err().contains(cause), run.err());
                     assertFalse(Files.exists(folder.resolve("cleo")));
                 });
+    }
+
+    @Test
+    @Tag("slow")
+    void aMemberEnrolsAgainUnderItsIdentityButNeverInAnotherSwarm() throws Exception {
+        String token = init("ada");
+        String foreign = init("other");
+        start("ada");
+        start("other");
+        setUp("join", "ben", token).expect(0);
+        long id = DiskStore.identity(folder.resolve("ben/data")).id();
+        Files.delete(folder.resolve("ben/data/agent.passport"));
+        Files.writeString(folder.resolve("ben/data/swarm.key"), Keyring.generate(new SecureRandom()));
+
+        assertTrue(setUp("join", "ben", "--again", foreign).expectError(1).contains("from another swarm"));
+        setUp("join", "ben", "--again", token).expect(0);
+
+        Sidecar ben = start("ben");
+        awaitProtectedSwarm(ben, 2);
+        assertEquals(id, ben.node().self().id());
     }
 
     @Test

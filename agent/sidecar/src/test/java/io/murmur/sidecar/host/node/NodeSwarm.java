@@ -3,6 +3,7 @@ package io.murmur.sidecar.host.node;
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
 import io.murmur.config.Sockets;
+import io.murmur.config.TransportConfig;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.merkle.Hash;
@@ -65,7 +66,7 @@ public final class NodeSwarm implements AutoCloseable {
                 "",
                 seeds,
                 base.agent().leave());
-        Config.Transport transport = new Config.Transport(
+        TransportConfig transport = new TransportConfig(
                 sockets,
                 base.transport().mtu(),
                 base.transport().receiveBuffer(),
