@@ -325,7 +325,6 @@ class ApplicantTest {
         assertAdmitted();
         restart();
         assertAdmitted();
-
         down.clear();
         run(SETTLED);
         assertAdmitted();
@@ -434,7 +433,6 @@ class ApplicantTest {
         Credential first = saved();
         run(SETTLED);
         assertEquals(first, saved());
-
         TestIssuer issuer = issuers.getLast();
         SwarmFile.DELEGATION.replace(
                 issuer.delegationFile,
