@@ -62,6 +62,20 @@ class ImageTest(WorkspaceTest):
         self.assertIn("/lib/ledger.aot", Path(f"/proc/{agent.pid}/maps").read_text())
         self.assertEqual(0, stop(agent))
 
+    def test_join_keeps_the_agent_in_the_volume_and_serves_for_later_starts(self) -> None:
+        container = Container(self.image, self.work / "joining")
+        run(self.image.root / "usr/lib/murmur/bin/murmur", "init", "--secret", "secret", "--address", "127.0.0.1")
+        env = container.env | {"MURMUR_JOIN_TOKEN": Path("secret/issuer-0.token").read_text()}
+        for words in ("put", "greeting", "hello"), ("get", "greeting"):
+            agent = self.start("joining", *container.entry_point(["join"]), env=env)
+            self.addCleanup(stop, agent)
+            until(lambda: container.murmur("health"))
+            container.murmur(*words)
+            self.assertIn("/lib/agent.aot", Path(f"/proc/{agent.pid}/maps").read_text())
+            self.assertEqual(0, stop(agent))
+        container.env["JDK_JAVA_OPTIONS"] = "-XX:AOTMode=on"  # fails unless the commands' cache fits
+        container.murmur("--version")
+
     def test_the_heap_is_a_quarter_of_a_small_memory_unless_an_option_sets_it(self) -> None:
         container = self.container()
         for options, mebibytes in {

@@ -3,6 +3,7 @@
 import json
 import shutil
 from pathlib import Path
+from unittest.mock import patch
 
 from cluster import CHART, ClusterTest, Pod
 from support import Word, beside, request, run, until, write
@@ -46,14 +47,19 @@ class IssuersTest(ClusterTest):
             (old.container.root / "var/lib/murmur").rename(volume)
         return pods[index]
 
-    def assert_one_swarm(self, pods: list[Pod]) -> None:
-        self.converge("care", pods)
+    def assert_one_swarm(self, namespace: str, pods: list[Pod]) -> None:
+        self.converge(namespace, pods)
 
         def agree() -> bool:
             self.assertEqual([(len(pods), [])] * len(pods), list(map(self.health, pods)))
             return True
 
         until(agree)
+
+    def forwarded(self, pod: Pod, *words: str) -> str:
+        """Runs a command outside the pod's container, as through `kubectl port-forward`."""
+        assert pod.process
+        return run(*beside(pod.process, self.launcher, *words, "--token-file=ops.token"))
 
     def health(self, pod: Pod) -> tuple[int, list[object]]:
         document = json.loads(request(pod.url("health", "/v1/health"))[1])
@@ -80,17 +86,15 @@ class IssuersTest(ClusterTest):
         first, second, ledger, node = pods
         for pod in first, second, ledger:
             (pod.container.root / "var/lib/murmur/lost+found").mkdir(0o700)
-        self.assert_one_swarm(pods)
+        self.assert_one_swarm("care", pods)
         self.assertIn("passport", node.container.murmur("doctor"))
         self.assert_serves_with_a_token(node, ledger, "/v1/entries/greeting")
         self.assert_serves_with_a_token(ledger, ledger, "/v1/ledger/order")
 
-        with self.subTest("delegate through a port forward"):
-            assert first.process
-            delegation = second.container.root / "var/lib/murmur/data/agent.delegation"
-            before = delegation.read_text()
-            run(*beside(first.process, self.launcher, "delegate", "--key=authority.key", "--token-file=ops.token"))
-            until(lambda: delegation.read_text() != before)
+        delegation = second.container.root / "var/lib/murmur/data/agent.delegation"
+        before = delegation.read_text()
+        self.forwarded(first, "delegate", "--key=authority.key")
+        self.assertNotEqual(before, delegation.read_text())
 
         key = first.container.root / "var/lib/murmur/data/swarm.key"
         before = key.read_text().strip()
@@ -99,13 +103,30 @@ class IssuersTest(ClusterTest):
 
         # The Secret has only the removed key. This issuer has to get the current one, and then admits a new pod alone.
         self.replace(pods, 1, keeps_volume=False)
-        self.assert_one_swarm(pods)
+        self.assert_one_swarm("care", pods)
         first.delete()
         node = self.replace(pods, 3, keeps_volume=False)
-        self.assert_one_swarm(pods[1:])
+        self.assert_one_swarm("care", pods[1:])
         self.assertIn("hello", request(node.url("api", "/v1/entries/greeting"), headers=self.token)[1])
 
         self.replace(pods, 0, keeps_volume=True)
         ledger = self.replace(pods, 2, keeps_volume=True)
-        self.assert_one_swarm(pods)
+        self.assert_one_swarm("care", pods)
         until(lambda: "hello" in request(ledger.url("api", "/v1/ledger/order"), headers=self.token)[1])
+
+    def test_new_pods_join_with_a_new_token_after_the_authority_is_replaced(self) -> None:
+        first, second, _, node = self.install("authority")
+        pods = [first, second, node]
+        self.assert_one_swarm("authority", pods)
+        self.forwarded(first, "ca", "rotate", "--key=authority.key", "--new=next.key")
+        token = first.container.murmur("invite", "--uses=unlimited", "--ttl=never", "--address=murmur-issuer")
+        self.enterContext(patch.dict(self.secret, {name: token for name in self.secret if name.endswith(".token")}))
+
+        self.replace(pods, 0, keeps_volume=True)
+        self.assert_one_swarm("authority", pods)
+        second = self.replace(pods, 1, keeps_volume=False)
+        self.assert_one_swarm("authority", pods)
+        self.forwarded(second, "delegate", "--member=self", "--key=next.key")
+        pods[0].delete()
+        self.replace(pods, 2, keeps_volume=False)
+        self.assert_one_swarm("authority", pods[1:])
