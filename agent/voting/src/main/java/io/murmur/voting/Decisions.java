@@ -320,7 +320,9 @@ public final class Decisions {
 
     private void onAttestationEntry(Entry entry) {
         Attestation attestation = Attestation.read(Bytes.of(entry.value()));
-        if (countersigner != null && attestation != null && authorities.stream().anyMatch(key -> attestation.isSignedBy(key, signatures, hasher()))) {
+        if (countersigner != null
+                && attestation != null
+                && authorities.stream().anyMatch(key -> attestation.isSignedBy(key, signatures, hasher()))) {
             if (countersigning == null) {
                 countersigning = new Countersigning(local, publicKey, countersigner, follower.epochs());
             }

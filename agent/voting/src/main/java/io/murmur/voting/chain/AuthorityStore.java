@@ -42,7 +42,8 @@ public final class AuthorityStore implements DecisionStore {
         SignedEpoch first = Epochs.first(all, hasher);
         boolean isFree = first == null
                 && all.entrySet().stream()
-                        .noneMatch(each -> each.getKey().startsWith(SHARED) && each.getValue().equals(encode("")));
+                        .noneMatch(each -> each.getKey().startsWith(SHARED)
+                                && each.getValue().equals(encode("")));
         prefix = authorities.stream()
                 .flatMap(key -> Stream.ofNullable(all.get(SHARED + hex(key)))
                         .map(shared -> new RecordReader(shared).text(PREFIX_BYTES_MAX)))

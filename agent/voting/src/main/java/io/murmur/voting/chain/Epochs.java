@@ -114,7 +114,9 @@ public final class Epochs {
         known.put(epoch.hash(), signedEpoch);
         started.computeIfPresent(
                 epoch.number(),
-                (_, each) -> each.signedEpoch().epoch().equals(epoch) ? new StartedEpoch(signedEpoch, each.namedBy()) : each);
+                (_, each) -> each.signedEpoch().epoch().equals(epoch)
+                        ? new StartedEpoch(signedEpoch, each.namedBy())
+                        : each);
         return Collections.singletonMap(EPOCH + epoch.hash().hex(), signedEpoch.encode());
     }
 
@@ -129,7 +131,8 @@ public final class Epochs {
         for (SignedEpoch each : List.copyOf(known.values())) {
             Hash hash = each.epoch().hash();
             SignedEpoch begun = of(each.epoch().number());
-            boolean isNeeded = hash.equals(named) || (begun != null && begun.epoch().hash().equals(hash));
+            boolean isNeeded =
+                    hash.equals(named) || (begun != null && begun.epoch().hash().equals(hash));
             if (!isNeeded && each.isSigned() && !isTrusted.test(each)) {
                 known.remove(hash);
                 changes.put(EPOCH + hash.hex(), Bytes.NONE);

@@ -81,7 +81,10 @@ public final class TrustedRevocations {
 
     /** Returns the revocation that the current authority's next one would displace, or null. */
     public @Nullable Revocation nextToDrop() {
-        return tables.values().stream().findFirst().map(RevocationTable::nextToDrop).orElse(null);
+        return tables.values().stream()
+                .findFirst()
+                .map(RevocationTable::nextToDrop)
+                .orElse(null);
     }
 
     /** Returns the widest revocation of each agent, by id. */

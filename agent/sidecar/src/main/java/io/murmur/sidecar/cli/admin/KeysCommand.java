@@ -30,7 +30,12 @@ import picocli.CommandLine.Parameters;
         },
         footerHeading = "%nExamples:%n",
         footer = {"  murmur keys rotate", "  murmur keys add", "  murmur keys use 3c4d", "  murmur keys remove 1a2b"},
-        subcommands = {RotateKeyCommand.class, KeysCommand.Permit.class, KeysCommand.Add.class, KeysCommand.Use.class, KeysCommand.Remove.class
+        subcommands = {
+            RotateKeyCommand.class,
+            KeysCommand.Permit.class,
+            KeysCommand.Add.class,
+            KeysCommand.Use.class,
+            KeysCommand.Remove.class
         })
 public final class KeysCommand extends ApiCommand {
     @Mixin

@@ -85,7 +85,8 @@ final class RotateKeyCommand extends ApiCommand {
             remove(left.getLast()); // interrupted rotations have filled the keyring
         }
         patience.await(this, AGAIN, () -> {
-            added = String.valueOf(Json.read(client().post("/v1/keys", new byte[0], Step.WAIT), KeysDocument.class).key());
+            added = String.valueOf(Json.read(client().post("/v1/keys", new byte[0], Step.WAIT), KeysDocument.class)
+                    .key());
             return "";
         });
         say("added the key " + added);

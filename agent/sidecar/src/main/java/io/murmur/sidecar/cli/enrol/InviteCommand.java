@@ -65,12 +65,16 @@ public final class InviteCommand extends ApiCommand {
                 (created, out) -> out.println(created.token()));
         if (Boolean.TRUE.equals(token.deliversKeys()) && !json()) {
             // Where the token goes to a file or a script, standard error may go to a log.
-            Console console = System.console();
             out().flush();
-            warn("on each new machine, run: murmur join "
-                    + (console != null && console.isTerminal() ? token.token() : "TOKEN"));
+            warn("on each new machine, run: murmur join " + (isAtTerminal() ? token.token() : "TOKEN"));
         }
         return 0;
+    }
+
+    @SuppressWarnings("SystemConsoleNull") // JDK 25 returns null again if the output is redirected
+    private static boolean isAtTerminal() {
+        Console console = System.console();
+        return console != null && console.isTerminal();
     }
 
     @Command(name = "list", description = "List the join tokens of all issuers, without their secrets.")

@@ -72,7 +72,6 @@ public final class Revocations {
                 .toList();
     }
 
-
     /** Adds a revocation, unless it is forged or covers nothing new. */
     void add(Revocation revocation) {
         if (insert(revocation)) {

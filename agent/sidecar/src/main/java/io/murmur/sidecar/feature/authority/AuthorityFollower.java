@@ -77,7 +77,9 @@ public final class AuthorityFollower implements Feature {
             hasFailed = true;
         }
         // A swarm that has only ever had one authority needs no entry for each agent.
-        if (authorities.all().size() > 1 || entries.plans().findAny().isPresent() || facts.current(FactNames.AUTHORITY) != null) {
+        if (authorities.all().size() > 1
+                || entries.plans().findAny().isPresent()
+                || facts.current(FactNames.AUTHORITY) != null) {
             var _ = facts.publish(
                     FactNames.AUTHORITY, new Progress(Progress.ids(authorities.all()), former.pending()).encode());
         }
@@ -122,7 +124,8 @@ public final class AuthorityFollower implements Feature {
         } catch (IOException e) {
             throw new IOException(
                     "the new authority has signed this agent's passport, but the agent cannot replace " + path
-                            + SwarmFile.reason(e) + ". Run `murmur ca issue` with the new key, and install the passport",
+                            + SwarmFile.reason(e)
+                            + ". Run `murmur ca issue` with the new key, and install the passport",
                     e);
         }
     }

@@ -49,7 +49,8 @@ public record AuthorityRoutes(Voting voting, Entries entries, PassportAdmission 
             new TallyQuery(MemberFilter.live(Zone.NONE, List.of()), TallyQuery.By.AUTHORITY);
 
     /** Long enough for an agent that is off while the operator postpones the retirement. */
-    private static final Lifetime PASSPORT_LIFETIME = new Lifetime(Duration.ofDays(30).toMillis(), false);
+    private static final Lifetime PASSPORT_LIFETIME =
+            new Lifetime(Duration.ofDays(30).toMillis(), false);
 
     @Override
     public List<Route> routes() {
@@ -105,7 +106,10 @@ public record AuthorityRoutes(Voting voting, Entries entries, PassportAdmission 
     private static AuthoritySetDocument set(TallyQuery.Row row) {
         Progress progress = Progress.read(row.value());
         return new AuthoritySetDocument(
-                progress.authorities(), progress.pending(), row.count(), row.example().name());
+                progress.authorities(),
+                progress.pending(),
+                row.count(),
+                row.example().name());
     }
 
     private FormerDocument former() throws ApiException {
@@ -123,24 +127,31 @@ public record AuthorityRoutes(Voting voting, Entries entries, PassportAdmission 
         List<Bytes> keys = trusted();
         AuthorityPlan plan = parse(SwarmFile.AUTHORITY_PLAN, body);
         SignatureCheck signatures = new VoteSignatures();
-        VotingPreconditions.requireSigned(keys, key -> key.equals(plan.before().getFirst()) && plan.isSigned(signatures));
+        VotingPreconditions.requireSigned(
+                keys, key -> key.equals(plan.before().getFirst()) && plan.isSigned(signatures));
         if (!plan.before().equals(keys)) {
             throw new ApiException(Problem.of(
-                    ProblemKind.CUT, "the plan is not for the authorities that this agent trusts, " + Progress.text(keys)));
+                    ProblemKind.CUT,
+                    "the plan is not for the authorities that this agent trusts, " + Progress.text(keys)));
         }
         List<AuthorityPlan> known = published.plans().toList();
         for (Bytes key : plan.after()) {
             boolean isRetired = !keys.contains(key)
-                    && known.stream().anyMatch(each -> each.before().getFirst().equals(key) && each.isSigned(signatures));
+                    && known.stream()
+                            .anyMatch(each -> each.before().getFirst().equals(key) && each.isSigned(signatures));
             if (isRetired) {
                 throw new ApiException(Problem.of(
                         ProblemKind.CUT,
-                        "the key " + Progress.text(List.of(key)) + " is a former authority of this swarm: use a new one"));
+                        "the key " + Progress.text(List.of(key))
+                                + " is a former authority of this swarm: use a new one"));
             }
         }
-        if (!AuthorityPlan.path(keys, Stream.concat(known.stream(), Stream.of(plan)).toList(), signatures).contains(plan)) {
+        if (!AuthorityPlan.path(
+                        keys, Stream.concat(known.stream(), Stream.of(plan)).toList(), signatures)
+                .contains(plan)) {
             throw new ApiException(Problem.of(
-                    ProblemKind.CUT, "the swarm has another plan for these authorities, or has abandoned this successor"));
+                    ProblemKind.CUT,
+                    "the swarm has another plan for these authorities, or has abandoned this successor"));
         }
         return publish(AuthorityEntries.name(plan), plan.encode(), Lifetime.FOREVER);
     }
@@ -155,7 +166,8 @@ public record AuthorityRoutes(Voting voting, Entries entries, PassportAdmission 
     }
 
     private PublishedDocument publish(String name, Bytes value, Lifetime lifetime) throws ApiException {
-        byte[] key = OwnedName.of(List.of(voting.node().writer()), name.getBytes(StandardCharsets.UTF_8)).key();
+        byte[] key = OwnedName.of(List.of(voting.node().writer()), name.getBytes(StandardCharsets.UTF_8))
+                .key();
         var _ = entries.put(key, value.toArray(), Scope.SWARM, lifetime, Condition.NONE);
         return new PublishedDocument(name);
     }

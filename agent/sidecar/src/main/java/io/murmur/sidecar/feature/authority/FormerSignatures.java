@@ -20,6 +20,7 @@ import io.murmur.voting.proof.StartedEpoch;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /** Finds what an agent holds only with the signature of a former authority. Thread-safe. */
 record FormerSignatures(Voting voting, PassportAdmission admission) {
@@ -45,7 +46,7 @@ record FormerSignatures(Voting voting, PassportAdmission admission) {
 
     boolean isCurrent(Credential credential) {
         Authorities authorities = admission.authorities();
-        return authorities.current().equals(authorities.signerOf(credential, SIGNATURES));
+        return Objects.equals(authorities.current(), authorities.signerOf(credential, SIGNATURES));
     }
 
     /** Returns the voter sets and checkpoints, oldest first. An agent that joins later needs all of them. */

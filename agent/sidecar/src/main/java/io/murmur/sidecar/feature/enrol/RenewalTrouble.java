@@ -7,6 +7,7 @@ import io.murmur.sidecar.trust.authority.Credential;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ final class RenewalTrouble {
                 .map(token -> "join token " + Encodings.hex(token.id()) + " expires at " + time(token.untilMillis())
                         + ": replace it with one from `murmur invite`, and run `murmur invite delete "
                         + Encodings.hex(token.id()) + "`");
-        Stream<String> ofPassport = Stream.ofNullable(credential)
+        Stream<String> ofPassport = Optional.ofNullable(credential).stream()
                 .filter(held -> held.delegation() == null)
                 .map(Credential::passport)
                 // One for a month would be a trouble from its first day. It has the alert about a passport's last week.

@@ -10,6 +10,7 @@ import io.murmur.voting.epoch.Passport;
 import io.murmur.voting.epoch.SignatureCheck;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +58,7 @@ record Trust(Authorities authorities, Predicate<Bytes> revoked, SignatureCheck s
     boolean isCurrent(Credential authentic) {
         Delegation delegation = authentic.delegation();
         return authorities.all().size() == 1
-                || (delegation != null && authority().equals(signerOf(delegation)));
+                || (delegation != null && Objects.equals(authority(), signerOf(delegation)));
     }
 
     boolean isSignedByAgent(Application request) {

@@ -25,8 +25,13 @@ public record VotingKernel(DecisionBoard board, Authorities authorities) impleme
         VoteSignatures signatures = new VoteSignatures();
         return local -> {
             Decisions decisions = new Decisions(
-                            local, DecisionSettings.LOCAL, store.owner(), signatures, authorities.current(), store.decisions())
-.trusting(authorities.all())
+                            local,
+                            DecisionSettings.LOCAL,
+                            store.owner(),
+                            signatures,
+                            authorities.current(),
+                            store.decisions())
+                    .trusting(authorities.all())
                     .countersigningWith(new PostQuantumKey(store.owner()));
             Extension extension =
                     config.factory().extension(local, KnownTree.NONE, store.elections(), ValueInterner.NONE, decisions);

@@ -31,8 +31,7 @@ public record AuthorityPlan(List<Bytes> before, List<Bytes> after, Bytes signatu
     private static final int FORMAT = 1;
 
     static AuthorityPlan signed(OwnerKey authority, List<Bytes> before, List<Bytes> after) {
-        return new AuthorityPlan(
-                before, after, authority.sign(new AuthorityPlan(before, after, Bytes.NONE).subject()));
+        return new AuthorityPlan(before, after, authority.sign(new AuthorityPlan(before, after, Bytes.NONE).subject()));
     }
 
     public boolean isSigned(SignatureCheck signatures) {

@@ -40,7 +40,11 @@ public final class AgentCensusHost implements CensusHost {
     private List<Bytes> checked = List.of();
 
     public AgentCensusHost(
-            OwnerKey owner, Authorities authorities, SignatureCheck signatures, DecisionStore store, CensusBoard board) {
+            OwnerKey owner,
+            Authorities authorities,
+            SignatureCheck signatures,
+            DecisionStore store,
+            CensusBoard board) {
         this.owner = owner;
         this.authorities = authorities;
         this.signatures = authorities.asOne(signatures);

@@ -73,7 +73,8 @@ final class ShiftedAgent implements AutoCloseable {
                 command,
                 Map.of(
                         "LD_PRELOAD", FAKETIME.toString(),
-                        "FAKETIME_TIMESTAMP_FILE", folder.resolve(name + ".clock").toString(),
+                        "FAKETIME_TIMESTAMP_FILE",
+                                folder.resolve(name + ".clock").toString(),
                         "FAKETIME_CACHE_DURATION", "1",
                         "FAKETIME_DONT_FAKE_MONOTONIC", "1",
                         "FAKETIME_FORCE_MONOTONIC_FIX", "0",
