@@ -165,14 +165,7 @@ final class Features {
         Entries entries = new Entries(node);
         RequestKeys keys = new RequestKeys(node);
         Counts counts = new Counts(node, entries);
-        Operations operations = Operations.of(
-                node,
-                keyring,
-                source,
-                keyEntries,
-                admission.authorities(),
-                admission.revocations()::get,
-                Preflight::check);
+        Operations operations = operations(node, keyring, source);
 
         Registrations registrations = add(new Registrations(node, catalogue, signals));
         if (node.config().hierarchical()) {
@@ -189,12 +182,7 @@ final class Features {
         add(new TreeTroubles(node));
         add(new SwarmRoutes(node, counts, keys));
         add(new MemberRoutes(node, catalogue));
-        add(DecisionRoutes.of(voting, entries));
-        add(new PostQuantumRoutes(voting, entries, store.owner()));
-        add(new CensusRoutes(voting, store.owner()));
-        add(new AdmissionRoutes(node, entries, admission, id -> IssuerDirectory.delegationOf(node, id)));
-        add(new Enforcement(node, admission));
-        add(new AuthorityRoutes(voting, entries, admission, authorityEntries));
+        startTrust(voting, entries, store);
         LedgerHost ledger = startLedger(node, store, operations, telemetry);
         add(new LedgerRoutes(node, ledger));
         add(EventRoutes.of(node, entries, counts, watches, tags, signals));
@@ -210,6 +198,38 @@ final class Features {
         startHealthChecks(node);
         add(Feature.every(LOAD_REPORT_SECONDS, new LoadReport(node)::publish));
         startVoting(voting, store, telemetry);
+        startEnrolment(node, store, operations);
+
+        if (telemetry != null) {
+            telemetry.observeApplications(registrations, handlers, dns);
+            telemetry.observeFaulty(refusals::faulty);
+        }
+        handlers.start(node, tags.inbox(node), signals);
+        return new Handles(voting, operations, services, registrations, reports.readings(), dns, ledger);
+    }
+
+    private Operations operations(Node node, Keyring keyring, ConfigSource source) {
+        return Operations.of(
+                node,
+                keyring,
+                source,
+                keyEntries,
+                admission.authorities(),
+                admission.revocations()::get,
+                Preflight::check);
+    }
+
+    private void startTrust(Voting voting, Entries entries, Store store) {
+        Node node = voting.node();
+        add(DecisionRoutes.of(voting, entries));
+        add(new PostQuantumRoutes(voting, entries, store.owner()));
+        add(new CensusRoutes(voting, store.owner()));
+        add(new AdmissionRoutes(node, entries, admission, id -> IssuerDirectory.delegationOf(node, id)));
+        add(new Enforcement(node, admission));
+        add(new AuthorityRoutes(voting, entries, admission, authorityEntries));
+    }
+
+    private void startEnrolment(Node node, Store store, Operations operations) {
         add(new IdentityRoutes(node, store.owner()));
         add(issuerEntries.start(node));
         add(Enrolment.of(
@@ -219,13 +239,6 @@ final class Features {
                 admission.revocations(),
                 issuerEntries,
                 new Enrolment.Keys(operations.keys()::ring, operations.keys()::receive)));
-
-        if (telemetry != null) {
-            telemetry.observeApplications(registrations, handlers, dns);
-            telemetry.observeFaulty(refusals::faulty);
-        }
-        handlers.start(node, tags.inbox(node), signals);
-        return new Handles(voting, operations, services, registrations, reports.readings(), dns, ledger);
     }
 
     private void startHealthChecks(Node node) {

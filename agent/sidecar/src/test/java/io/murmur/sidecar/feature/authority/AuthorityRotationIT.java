@@ -33,6 +33,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,12 +68,11 @@ class AuthorityRotationIT {
 
     private void replaceUnderWrites(int size, String tree) throws Exception {
         try (SecureSwarm swarm = new SecureSwarm(folder, tree)) {
-            for (int agent = 0; agent < size - 2; agent++) {
-                swarm.enrol("agent-" + agent);
-            }
+            swarm.enrol(IntStream.range(0, size - 2).mapToObj(agent -> "agent-" + agent).toArray(String[]::new));
             swarm.issue("direct");
             Eventually.until(() -> new TreeCheck(swarm.honest()).isSettled());
-            Sidecar revoked = swarm.enrol("revoked");
+            swarm.enrol("revoked");
+            Sidecar revoked = swarm.agent("revoked");
             String question = appointVotersAndAsk(swarm);
             swarm.revoke();
 

@@ -121,12 +121,13 @@ final class SecureSwarm implements AutoCloseable {
         Files.setPosixFilePermissions(token, PosixFilePermissions.fromString("rw-------"));
     }
 
-    /** Enrols an agent with a new token. */
-    Sidecar enrol(String name) throws Exception {
-        invite(name);
-        Sidecar agent = start(name, "joinTokenFile: '%s'".formatted(file(name + ".token")));
-        Eventually.until(() -> isAdmitted(name));
-        return agent;
+    /** Enrols agents, each with a new token. */
+    void enrol(String... names) throws Exception {
+        for (String name : names) {
+            invite(name);
+            start(name, "joinTokenFile: '%s'".formatted(file(name + ".token")));
+        }
+        Eventually.until(() -> Stream.of(names).allMatch(this::isAdmitted));
     }
 
     /** Starts an agent with a passport from the authority itself. */
