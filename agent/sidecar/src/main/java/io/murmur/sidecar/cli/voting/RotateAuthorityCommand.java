@@ -22,6 +22,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +76,8 @@ final class RotateAuthorityCommand extends ApiCommand {
 
     @Option(
             names = "--force",
-            description = "Go on when a step times out. This cuts off the agents that have not confirmed it.")
+            description = "Go on when a step times out. This cuts off the agents that have not confirmed it,"
+ + " which must be fewer than half of the live ones.")
     private boolean force;
 
     @Mixin
@@ -105,7 +107,7 @@ final class RotateAuthorityCommand extends ApiCommand {
         carryOver(former, successor);
         if (!keepOld) {
             order(successor, List.of(next));
-            await(() -> obstacle(set -> set.authorities().contains(id(former)) ? "trusting the old key" : ""));
+            await(_ -> true, () -> obstacle(set -> set.authorities().contains(id(former)) ? "trusting the old key" : ""));
         }
         show(client().get("/v1/authority"), AuthorityDocument.class, (_, out) -> conclude(former, out));
         return 0;
@@ -163,14 +165,16 @@ final class RotateAuthorityCommand extends ApiCommand {
 
     /** Nothing may carry the new signature until every agent accepts it. */
     private void awaitTrust(Bytes next) throws IOException, InterruptedException {
-        await(() -> obstacle(set -> set.authorities().contains(id(next)) ? "" : "without the new key"));
+        Predicate<AuthoritySetDocument> trusts = set -> set.authorities().contains(id(next));
+        await(trusts, () -> obstacle(set -> trusts.test(set) ? "" : "without the new key"));
         say("the agents trust the new authority " + id(next));
     }
 
     private void carryOver(Bytes former, Authority successor) throws IOException, InterruptedException {
         CarryOver carry = new CarryOver(client(), former, successor, votersFile(), this::say);
         String next = id(successor.publicKey());
-        await(() -> {
+        Predicate<AuthoritySetDocument> survives = set -> set.authorities().indexOf(next) == 0 && !set.pending().contains("passport");
+        await(survives, () -> {
             if (carry.run()) {
                 return "the new signatures are on their way";
             }
@@ -185,20 +189,35 @@ final class RotateAuthorityCommand extends ApiCommand {
         });
     }
 
-    private void await(Patience.Attempt attempt) throws IOException, InterruptedException {
-        if (force) {
-            String obstacle = patience.obstacleAfterWaiting(this, attempt);
-            if (!obstacle.isEmpty()) {
-                warn("going on despite: " + Display.line(obstacle));
-            }
-        } else {
+    /** @param survives whether agents stay members if the command goes on now */
+    private void await(Predicate<AuthoritySetDocument> survives, Patience.Attempt attempt)
+            throws IOException, InterruptedException {
+        if (!force) {
             patience.await(this, AGAIN, attempt);
+            return;
         }
+        String obstacle = patience.obstacleAfterWaiting(this, attempt);
+        if (obstacle.isEmpty()) {
+            return;
+        }
+        // Too short a timeout, or a missing issuer, must not end the swarm.
+        int lead = swarm().sets().stream()
+                .mapToInt(set -> survives.test(set) ? set.agents() : -set.agents())
+                .sum();
+        if (lead <= 0) {
+            throw new Failure(
+                    Failure.NEGATIVE, "not even --force cuts off half of the live agents or more: " + obstacle);
+        }
+        warn("going on despite: " + Display.line(obstacle));
+    }
+
+    private AuthorityDocument swarm() {
+        return Json.read(client().get("/v1/authority"), AuthorityDocument.class);
     }
 
     /** Returns the live agents that lag behind, as {@code lag} describes them, or that the count is partial. */
     private String obstacle(Function<AuthoritySetDocument, String> lag) {
-        AuthorityDocument swarm = Json.read(client().get("/v1/authority"), AuthorityDocument.class);
+        AuthorityDocument swarm = swarm();
         Stream<String> lagging = swarm.sets().stream()
                 .filter(set -> !lag.apply(set).isEmpty())
                 .map(set -> set.example()

@@ -95,7 +95,7 @@ public final class OwnPassport {
         successorMillis = direct && spare != null ? spare.passport().untilMillis() : 0;
         if (valid) {
             accept(credential, file.path() + " is valid now");
-        } else if (direct && spare != null && error == Passport.ValidationError.EXPIRED) {
+        } else if (direct && spare != null && nowMillis >= passport.untilMillis()) {
             accept(spare, "a passport from an issuer has taken over");
         } else {
             Stream.concat(Stream.ofNullable(file.credentialOf(self)), others.stream())

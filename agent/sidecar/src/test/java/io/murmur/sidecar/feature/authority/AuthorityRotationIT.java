@@ -226,7 +226,7 @@ class AuthorityRotationIT {
                 "rotate",
                 "--former=" + swarm.file("authority.pub"),
                 "--new=" + swarm.file("next/authority.key"),
-                "--timeout=5s"
+                "--timeout=2s"
             };
             assertTrue(swarm.at("ada", rotate).err().contains("still the current one"));
 
@@ -243,11 +243,9 @@ class AuthorityRotationIT {
             assertEquals(1, held.code());
             assertTrue(held.err().contains("stuck without the new key"), held.err());
 
-            swarm.at(
-                            "ada",
-                            Stream.concat(Stream.of(rotate), Stream.of("--force"))
-                                    .toArray(String[]::new))
-                    .assertSuccess();
+            // The command refuses to retire the old key until both other agents have renewed.
+            String[] forced = Stream.concat(Stream.of(rotate), Stream.of("--force")).toArray(String[]::new);
+            Eventually.until(() -> swarm.at("ada", forced).code() == 0);
             Node ada = swarm.agent("ada").node();
             Eventually.until(() -> ada.channel().peers().join().stream()
                     .map(Credentials::id)
@@ -263,6 +261,7 @@ class AuthorityRotationIT {
         try (SecureSwarm swarm = new SecureSwarm(folder, "{}")) {
             swarm.enrol("revoked");
             swarm.revoke();
+            swarm.stop("revoked");
             swarm.stop("issuer");
             CommandResult.of("ca", "init", "--out=" + swarm.file("next")).assertSuccess();
             Files.write(swarm.file("issuer", "pub"), Files.readAllBytes(swarm.file("next/authority.pub")));

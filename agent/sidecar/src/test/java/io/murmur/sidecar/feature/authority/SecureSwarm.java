@@ -47,6 +47,8 @@ final class SecureSwarm implements AutoCloseable {
     /** The names of the members that any agent declared dead. */
     final Set<String> dead = ConcurrentHashMap.newKeySet();
 
+    private String revokedId = "none";
+
     private record FileSource(Config config, KeyFile file) implements ConfigSource {
         @Override
         public Keyring keyring(Config named) throws IOException {
@@ -194,8 +196,8 @@ final class SecureSwarm implements AutoCloseable {
 
     /** Revokes the agent named {@code revoked}, which keeps running. */
     void revoke() {
-        String id = Encodings.hex(agent("revoked").node().self().id());
-        Eventually.until(() -> at("issuer", "revoke", "--member=" + id, "--key=" + file("authority.key"))
+        revokedId = Encodings.hex(agent("revoked").node().self().id());
+        Eventually.until(() -> at("issuer", "revoke", "--member=" + revokedId, "--key=" + file("authority.key"))
                         .code()
                 == 0);
         Eventually.until(() ->
@@ -203,10 +205,9 @@ final class SecureSwarm implements AutoCloseable {
     }
 
     boolean knowsRevocation(String name) {
-        String id = Encodings.hex(agent("revoked").node().self().id());
         String api =
                 "127.0.0.1:" + Objects.requireNonNull(agent(name).api()).bound().getPort();
-        return new Client(api, "", "").get("/v1/revocations").contains(id);
+        return new Client(api, "", "").get("/v1/revocations").contains(revokedId);
     }
 
     @Override
