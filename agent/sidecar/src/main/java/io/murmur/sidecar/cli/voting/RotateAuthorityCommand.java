@@ -77,7 +77,7 @@ final class RotateAuthorityCommand extends ApiCommand {
     @Option(
             names = "--force",
             description = "Go on when a step times out. This cuts off the agents that have not confirmed it,"
- + " which must be fewer than half of the live ones.")
+                    + " which must be fewer than half of the live ones.")
     private boolean force;
 
     @Mixin
@@ -107,7 +107,9 @@ final class RotateAuthorityCommand extends ApiCommand {
         carryOver(former, successor);
         if (!keepOld) {
             order(successor, List.of(next));
-            await(_ -> true, () -> obstacle(set -> set.authorities().contains(id(former)) ? "trusting the old key" : ""));
+            await(
+                    _ -> true,
+                    () -> obstacle(set -> set.authorities().contains(id(former)) ? "trusting the old key" : ""));
         }
         show(client().get("/v1/authority"), AuthorityDocument.class, (_, out) -> conclude(former, out));
         return 0;
@@ -173,7 +175,8 @@ final class RotateAuthorityCommand extends ApiCommand {
     private void carryOver(Bytes former, Authority successor) throws IOException, InterruptedException {
         CarryOver carry = new CarryOver(client(), former, successor, votersFile(), this::say);
         String next = id(successor.publicKey());
-        Predicate<AuthoritySetDocument> survives = set -> set.authorities().indexOf(next) == 0 && !set.pending().contains("passport");
+        Predicate<AuthoritySetDocument> survives =
+                set -> set.authorities().indexOf(next) == 0 && !set.pending().contains("passport");
         await(survives, () -> {
             if (carry.run()) {
                 return "the new signatures are on their way";

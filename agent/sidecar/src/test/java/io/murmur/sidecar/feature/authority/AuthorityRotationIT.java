@@ -68,7 +68,9 @@ class AuthorityRotationIT {
 
     private void replaceUnderWrites(int size, String tree) throws Exception {
         try (SecureSwarm swarm = new SecureSwarm(folder, tree)) {
-            swarm.enrol(IntStream.range(0, size - 2).mapToObj(agent -> "agent-" + agent).toArray(String[]::new));
+            swarm.enrol(IntStream.range(0, size - 2)
+                    .mapToObj(agent -> "agent-" + agent)
+                    .toArray(String[]::new));
             swarm.issue("direct");
             Eventually.until(() -> new TreeCheck(swarm.honest()).isSettled());
             swarm.enrol("revoked");
@@ -244,7 +246,8 @@ class AuthorityRotationIT {
             assertTrue(held.err().contains("stuck without the new key"), held.err());
 
             // The command refuses to retire the old key until both other agents have renewed.
-            String[] forced = Stream.concat(Stream.of(rotate), Stream.of("--force")).toArray(String[]::new);
+            String[] forced =
+                    Stream.concat(Stream.of(rotate), Stream.of("--force")).toArray(String[]::new);
             Eventually.until(() -> swarm.at("ada", forced).code() == 0);
             Node ada = swarm.agent("ada").node();
             Eventually.until(() -> ada.channel().peers().join().stream()
