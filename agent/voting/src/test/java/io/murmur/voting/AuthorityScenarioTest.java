@@ -76,14 +76,17 @@ class AuthorityScenarioTest {
     @Test
     void aVoterSetThatARetiredAuthoritySignedNeverStarts() {
         DecidingSwarm swarm = new DecidingSwarm(6, 4, 2);
-        IntStream.range(2, 4).forEach(swarm.swarm()::crash);
+        swarm.trustAll(OLD, NEW);
+        IntStream.range(1, 4).forEach(swarm.swarm()::crash);
         swarm.found(IntStream.range(1, 6));
-        swarm.run(0.5);
-        swarm.trustAll(NEW, OLD);
-        swarm.carryEpochs(0);
-        swarm.run(3);
+        // every voter learns of the set, but never a quorum at once
+        for (int voter = 1; voter < 4; voter++) {
+            swarm.restart(voter);
+            swarm.run(5);
+            swarm.swarm().crash(voter);
+        }
         swarm.trustAll(NEW);
-        IntStream.range(2, 4).forEach(voter -> swarm.swarm().resume(voter, 1, 0));
+        IntStream.range(1, 4).forEach(swarm::restart);
         Hash question = swarm.ask(0, "roll out v2", 600);
         swarm.run(10);
         swarm.answer(question, ACCEPT, 0, 1, 2, 3);
