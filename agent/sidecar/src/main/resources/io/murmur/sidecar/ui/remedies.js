@@ -14,6 +14,7 @@ export const REMEDIES = {
   passport: ['Have the authority issue a new passport, and replace the old file with it.', ['health']],
   enrolment: ['Give the agent a valid join token, and check that an issuer is running and reachable.', ['health']],
   delegation: ['Renew the delegation with the key of the authority.', ['health']],
+  authority: ['Make the file in security.authority valid and writable.', ['health']],
   renewal: ['Replace the join token or the passport before it expires.', ['health']],
   tokens: ['Fix the tokens file. The agent reloads it automatically.', ['health']],
   certificate: ['Renew the certificate or fix its files. The agent reloads them automatically.', ['health']],

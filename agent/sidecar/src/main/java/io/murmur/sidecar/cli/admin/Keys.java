@@ -5,7 +5,6 @@ import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.trust.security.KeyFile;
 import io.murmur.sidecar.trust.security.Keyring;
-import io.murmur.sidecar.trust.security.SecretFile;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.nio.file.FileAlreadyExistsException;
@@ -87,18 +86,10 @@ public final class Keys {
 
     private static List<String> lines(Path file) throws IOException {
         try {
-            checkPermissions(file);
+            InputFile.requirePrivate(file);
             return new KeyFile(file).read();
         } catch (IOException e) {
             throw new IOException("cannot read the keys in " + file + ": " + InputFile.reason(e), e);
-        }
-    }
-
-    /** Rejects a key file whose permissions are too open. */
-    public static void checkPermissions(Path file) throws IOException {
-        String problem = SecretFile.permissionError(file);
-        if (!problem.isEmpty()) {
-            throw new Failure(Failure.MISUSE, "the key file " + problem);
         }
     }
 

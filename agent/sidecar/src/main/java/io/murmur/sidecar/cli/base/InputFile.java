@@ -4,6 +4,7 @@ import io.murmur.config.text.EncodingException;
 import io.murmur.config.text.TextFile;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.JsonException;
+import io.murmur.sidecar.trust.security.SecretFile;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -53,6 +54,14 @@ public record InputFile(String name) {
             case FileSystemException e when e.getReason() != null -> String.valueOf(e.getReason());
             default -> String.valueOf(cause.getMessage());
         };
+    }
+
+    /** Rejects a key file whose permissions are too open. */
+    public static void requirePrivate(Path file) throws IOException {
+        String problem = SecretFile.permissionError(file);
+        if (!problem.isEmpty()) {
+            throw new Failure(Failure.MISUSE, "the key file " + problem);
+        }
     }
 
     @Override

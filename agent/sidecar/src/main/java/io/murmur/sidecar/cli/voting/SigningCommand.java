@@ -1,7 +1,7 @@
 package io.murmur.sidecar.cli.voting;
 
-import io.murmur.sidecar.cli.admin.Keys;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.trust.authority.Authority;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.security.OwnerKey;
@@ -57,7 +57,7 @@ public abstract class SigningCommand implements Callable<Integer> {
                     Failure.MISUSE,
                     "there is no key " + file + ": specify it with --key, or create one with: murmur ca init");
         }
-        Keys.checkPermissions(file);
+        InputFile.requirePrivate(file);
         return SwarmFile.AUTHORITY_KEY.read(file);
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.InputFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ class KeysTest {
     @ValueSource(strings = {"rw-r--r--", "rw--w----", "rw-----w-", "rw-rw-rw-", "rw------x"})
     void rejectsAKeyFileOpenToOthersAndSuggestsChmod(String permissions) throws IOException {
         Path file = file("it's swarm.key", permissions);
-        Failure failure = assertThrows(Failure.class, () -> Keys.checkPermissions(file));
+        Failure failure = assertThrows(Failure.class, () -> InputFile.requirePrivate(file));
         assertEquals(Failure.MISUSE, failure.code());
         String message = String.valueOf(failure.getMessage());
         assertTrue(message.endsWith("chmod 600 '" + directory + "/it'\\''s swarm.key'"), message);
@@ -48,7 +49,7 @@ class KeysTest {
     @ValueSource(strings = {"rw-------", "r--------", "r--r-----", "rwxr-x---"})
     void acceptsAKeyFileReadableByOwnerAndGroup(String permissions) throws IOException {
         Path file = file("swarm.key", permissions);
-        assertDoesNotThrow(() -> Keys.checkPermissions(file));
+        assertDoesNotThrow(() -> InputFile.requirePrivate(file));
     }
 
     @Test
