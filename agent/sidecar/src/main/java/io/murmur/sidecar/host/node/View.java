@@ -89,8 +89,8 @@ public record View(
 
     /** Returns the part that is persisted for the next run. */
     SavedState savedState() {
-        // members that leave at the same time may be restarting too, and the group needs them to elect a leader
-        boolean keepsPeers = tree != null && lifecycle.leaving();
+        // members that leave at the same time may be restarting too, and the seeds may be gone
+        boolean keepsPeers = lifecycle.leaving();
         return new SavedState(stateToSave(), home, roster, contacts(), keepsPeers, dead, lastVersion, history);
     }
 

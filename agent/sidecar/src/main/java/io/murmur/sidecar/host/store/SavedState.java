@@ -14,7 +14,7 @@ import java.util.List;
  * @param home the entries of scope {@code agent}, which are not replicated
  * @param roster the members that it knows
  * @param contacts the addresses of a few agents of other groups, in a tree
- * @param keepsPeers whether the saved addresses stay as they are
+ * @param keepsPeers whether no saved address is dropped
  * @param dead the dead members that it still waits for
  * @param lastVersion the highest version that it has issued or seen
  * @param history the periods in which other agents had its entries

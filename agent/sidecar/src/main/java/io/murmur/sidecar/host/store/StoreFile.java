@@ -173,9 +173,7 @@ final class StoreFile {
         if (held.roster() != roster || !held.contacts().equals(contacts)) {
             roster = held.roster();
             contacts = held.contacts();
-            if (!held.keepsPeers()) {
-                write(held.roster(), self);
-            }
+            write(held.roster(), self, held.keepsPeers());
             write(DepartureCodec.bytes(held.dead()), dead);
         }
     }
@@ -254,7 +252,7 @@ final class StoreFile {
     /**
      * Writes the addresses of live peers and contacts. Without a live peer, the saved ones stay, except for members that have left.
      */
-    private void write(Roster known, long self) {
+    private void write(Roster known, long self, boolean keepsPeers) {
         Set<Address> live = new LinkedHashSet<>();
         known.any(member -> {
             if (member.status().live() && member.id() != self) {
@@ -265,7 +263,9 @@ final class StoreFile {
         if (!live.isEmpty()) {
             live.addAll(contacts);
         }
-        if (!live.isEmpty() && !live.equals(savedPeers)) {
+        if (keepsPeers) {
+            live.forEach(address -> peers.putIfAbsent(AddressCodec.bytes(address), new byte[0]));
+        } else if (!live.isEmpty() && !live.equals(savedPeers)) {
             savedPeers = live;
             Set<Address> gone = new HashSet<>(peers());
             gone.removeAll(live);

@@ -299,9 +299,9 @@ class DiskStoreTest {
     }
 
     @Test
-    void anAgentThatIsLeavingATreeRemembersPeersThatLeaveWithIt() throws StoreException {
+    void anAgentThatIsLeavingRemembersPeersThatLeaveWithIt() throws StoreException {
         Member peer = new Member(5, new Address(0, 0xFFFF_7F00_0001L, 7_946), 0, Status.ALIVE, "ben");
-        assertEquals(List.of(peer.address()), savePeers(peer, false));
+        assertEquals(List.of(peer.address()), savePeers(peer, true));
         assertEquals(List.of(peer.address()), savePeers(peer.with(Status.LEFT), true));
         assertEquals(List.of(), savePeers(peer.with(Status.LEFT), false));
     }
