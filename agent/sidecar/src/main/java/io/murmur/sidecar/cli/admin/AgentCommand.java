@@ -249,12 +249,17 @@ public final class AgentCommand implements Callable<Integer> {
                 LedgerJar.load(); // a pipe can be read only once
             }
         }
+        Config config = configuration(files, options);
+        if (config.ledger().enabled()) {
+            LedgerJar.require();
+        }
+        return config;
+    }
+
+    /** Returns the configuration that an agent would start with. Throws a {@link Failure} if it is invalid. */
+    public static Config configuration(List<Path> files, Map<String, Setting> options) {
         try {
-            Config config = read(files, options);
-            if (config.ledger().enabled()) {
-                LedgerJar.require();
-            }
-            return config;
+            return read(files, options);
         } catch (ConfigException e) {
             throw invalid(e);
         }

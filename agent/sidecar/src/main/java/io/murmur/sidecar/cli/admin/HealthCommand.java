@@ -20,7 +20,8 @@ public final class HealthCommand extends ApiCommand {
     }
 
     private static void print(HealthDocument health, PrintWriter out) {
-        out.println(health.lifecycle() + ", " + health.members() + " members, " + health.entries() + " entries");
+        String state = health.lifecycle().equals("ready") && !health.ready() ? "not ready" : health.lifecycle();
+        out.println(state + ", " + health.members() + " members, " + health.entries() + " entries");
         if (health.progress() != null) {
             out.println(health.progress());
         }

@@ -77,7 +77,9 @@ public final class Patience {
             if (Stream.of("busy", "not-running", "joining", "not-admitted").anyMatch(e::is)) {
                 return String.valueOf(e.getMessage());
             }
-            throw e;
+            throw e.code() == Failure.UNREACHABLE
+                    ? new Failure(e.code(), e.getMessage() + ". The change is unfinished: run this command again")
+                    : e;
         }
     }
 }

@@ -9,6 +9,7 @@ import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.security.KeyFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -28,6 +29,7 @@ record Home(Path config, Path data, Path authorityKey) {
     private static final String HEADER =
             "# Written by `murmur init` or `murmur join`. `murmur agent --print-config` lists all settings.\n";
 
+    private static final String DRAFT = ".murmur-setup-";
     private static final String SWARM_KEY = "swarm.key";
     private static final String AUTHORITY = "authority.pub";
     private static final String PASSPORT = "agent.passport";
@@ -90,7 +92,13 @@ record Home(Path config, Path data, Path authorityKey) {
             settings.put(
                     "security.delegation", data.resolve(DelegationFile.NAME).toString());
         }
-        Path draft = Files.createTempDirectory(Files.createDirectories(data.getParent()), ".data");
+        Path parent = Files.createDirectories(data.getParent());
+        try (DirectoryStream<Path> interrupted = Files.newDirectoryStream(parent, DRAFT + "*")) {
+            for (Path left : interrupted) {
+                delete(left);
+            }
+        }
+        Path draft = Files.createTempDirectory(parent, DRAFT);
         try {
             write(membership, draft);
             Files.createDirectories(config.getParent());

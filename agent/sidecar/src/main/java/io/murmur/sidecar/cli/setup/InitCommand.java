@@ -118,7 +118,7 @@ public final class InitCommand extends SetupCommand {
                 + ", and keep a backup");
         say("on each other machine, within a day, run:");
         out().println("murmur join " + swarm.token().text());
-        start(home, voters == 0 ? null : new FirstVoters(config, voters, keyFile, this::say));
+        start(home, List.of(), voters == 0 ? null : new FirstVoters(config, voters, keyFile, this::say));
     }
 
     private void writeSecret(Path directory) throws IOException, InterruptedException {

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -39,12 +40,15 @@ import picocli.CommandLine.Parameters;
 public final class JoinCommand extends SetupCommand {
     private static final String VARIABLE = "MURMUR_JOIN_TOKEN";
 
+    /** What people copy along with a token: the command before it, and quotes. */
+    private static final Pattern PASTED = Pattern.compile("\\A.*murmur\\s+join\\s|[\"'`\\p{Pi}\\p{Pf}]");
+
     @Parameters(
             paramLabel = "TOKEN",
-            arity = "0..1",
+            arity = "0..*",
             description = "The join token (default: the one in " + VARIABLE
                     + "). Other users can read arguments while the command waits.")
-    private @Nullable String argument;
+    private List<String> words = new ArrayList<>();
 
     @Option(
             names = "--token-file",
@@ -80,11 +84,12 @@ public final class JoinCommand extends SetupCommand {
                     "specify the TOKEN that `murmur init` or `murmur invite` printed, --token-file or " + VARIABLE);
         }
         if (home.hasAgent()) {
-            checkExisting(home);
+            checkExisting(home, !seeds.isEmpty());
         }
         if (!text.isBlank()) {
             IssuerToken issuer = IssuerToken.isArmoured(text) ? IssuerToken.parse(text) : null;
-            JoinToken token = issuer == null ? JoinToken.parse(text) : issuer.token();
+            JoinToken token =
+                    issuer == null ? JoinToken.parse(PASTED.matcher(text).replaceAll("")) : issuer.token();
             if (!home.hasAgent()) {
                 setUp(home, token, issuer);
             } else if (again) {
@@ -94,17 +99,19 @@ public final class JoinCommand extends SetupCommand {
                         Failure.NEGATIVE,
                         "the token is from another swarm than the agent in " + home.data()
                                 + ", which is left unchanged: choose another --dir, or add --again if its authority was replaced");
+            } else {
+                say("the agent is a member already, so the token is not used; --again enrols it again");
             }
         }
-        start(home, null);
+        start(home, seeds(), null);
     }
 
     private String text() {
-        if (argument != null && file != null) {
+        if (!words.isEmpty() && file != null) {
             throw new Failure(Failure.MISUSE, "specify either TOKEN or --token-file");
         }
-        return argument != null
-                ? argument
+        return !words.isEmpty()
+                ? String.join(" ", words)
                 : file != null ? new InputFile(file).text() : System.getenv().getOrDefault(VARIABLE, "");
     }
 
@@ -162,7 +169,7 @@ public final class JoinCommand extends SetupCommand {
     private Grant enrol(JoinToken token, OwnerKey identity, String name) throws IOException {
         Duration patience = duration("--timeout", timeout);
         try {
-            return Joining.enrol(token, identity, name, seeds(), patience, patience.isZero() ? this::say : _ -> {});
+            return Joining.enrol(token, identity, name, seeds(), patience, this::say);
         } catch (JoinException e) {
             int code = switch (e.reason()) {
                 case MALFORMED -> Failure.MISUSE;

@@ -25,6 +25,8 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -253,9 +255,9 @@ abstract class SetupCommand implements Callable<Integer> {
     }
 
     /** Warns of options that cannot apply to an agent that is set up already. The others apply to this start. */
-    void checkExisting(Home home) throws IOException {
+    void checkExisting(Home home, boolean hasSeeds) throws IOException {
         boolean lacksLedger = ledger && !Files.readString(home.config()).contains("\nledger:");
-        if (lacksLedger || (isService() && !options().isEmpty())) {
+        if (lacksLedger || (isService() && (hasSeeds || !options().isEmpty()))) {
             say("the agent is set up already, so " + (lacksLedger ? "--ledger has" : "the options have")
                     + " no effect: edit " + home.config());
         }
@@ -269,9 +271,10 @@ abstract class SetupCommand implements Callable<Integer> {
     /**
      * Starts the service and returns, or runs the agent.
      *
+     * @param seeds further seeds for this start
      * @param meanwhile runs beside the agent; null for nothing
      */
-    void start(Home home, @Nullable Runnable meanwhile) throws IOException, InterruptedException {
+    void start(Home home, List<HostPort> seeds, @Nullable Runnable meanwhile) throws IOException, InterruptedException {
         if (noStart) {
             return;
         }
@@ -284,6 +287,13 @@ abstract class SetupCommand implements Callable<Integer> {
         }
         List<Path> files = further == null ? List.of(home.config()) : List.of(home.config(), further);
         Map<String, Setting> options = startOptions(home);
+        if (!seeds.isEmpty()) {
+            Stream<HostPort> all =
+                    Stream.concat(AgentCommand.configuration(files, options).agent().join().stream(), seeds.stream());
+            options.put(
+                    "agent.join",
+                    new Setting("--join", all.distinct().map(HostPort::toString).collect(Collectors.joining(","))));
+        }
         List<String> words = new ArrayList<>(List.of("agent"));
         files.forEach(file -> words.add("--config=" + file));
         options.values().forEach(option -> words.add(option.source() + "=" + option.text()));

@@ -21,6 +21,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the members about which the authority signs something. */
@@ -43,21 +44,22 @@ final class Members {
         MembersDocument found = new MemberPages(client, "&" + field + "=" + Client.escaped(member), Duration.ZERO)
                 .readAll(NAMESAKES_MAX);
         coverage.accept(found.coverage());
-        List<String> ids = found.members().stream()
+        List<MemberDocument> namesakes = found.members().stream()
                 .filter(each -> given.isPresent()
                         ? each.id().equalsIgnoreCase(member)
                         : each.name().equals(member))
-                .map(MemberDocument::id)
                 .toList();
-        if (ids.size() != 1) {
+        if (namesakes.size() != 1) {
             throw new Failure(
                     Failure.NEGATIVE,
-                    ids.isEmpty()
+                    namesakes.isEmpty()
                             ? "no member has the " + field + " " + member + "; see `murmur members`" + hint
                             : "several members have the name " + member + "; specify one by id: "
-                                    + String.join(", ", ids));
+                                    + namesakes.stream()
+                                            .map(each -> each.id() + " (" + each.status() + ", " + each.address() + ")")
+                                            .collect(Collectors.joining(", ")));
         }
-        return HexFormat.fromHexDigitsToLong(ids.getFirst());
+        return HexFormat.fromHexDigitsToLong(namesakes.getFirst().id());
     }
 
     /** Returns the id of a member that gains a right: given by id, by name, or as {@code self}. */

@@ -5,10 +5,12 @@ import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.MemberPages;
 import io.murmur.sidecar.cli.base.Patience;
 import io.murmur.sidecar.feature.authority.AuthorityDocuments.AuthorityDocument;
 import io.murmur.sidecar.feature.authority.AuthorityDocuments.AuthoritySetDocument;
 import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuerDocument;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
 import io.murmur.sidecar.trust.authority.Authority;
 import io.murmur.sidecar.trust.authority.AuthorityPlan;
 import io.murmur.sidecar.trust.authority.SwarmFile;
@@ -18,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -45,6 +48,7 @@ import picocli.CommandLine.Option;
             "  murmur ca rotate --former old/authority.pub --new authority.key"
         })
 final class RotateAuthorityCommand extends ApiCommand {
+    private static final int DEAD_MAX = 20;
     private static final String AGAIN = "The swarm keeps working; see `murmur health` at these agents, and run this"
             + " command again. With --force it goes on without them";
 
@@ -245,7 +249,15 @@ final class RotateAuthorityCommand extends ApiCommand {
                 keepOld
                         ? "the old key " + id(former) + " is still trusted. To retire it, repeat without --keep-old"
                         : "the old key " + id(former)
-                                + " is retired. An agent that was off needs a new token or passport");
+                                + " is retired. An agent that was off needs `murmur join --again`, or a new passport");
+        MembersDocument dead = new MemberPages(client(), "&status=dead", Duration.ZERO).readAll(DEAD_MAX);
+        if (!dead.members().isEmpty()) {
+            out.println("dead agents that may have missed it: "
+                    + dead.members().stream()
+                            .limit(DEAD_MAX)
+                            .map(each -> Display.line(each.name()))
+                            .collect(Collectors.joining(", ")));
+        }
         out.println("join tokens have ended: create new ones with `murmur invite`. Sign rolls and attestations again");
         out.println("keep the old public key to verify earlier certificates");
         if (Files.exists(votersFile())) {

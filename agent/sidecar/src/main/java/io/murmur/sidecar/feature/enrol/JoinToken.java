@@ -159,7 +159,8 @@ public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<
     static JoinToken configured(Config.Security security) throws IOException {
         String file = security.joinTokenFile();
         if (file.isEmpty() && security.joinToken().isEmpty()) {
-            throw new IOException("the agent has neither a join token nor a valid delegation");
+            throw new IOException(
+                    "the agent has neither a join token nor a valid delegation: stop it and run `murmur join --again TOKEN`, or set security.joinTokenFile");
         }
         try {
             return parse(file.isEmpty() ? security.joinToken() : read(Path.of(file)));

@@ -142,10 +142,13 @@ public final class Joining {
             } while (!round.isEmpty());
             JoinException failure = failure();
             boolean refusedByAll = !timeout.isZero() && !silence && failure.reason() != Reason.UNAVAILABLE;
-            if (elapsed().compareTo(PATIENCE) >= 0 && (refusedByAll || failure.reason() == Reason.EXPIRED)) {
+            boolean endsSoon = refusedByAll || failure.reason() == Reason.EXPIRED;
+            if (endsSoon && elapsed().compareTo(PATIENCE) >= 0) {
                 throw failure;
             }
-            if (waitMillis > WAIT_MILLIS_MIN && reported.add(failure.reason().name())) {
+            if (!endsSoon
+                    && waitMillis > WAIT_MILLIS_MIN
+                    && reported.add(failure.reason().name())) {
                 progress.accept("still trying: " + failure.getMessage());
             }
         }
@@ -257,7 +260,10 @@ public final class Joining {
         switch (response) {
             case null -> {}
             case JoinResponse.Unknown _ ->
-                note(Reason.OTHER_SWARM, "the join token is of another swarm: " + issuer + " does not know it");
+                note(
+                        Reason.OTHER_SWARM,
+                        "the join token is of another swarm, or of an authority that was replaced: " + issuer
+                                + " does not know it. Create another with `murmur invite`");
             case JoinResponse.Referral referral -> {
                 note(
                         Reason.UNAVAILABLE,
@@ -327,7 +333,7 @@ public final class Joining {
                 Reason.NO_RESPONSE,
                 "no response from " + asked + ": "
                         + (resolved
-                                ? "an issuer with security.deliverKey must run there, and be reachable over UDP"
+                                ? "an issuer with security.deliverKey must run there, and be reachable over UDP. If it is gone, name another with --join, or create a new token"
                                 : "the name does not resolve"));
     }
 

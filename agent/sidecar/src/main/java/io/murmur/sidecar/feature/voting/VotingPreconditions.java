@@ -34,7 +34,9 @@ public record VotingPreconditions(Node node) {
     public static void requireSigned(List<Bytes> authorities, Predicate<Bytes> isSignedBy) throws ApiException {
         if (authorities.stream().noneMatch(isSignedBy)) {
             throw new ApiException(
-                    Problem.of(ProblemKind.FORGED, "its signature does not match this agent's security.authority"));
+                    Problem.of(
+                            ProblemKind.FORGED,
+                            "its signature does not match this agent's security.authority; use the key of the current authority"));
         }
     }
 

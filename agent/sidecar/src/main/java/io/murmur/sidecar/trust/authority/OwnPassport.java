@@ -91,7 +91,7 @@ public final class OwnPassport {
                 .filter(other -> covers(other.passport(), nowMillis))
                 .findFirst()
                 .orElse(null);
-        requests = enrols || !others.isEmpty() || (!direct && file.credentialOf(self) != null);
+        requests = enrols || !others.isEmpty() || !direct;
         successorMillis = direct && spare != null ? spare.passport().untilMillis() : 0;
         if (valid) {
             accept(credential, file.path() + " is valid now");

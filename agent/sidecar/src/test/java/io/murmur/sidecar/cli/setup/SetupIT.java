@@ -99,13 +99,19 @@ class SetupIT {
     void aTokenIsAllThatAnAgentNeeds() throws Exception {
         String token = init("ada");
         start("ada");
-        Path saved = Files.writeString(folder.resolve("token"), "\uFEFF" + token + "\r\n", StandardCharsets.UTF_16LE);
+        Path saved = Files.writeString(
+                folder.resolve("token"),
+                "\uFEFF$ murmur join \u201C" + token.substring(0, 70) + "\r\n  " + token.substring(70) + "\u201D\r\n",
+                StandardCharsets.UTF_16LE);
+
+        Path interrupted = Files.createDirectories(folder.resolve("ben/.murmur-setup-1"));
 
         setUp("join", "ben", "--token-file", saved.toString()).expect(0);
 
         Sidecar ben = start("ben");
         awaitProtectedSwarm(ben, 2);
         assertTrue(ben.node().config().hierarchical());
+        assertFalse(Files.exists(interrupted));
         assertEquals("rw-------", permissions("ben/data/swarm.key"));
         assertEquals("rw-------", permissions("ada/authority.key"));
         assertFalse(Files.readString(folder.resolve("ben/murmur.yaml")).contains(token));
