@@ -114,16 +114,11 @@ public final class RequestSignals {
         }
         long trace = ThreadLocalRandom.current().nextLong();
         boolean followed = admission.picks(trace);
-        if (!policy.samples(trace) || (writing && !admitsWrite(followed))) {
+        if (!policy.samples(trace) || (followed && writing && !admission.hasRoom(nowNanos()))) {
             return new Request(tls, method, route, null, false);
         }
         SpanBuilder span = span(tls, method, path, query, route, Context.root());
         return new Request(tls, method, route, DerivedIds.start(span, DerivedIds.root(trace)), followed);
-    }
-
-    private boolean admitsWrite(boolean followed) {
-        long nowNanos = nowNanos();
-        return admission.startsWrite(nowNanos) && (!followed || admission.hasRoom(nowNanos));
     }
 
     private static String scheme(boolean tls) {

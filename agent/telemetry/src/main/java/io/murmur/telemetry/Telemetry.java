@@ -144,7 +144,7 @@ public final class Telemetry implements AutoCloseable {
         EventCounts counts = new EventCounts();
         Shared shared = new Shared(openTelemetry, set, List.of(counts), policy, seed);
         SdkHistograms histograms = new SdkHistograms(Instrumentation.meter(openTelemetry), set, emptyHistograms);
-        return new Telemetry(counts, new TraceAdmission(following, policy, counts), histograms, shared);
+        return new Telemetry(counts, new TraceAdmission(following, counts), histograms, shared);
     }
 
     /**

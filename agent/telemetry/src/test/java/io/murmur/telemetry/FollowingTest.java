@@ -79,27 +79,6 @@ class FollowingTest {
     }
 
     @Test
-    void aBurstOfWritesStartsABoundedNumberOfTracesAndEachIsComplete() {
-        try (Telemetry writer = telemetry(SpanPolicy.share(.01), ALL);
-                Telemetry receiver = telemetry(SpanPolicy.share(.01), ALL)) {
-            for (int version = 1; version <= 10_000; version++) {
-                Entry entry = EventSamples.entry(AGENT, version);
-                writer.record(AGENT, NOW, new Event.EntryWritten(entry));
-                receiver.record(
-                        1,
-                        NOW,
-                        new Event.EntryApplied(
-                                entry, AGENT, 1, 0, writer.spans().entryContext()));
-            }
-
-            assertEquals(20, live.spans().size());
-            assertEquals(
-                    10,
-                    live.spans().stream().map(SpanData::getTraceId).distinct().count());
-        }
-    }
-
-    @Test
     void aRejectedWriteIsAFailedSpanInTheApplicationsTrace() {
         try (Telemetry telemetry = telemetry(SpanPolicy.off(), ALL)) {
             recordForCaller(telemetry, new Event.WriteRejected(WriteRejection.BUSY));

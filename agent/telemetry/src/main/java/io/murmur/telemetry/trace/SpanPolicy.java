@@ -8,11 +8,6 @@ public final class SpanPolicy {
     private static final SpanPolicy OFF = new SpanPolicy(-1);
     private static final SpanPolicy ALL = new SpanPolicy(Long.MAX_VALUE);
 
-    /** The rate of an agent's writes up to which the ratio holds. */
-    private static final double WRITES_PER_SECOND = 1_000;
-
-    private static final double TRACES_PER_SECOND_MIN = 10;
-
     private final long threshold;
 
     private SpanPolicy(long threshold) {
@@ -50,13 +45,6 @@ public final class SpanPolicy {
     @SuppressWarnings("ReferenceEquality") // a share of 1 has the same threshold
     boolean isExhaustive() {
         return this == ALL;
-    }
-
-    /** Returns how many traces of its own writes an agent starts in a second at most. */
-    public double writesPerSecond() {
-        return isExhaustive()
-                ? FollowSettings.UNLIMITED.perSecond()
-                : Math.max(TRACES_PER_SECOND_MIN, WRITES_PER_SECOND * threshold / Long.MAX_VALUE);
     }
 
     public boolean samples(long traceLow) {

@@ -31,10 +31,6 @@ public final class Spans implements Tracer {
     /** Distinguishes the traces that the kernel starts from those of events. */
     private static final long STARTED = 19;
 
-    /** Accompanies a sampled entry whose writer has shed the trace, so that its receivers derive no spans. */
-    private static final CreationContext SHED =
-            new CreationContext(-1, -1, -1, CreationContext.SAMPLED, CreationContext.BUDGET_MAX);
-
     private final io.opentelemetry.api.trace.Tracer tracer;
     private final SpanPolicy policy;
     private final long seed;
@@ -146,12 +142,7 @@ public final class Spans implements Tracer {
         SpanContext caller = hasCaller() && !ExpiryRecord.is(event.entry()) ? Caller.spanForEntry() : null;
         if (caller == null) {
             budget = derives(event.crossesGroups()) ? 0 : CreationContext.BUDGET_MAX;
-            Place place = own(agent, nowNanos, event);
-            if (place == null || admission.startsWrite(nowNanos)) {
-                return place;
-            }
-            entryContext = budget == 0 ? SHED : null;
-            return null;
+            return own(agent, nowNanos, event);
         }
         budget = admission.hops();
         admission.onEntry(nowNanos);
@@ -163,9 +154,6 @@ public final class Spans implements Tracer {
         CreationContext context = event.context();
         if (context == null) {
             return derives(event.crossesGroups()) ? derived(trace, agent, nowNanos, event.from()) : null;
-        }
-        if (context.traceHigh() == SHED.traceHigh() && context.traceLow() == SHED.traceLow()) {
-            return null;
         }
         // the policy bounds the entries that their writers have sampled, as it does without a context
         if (context.traceLow() != trace || !policy.samples(trace)) {

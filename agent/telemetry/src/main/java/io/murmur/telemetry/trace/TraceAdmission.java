@@ -33,16 +33,9 @@ public final class TraceAdmission {
     private final TokenBucket swarm;
     private final TokenBucket kept;
     private final TokenBucket peers;
-    private final TokenBucket ownWrites;
     private final EventCounts counts;
 
-    /** Creates an admission without a limit on the traces that the agent starts. */
     public TraceAdmission(FollowSettings settings, EventCounts counts) {
-        this(settings, SpanPolicy.all(), counts);
-    }
-
-    public TraceAdmission(FollowSettings settings, SpanPolicy policy, EventCounts counts) {
-        this.ownWrites = new TokenBucket(policy.writesPerSecond());
         this.share = SpanPolicy.share(settings.share());
         this.enabled = settings.perSecond() > 0;
         this.hops = settings.hops();
@@ -72,11 +65,6 @@ public final class TraceAdmission {
     /** Returns whether agents with these settings follow a trace, rate aside. */
     public boolean picks(long traceLow) {
         return enabled && share.samples(traceLow);
-    }
-
-    /** Returns whether the agent may start the trace of a write that it has sampled. */
-    public synchronized boolean startsWrite(long nowNanos) {
-        return ownWrites.tryAcquire(nowNanos);
     }
 
     /** Returns whether the swarm has room for another traced write. */
