@@ -10,6 +10,7 @@ import io.murmur.config.ConfigReader;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.sidecar.feature.admin.ConfigSource;
 import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.run.AgentThreads;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.Ports;
@@ -102,7 +103,7 @@ class KeyDeliveryIT {
                 return keys(name);
             }
         };
-        Sidecar agent = Sidecar.start(config, source.keyring(config), source, "test", List.of());
+        Sidecar agent = Sidecar.start(config, source.keyring(config), source, "test", List.of(), AgentThreads::shared);
         running.add(agent);
         return agent;
     }
@@ -190,7 +191,8 @@ class KeyDeliveryIT {
             var _ = agent.get();
         }
         Duration enrolling = Duration.ofNanos(System.nanoTime() - startNanos);
-        Eventually.until(() -> running.stream().allMatch(KeyDeliveryIT::isAdmitted));
+        var _ = Eventually.read(
+                () -> running.stream().filter(agent -> !isAdmitted(agent)).count(), out -> out == 0);
         Duration taken = Duration.ofNanos(System.nanoTime() - startNanos);
         System.out.println(agents + " agents had started after " + enrolling.toMillis()
                 + " ms, and were admitted after " + taken.toMillis() + " ms");
