@@ -84,7 +84,7 @@ public final class Enforcement implements Feature {
         admission.tick();
         expiry.tick();
         troubles.update(view.roster().live() <= 1);
-        if (admission.isRequired()) {
+        if (admission.isRequired() && view.roster().dead() > 0) {
             dismissRevoked(view);
         }
     }

@@ -23,6 +23,7 @@ public final class OwnCredentials implements Feature {
     private final Node node;
     private final PassportAdmission admission;
     private final Publisher publisher;
+    private final String name;
     private final List<Feature> tasks;
 
     /** Starts the feature. The configuration must name an authority. */
@@ -30,6 +31,7 @@ public final class OwnCredentials implements Feature {
         this.node = node;
         this.admission = admission;
         this.publisher = new Publisher(node);
+        this.name = PublishedIndex.name(Passports.key(node.publicKey(), new Hasher()));
         this.tasks = List.of(
                 Feature.every(1, this::publish),
                 Feature.every(RevocationEntries.RECONCILE_SECONDS, () -> entries.reconcile(node)));
@@ -47,8 +49,7 @@ public final class OwnCredentials implements Feature {
     private void publish() {
         Passport passport = admission.reload();
         if (passport != null) {
-            String name = PublishedIndex.name(Passports.key(passport.key(), new Hasher()));
-            boolean delegated = !passport.encode().equals(admission.credential());
+            boolean delegated = admission.isDelegated();
             boolean isNeeded = node.config().security().envelopeMin() < 3
                     || admission.authorities().all().size() > 1;
             var _ = passport.votes() || (!delegated && isNeeded)

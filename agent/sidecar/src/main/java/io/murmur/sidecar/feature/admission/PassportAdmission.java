@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which agents may be members, and holds this agent's own credential. Thread-safe. */
@@ -57,6 +58,7 @@ public final class PassportAdmission implements Admission {
     private final AtomicBoolean notified = new AtomicBoolean();
     private final AtomicBoolean pending = new AtomicBoolean();
     private final AtomicInteger revokedTicks = new AtomicInteger();
+    private volatile @Nullable Own derived;
     private volatile @Nullable Rejection rejection;
     private volatile BiConsumer<Address, Revocation> onRevoked = (_, _) -> {};
 
@@ -129,9 +131,10 @@ public final class PassportAdmission implements Admission {
     /** Returns why a credential whose signatures are valid is not admissible now, or null if it is. */
     @Nullable
     Refusal recheck(Credential authentic) {
-        if (revocations.covers(authentic)) {
-            return Refusal.REVOKED;
-        }
+        return revocations.covers(authentic) ? Refusal.REVOKED : checkExpiry(authentic);
+    }
+
+    private @Nullable Refusal checkExpiry(Credential authentic) {
         return clock.millis() - OwnPassport.GRACE.toMillis()
                         >= authentic.passport().untilMillis()
                 ? Refusal.EXPIRED_PASSPORT
@@ -162,7 +165,14 @@ public final class PassportAdmission implements Admission {
     /** Returns why an agent that requires passports would refuse this one, or null. */
     @Nullable
     Refusal checkSelf() {
-        return validate(self, credential());
+        Own current = own();
+        if (current == null) {
+            return Refusal.NO_PASSPORT;
+        }
+        if (!current.authentic || clock.millis() < current.credential.passport().fromMillis()) {
+            return Refusal.INVALID_PASSPORT;
+        }
+        return isRevoked() ? Refusal.REVOKED : checkExpiry(current.credential);
     }
 
     /** Once the swarm's key is rotated, the datagrams of a revoked agent would raise the trouble {@code key} at others. */
@@ -172,8 +182,16 @@ public final class PassportAdmission implements Admission {
     }
 
     private boolean isRevoked() {
-        Credential loaded = own == null ? null : own.loaded();
-        return loaded != null && revocations.covers(loaded);
+        Own current = own();
+        if (current == null) {
+            return false;
+        }
+        for (long id : current.ids) {
+            if (revocations.get(id) != null) {
+                return revocations.covers(current.credential);
+            }
+        }
+        return false;
     }
 
     /** Returns whether this agent's passport is revoked only because of an issuer. */
@@ -228,13 +246,40 @@ public final class PassportAdmission implements Admission {
 
     @Override
     public Bytes credential() {
+        Own current = own();
+        return current == null ? Bytes.NONE : current.encoded;
+    }
+
+    /**
+     * What each tick needs of this agent's credential. Hashing it every second would add much to an idle agent's work.
+     *
+     * @param ids those whose revocation may cover it
+     */
+    private record Own(Credential credential, List<Bytes> trusted, Bytes encoded, boolean authentic, List<Long> ids) {}
+
+    private @Nullable Own own() {
         Credential loaded = own == null ? null : own.loaded();
-        return loaded == null ? Bytes.NONE : loaded.encode();
+        List<Bytes> trusted = authorities.all();
+        Own known = derived;
+        if (loaded != null && (known == null || !known.credential.equals(loaded) || !known.trusted.equals(trusted))) {
+            List<Long> ids = Stream.concat(Stream.of(self), loaded.issuers().stream())
+                    .map(OwnerKey::idOf)
+                    .toList();
+            known = new Own(loaded, trusted, loaded.encode(), authorities.signerOf(loaded, signatures) != null, ids);
+            derived = known;
+        }
+        return loaded == null ? null : known;
     }
 
     /** Returns whether this agent obtains its next passport by itself. */
     boolean requestsPassport() {
         return own != null && own.requests();
+    }
+
+    /** Returns whether an issuer signed this agent's passport. */
+    boolean isDelegated() {
+        Own current = own();
+        return current != null && current.credential.delegation() != null;
     }
 
     /** Returns the seconds until this agent's passport expires, or 0 if there is none. */

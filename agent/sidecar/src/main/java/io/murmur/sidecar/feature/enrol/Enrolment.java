@@ -3,9 +3,7 @@ package io.murmur.sidecar.feature.enrol;
 import io.murmur.config.Config;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Refused;
-import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
-import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.api.http.Route;
@@ -186,7 +184,7 @@ public final class Enrolment implements Feature {
         boolean isIdle = hasNoWork
                 && view.roster().live() > 1
                 && node.troubles().active().isEmpty();
-        if (rest.skips(isIdle, view.state().root(Scope.SWARM, new Hasher()))) {
+        if (rest.skips(isIdle, view.state().lastVersion())) {
             return;
         }
         // Ticks count as time, so they must not pile up behind a slow disk or resolver.
