@@ -5,7 +5,7 @@ import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.admin.KeysCommand.Step;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.cli.base.Patience;
+import io.murmur.sidecar.cli.base.StepTimeout;
 import io.murmur.sidecar.cli.voting.SigningCommand;
 import io.murmur.sidecar.feature.admin.HealthDocuments.VersionDocument;
 import io.murmur.sidecar.feature.admin.KeyRotation;
@@ -58,14 +58,14 @@ final class RotateKeyCommand extends ApiCommand {
     private String grace = "10s";
 
     @Mixin
-    private final Patience patience = new Patience();
+    private final StepTimeout steps = new StepTimeout();
 
     private String added = "";
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Duration pause = Patience.duration("--grace", grace);
-        var _ = patience.timeout();
+        Duration pause = StepTimeout.duration("--grace", grace);
+        var _ = steps.timeout();
         try {
             rotate(pause);
         } catch (Failure e) {
@@ -84,7 +84,7 @@ final class RotateKeyCommand extends ApiCommand {
         if (left.size() >= KeyRotation.KEYS_MAX) {
             remove(left.getLast()); // interrupted rotations have filled the keyring
         }
-        patience.await(this, AGAIN, () -> {
+        steps.await(this, AGAIN, () -> {
             added = String.valueOf(Json.read(client().post("/v1/keys", new byte[0], Step.WAIT), KeysDocument.class)
                     .key());
             return "";
@@ -99,7 +99,7 @@ final class RotateKeyCommand extends ApiCommand {
                 remove(old);
             }
         }
-        patience.await(this, AGAIN, this::unconfirmed);
+        steps.await(this, AGAIN, this::unconfirmed);
         show(client().get("/v1/keys"), KeysDocument.class, (keys, out) -> {
             out.println("all live agents have only the key " + added);
             Step.reportDead(keys, held -> held.equals(List.of(added)), out);
@@ -127,7 +127,7 @@ final class RotateKeyCommand extends ApiCommand {
     }
 
     private void step(Supplier<String> request) throws IOException, InterruptedException {
-        patience.await(this, AGAIN, () -> {
+        steps.await(this, AGAIN, () -> {
             try {
                 var _ = request.get();
                 return "";

@@ -167,9 +167,9 @@ public final class JoinCommand extends SetupCommand {
     }
 
     private Grant enrol(JoinToken token, OwnerKey identity, String name) throws IOException {
-        Duration patience = duration("--timeout", timeout);
+        Duration limit = duration("--timeout", timeout);
         try {
-            return Joining.enrol(token, identity, name, seeds(), patience, this::say);
+            return Joining.enrol(token, identity, name, seeds(), limit, this::say);
         } catch (JoinException e) {
             int code = switch (e.reason()) {
                 case MALFORMED -> Failure.MISUSE;

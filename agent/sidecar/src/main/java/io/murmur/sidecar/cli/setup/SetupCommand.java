@@ -1,7 +1,6 @@
 package io.murmur.sidecar.cli.setup;
 
 import io.murmur.config.Config;
-import io.murmur.config.ConfigDuration;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.HostPort;
 import io.murmur.config.Setting;
@@ -11,6 +10,7 @@ import io.murmur.sidecar.cli.admin.MachineCheck;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.cli.base.Relaunch;
+import io.murmur.sidecar.cli.base.StepTimeout;
 import io.murmur.sidecar.run.Preflight;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -120,9 +120,7 @@ abstract class SetupCommand implements Callable<Integer> {
     }
 
     static Duration duration(String option, String text) {
-        return text.equals("0")
-                ? Duration.ZERO
-                : Duration.ofNanos(parse(option, text, ConfigDuration::parse).nanos());
+        return text.equals("0") ? Duration.ZERO : StepTimeout.duration(option, text);
     }
 
     PrintWriter out() {

@@ -6,7 +6,7 @@ import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.MemberPages;
-import io.murmur.sidecar.cli.base.Patience;
+import io.murmur.sidecar.cli.base.StepTimeout;
 import io.murmur.sidecar.feature.authority.AuthorityDocuments.AuthorityDocument;
 import io.murmur.sidecar.feature.authority.AuthorityDocuments.AuthoritySetDocument;
 import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuerDocument;
@@ -85,11 +85,11 @@ final class RotateAuthorityCommand extends ApiCommand {
     private boolean force;
 
     @Mixin
-    private final Patience patience = new Patience();
+    private final StepTimeout steps = new StepTimeout();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        var _ = patience.timeout();
+        var _ = steps.timeout();
         Authority old = formerFile == null ? SigningCommand.authority(oldFile) : null;
         Bytes former = old != null ? old.publicKey() : SwarmFile.AUTHORITY.read(Objects.requireNonNull(formerFile));
         boolean isFirst = trusted().getFirst().equals(former);
@@ -159,11 +159,11 @@ final class RotateAuthorityCommand extends ApiCommand {
             return;
         }
         byte[] plan = SwarmFile.AUTHORITY_PLAN.text(current.plan(before, after)).getBytes(StandardCharsets.UTF_8);
-        patience.await(this, "Run this command again", () -> {
+        steps.await(this, "Run this command again", () -> {
             var _ = client().post("/v1/authority/plans", plan);
             return "";
         });
-        patience.await(
+        steps.await(
                 this,
                 "See `murmur health`",
                 () -> trusted().equals(after) ? "" : "this agent has not changed its security.authority");
@@ -197,13 +197,13 @@ final class RotateAuthorityCommand extends ApiCommand {
     }
 
     /** @param survives whether agents stay members if the command goes on now */
-    private void await(Predicate<AuthoritySetDocument> survives, Patience.Attempt attempt)
+    private void await(Predicate<AuthoritySetDocument> survives, StepTimeout.Attempt attempt)
             throws IOException, InterruptedException {
         if (!force) {
-            patience.await(this, AGAIN, attempt);
+            steps.await(this, AGAIN, attempt);
             return;
         }
-        String obstacle = patience.obstacleAfterWaiting(this, attempt);
+        String obstacle = steps.obstacleAfterWaiting(this, attempt);
         if (obstacle.isEmpty()) {
             return;
         }

@@ -46,7 +46,7 @@ public final class Joining {
     private static final long WAIT_MILLIS_MAX = 5_000;
 
     /** How long refusals must last, because a new token may not have reached an issuer, or another may be slow. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration REFUSAL_TIMEOUT = Duration.ofSeconds(10);
 
     private static final int REFERRED_MAX = 16;
 
@@ -143,7 +143,7 @@ public final class Joining {
             JoinException failure = failure();
             boolean refusedByAll = !timeout.isZero() && !silence && failure.reason() != Reason.UNAVAILABLE;
             boolean endsSoon = refusedByAll || failure.reason() == Reason.EXPIRED;
-            if (endsSoon && elapsed().compareTo(PATIENCE) >= 0) {
+            if (endsSoon && elapsed().compareTo(REFUSAL_TIMEOUT) >= 0) {
                 throw failure;
             }
             if (!endsSoon

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Exchanges an issuer's join tokens with the other issuers of its principal, through owned entries. Thread-safe. */
 final class TokenSharing {
-    /** How long an issuer that starts waits to hear the swarm. Shorter than the patience of {@code murmur join}. */
+    /** How long an issuer that starts waits to hear the swarm. Shorter than the timeout of {@code murmur join}. */
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     private static final int WRITES_MAX = 64;

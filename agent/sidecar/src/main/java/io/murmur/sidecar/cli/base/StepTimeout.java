@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The option of a command that changes the whole swarm in several steps, and waits for each. */
-public final class Patience {
+public final class StepTimeout {
     private static final Duration POLL = Duration.ofMillis(500);
 
     /** How long a step may take before the command says what it waits for, and again after that. */
