@@ -44,7 +44,10 @@ final class ServiceRecords {
         for (Instance instance : equidistant) {
             InetAddress address = instance.address();
             String target = SwarmZone.target(address);
-            rank.add(ResourceRecord.service(ranks.size() + 1, instance.spec().port(), target));
+            if (instance.spec().port() > 0) {
+                rank.add(
+                        ResourceRecord.service(ranks.size() + 1, instance.spec().port(), target));
+            }
             if (known.add(address)) {
                 rank.add(ResourceRecord.address(ResourceRecord.QUERY_NAME, address));
                 targets.add(ResourceRecord.address(target, address));

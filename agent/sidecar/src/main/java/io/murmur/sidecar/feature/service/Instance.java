@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param owner the agent's id
  * @param agent the agent's name
  * @param zone the agent's zone
- * @param spec the service, with its address filled in
+ * @param spec the service, with its address filled in; a worker's port is 0
  * @param persistent whether it was registered through the API, so that the agent restores it from this entry after a restart
  * @param defaultAddress whether it is persistent and was registered without an address, so that it moves with its agent
  * @param health the result of the last check
@@ -76,7 +76,7 @@ public record Instance(
     /** Decodes an instance, or returns null if the value is malformed. */
     public static @Nullable Instance read(long owner, long version, String name, String id, byte[] value) {
         EntryFields fields = EntryFields.read(value);
-        if (fields == null || !IpLiteral.isAddress(fields.value("address"))) {
+        if (fields == null || name.isEmpty() || !IpLiteral.isAddress(fields.value("address"))) {
             return null;
         }
         try {
@@ -87,7 +87,6 @@ public record Instance(
                     Integer.parseInt(fields.value("port")),
                     new Tags(fields.tags()),
                     check(fields));
-            spec.requireComplete();
             return new Instance(
                     owner,
                     fields.value("agent"),

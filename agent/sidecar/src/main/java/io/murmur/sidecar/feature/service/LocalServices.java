@@ -48,18 +48,28 @@ final class LocalServices implements AutoCloseable {
         this.deadlines = new TtlDeadlines(node);
     }
 
+    /** Who has registered a service, which decides how long it lasts. */
+    enum Origin {
+        /** The configuration file. */
+        FILE,
+        /** The API; the service survives a restart. */
+        API,
+        /** A worker, until it ends. */
+        WORKER
+    }
+
     /** A registered service. */
     private static final class Registration {
         private final ServiceSpec spec;
-        private final boolean persistent;
+        private final Origin origin;
         private final boolean defaultAddress;
         private final CompletableFuture<@Nullable Outcome> published = new CompletableFuture<>();
         private @Nullable CheckResult health;
         private @Nullable Future<?> checks;
 
-        Registration(ServiceSpec spec, boolean persistent, boolean defaultAddress) {
+        Registration(ServiceSpec spec, Origin origin, boolean defaultAddress) {
             this.spec = spec;
-            this.persistent = persistent;
+            this.origin = origin;
             this.defaultAddress = defaultAddress;
         }
 
@@ -96,13 +106,17 @@ final class LocalServices implements AutoCloseable {
      *
      * @return the outcome of the write that follows the first check; null if the entry is already up to date
      */
-    synchronized CompletableFuture<@Nullable Outcome> register(ServiceSpec service) throws RegistrationException {
+    synchronized CompletableFuture<@Nullable Outcome> register(ServiceSpec service, Origin origin)
+            throws RegistrationException {
         if (!services.containsKey(service.label()) && !hasCapacity()) {
             throw new RegistrationException(
                     Reason.LIMIT, "an agent can have at most " + ServiceConfig.SERVICES_MAX + " services");
         }
         Registration before = services.get(service.label());
-        Registration registration = add(service, true, false);
+        Registration registration = add(service, origin, false);
+        if (origin == Origin.WORKER) {
+            return registration.published; // nobody waits for it, so the publisher retries instead
+        }
         return registration.published.whenComplete((outcome, failure) -> {
             if (failure != null || outcome instanceof Outcome.Rejected) {
                 rollBack(registration, before);
@@ -117,7 +131,7 @@ final class LocalServices implements AutoCloseable {
         if (before == null) {
             var _ = deregister(rejected.spec.label());
         } else {
-            var _ = add(before.defaultAddress ? at("", before.spec) : before.spec, true, false);
+            var _ = add(before.defaultAddress ? at("", before.spec) : before.spec, before.origin, false);
         }
     }
 
@@ -130,11 +144,11 @@ final class LocalServices implements AutoCloseable {
      *
      * @param resumed whether the agent is starting, which unlike a registration is not a heartbeat
      */
-    private Registration add(ServiceSpec service, boolean persistent, boolean resumed) {
+    private Registration add(ServiceSpec service, Origin origin, boolean resumed) {
         Registration registration = new Registration(
                 withAddress(service),
-                persistent,
-                persistent && service.address().isEmpty());
+                origin,
+                origin == Origin.API && service.address().isEmpty());
         Registration before = services.put(service.label(), registration);
         if (before != null) {
             before.cancelChecks();
@@ -167,10 +181,10 @@ final class LocalServices implements AutoCloseable {
     synchronized void restore(Instance last) {
         ServiceSpec service = last.defaultAddress() ? at("", last.spec()) : last.spec();
         if (!last.health().equals(ttlExpired(service))) {
-            var _ = add(service, true, true);
+            var _ = add(service, Origin.API, true);
             return;
         }
-        Registration registration = new Registration(withAddress(service), true, last.defaultAddress());
+        Registration registration = new Registration(withAddress(service), Origin.API, last.defaultAddress());
         services.put(registration.spec.label(), registration);
         onResult(registration, last.health());
     }
@@ -270,7 +284,7 @@ final class LocalServices implements AutoCloseable {
                 node.self().name(),
                 node.self().zone(),
                 registration.spec,
-                registration.persistent,
+                registration.origin == Origin.API,
                 registration.defaultAddress,
                 result,
                 0);
@@ -306,24 +320,26 @@ final class LocalServices implements AutoCloseable {
                 FactNames.service(last.spec().name(), last.spec().effectiveId()));
     }
 
-    /** Returns whether a service comes from the configuration file, and so cannot be changed through the API. */
-    synchronized boolean isFromFile(String label) {
+    /** Returns who has registered a service, or null if there is no such service. */
+    synchronized @Nullable Origin origin(String label) {
         Registration registration = services.get(label);
-        return registration != null && !registration.persistent;
+        return registration == null ? null : registration.origin;
     }
 
     /** Registers the configured services, and deregisters those that are no longer configured. */
     synchronized void applyConfig(List<ServiceSpec> configured, boolean starting) {
         List<String> labels = configured.stream().map(ServiceSpec::label).toList();
         for (Registration registration : List.copyOf(services.values())) {
-            if (!registration.persistent && !labels.contains(registration.spec.label())) {
+            if (registration.origin == Origin.FILE && !labels.contains(registration.spec.label())) {
                 var _ = deregister(registration.spec.label());
             }
         }
         for (ServiceSpec service : configured) {
             Registration registration = services.get(service.label());
-            if (registration == null || registration.persistent || !registration.spec.equals(withAddress(service))) {
-                var _ = add(service, false, starting);
+            if (registration == null
+                    || registration.origin != Origin.FILE
+                    || !registration.spec.equals(withAddress(service))) {
+                var _ = add(service, Origin.FILE, starting);
             }
         }
     }

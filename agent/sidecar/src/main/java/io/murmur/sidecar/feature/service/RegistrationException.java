@@ -11,7 +11,9 @@ public final class RegistrationException extends Exception {
         /** The service is defined in the configuration file. */
         FILE,
         /** The agent already has the maximum number of services. */
-        LIMIT
+        LIMIT,
+        /** The name or the tags are invalid, or the instance belongs to a worker. */
+        INVALID
     }
 
     RegistrationException(Reason reason, String message) {

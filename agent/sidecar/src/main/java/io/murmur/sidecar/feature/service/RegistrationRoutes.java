@@ -109,11 +109,13 @@ public record RegistrationRoutes(Registrations registrations, Entries entries) i
         return ApiResponse.noContent();
     }
 
-    private static ApiException toApiException(RegistrationException e) {
+    /** Returns the problem that describes a rejection. */
+    public static ApiException toApiException(RegistrationException e) {
         ProblemKind kind = switch (e.reason()) {
             case REACH -> REACH;
             case FILE -> FILE;
             case LIMIT -> SERVICES;
+            case INVALID -> ProblemKind.BAD_REQUEST;
         };
         return new ApiException(Problem.of(kind, String.valueOf(e.getMessage())));
     }

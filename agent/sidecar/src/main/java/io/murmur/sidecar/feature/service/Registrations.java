@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.service;
 
+import io.murmur.config.CheckSpec;
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
 import io.murmur.config.IpLiteral;
@@ -10,6 +11,7 @@ import io.murmur.hierarchical.query.facts.FactNames;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.schema.MurmurAttributes.ServiceHealth;
 import io.murmur.sidecar.api.Feature;
+import io.murmur.sidecar.feature.service.LocalServices.Origin;
 import io.murmur.sidecar.feature.service.RegistrationException.Reason;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.publish.FactPublisher;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -55,18 +58,69 @@ public final class Registrations implements Feature {
         if (rejection != null) {
             throw new RegistrationException(Reason.REACH, rejection);
         }
-        requireNotFromFile(service.label());
-        return local.register(service);
+        requireChangeable(service.label());
+        return local.register(service, Origin.API);
+    }
+
+    /** A worker's instance of a service, which is published until it is closed. */
+    public final class Held implements AutoCloseable {
+        private final ServiceSpec spec;
+        private final AtomicBoolean closed = new AtomicBoolean();
+
+        private Held(ServiceSpec spec) {
+            this.spec = spec;
+        }
+
+        public String id() {
+            return spec.id();
+        }
+
+        @Override
+        public void close() {
+            synchronized (local) {
+                if (!closed.getAndSet(true) && local.origin(spec.label()) == Origin.WORKER) {
+                    var _ = local.deregister(spec.label());
+                }
+            }
+        }
+    }
+
+    /**
+     * Publishes an instance without a port or a check, which no restart restores. Does not block. It gets the lowest
+     * free id, so that workers that come and go reuse the same keys.
+     */
+    public Held hold(String service, Map<String, String> tags) throws RegistrationException {
+        if (service.isEmpty()) {
+            throw new RegistrationException(Reason.INVALID, "a service needs a name");
+        }
+        synchronized (local) {
+            for (int number = 0; ; number++) {
+                ServiceSpec spec;
+                try {
+                    spec = new ServiceSpec(service, "worker-" + number, "", 0, new Tags(tags), CheckSpec.NONE);
+                } catch (IllegalArgumentException e) {
+                    throw new RegistrationException(Reason.INVALID, String.valueOf(e.getMessage()));
+                }
+                if (local.origin(spec.label()) == null) {
+                    var _ = local.register(spec, Origin.WORKER);
+                    return new Held(spec);
+                }
+            }
+        }
     }
 
     /** Deregisters a service. Returns the outcome of the deletion, or null if the agent has no such service. */
     public @Nullable CompletableFuture<@Nullable Outcome> deregister(String label) throws RegistrationException {
-        requireNotFromFile(label);
+        requireChangeable(label);
         return local.deregister(label);
     }
 
-    private void requireNotFromFile(String label) throws RegistrationException {
-        if (local.isFromFile(label)) {
+    private void requireChangeable(String label) throws RegistrationException {
+        Origin origin = local.origin(label);
+        if (origin == Origin.WORKER) {
+            throw new RegistrationException(Reason.INVALID, label + " belongs to a worker, and ends with it");
+        }
+        if (origin == Origin.FILE) {
             throw new RegistrationException(
                     Reason.FILE,
                     label + " is defined in the configuration file: change it there and run `murmur reload`");

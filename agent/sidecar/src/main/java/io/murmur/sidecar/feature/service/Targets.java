@@ -64,7 +64,10 @@ final class Targets {
             requireFew(service, found);
             complete(new Request(service, where), found, targets, now);
         }
-        return targets.values().stream().map(Seen::target).toList();
+        return targets.values().stream()
+                .map(Seen::target)
+                .filter(target -> !target.targets().isEmpty())
+                .toList();
     }
 
     private static void requireFew(String service, Found found) throws ApiException {
@@ -119,6 +122,6 @@ final class Targets {
         tags.forEach((name, value) -> labels.put("__meta_murmur_tag_" + name.replaceAll("[^A-Za-z0-9_]", "_"), value));
         String endpoint =
                 new HostPort(instance.spec().address(), instance.spec().port()).toString();
-        return new TargetDocument(List.of(endpoint), labels);
+        return new TargetDocument(instance.spec().port() == 0 ? List.of() : List.of(endpoint), labels);
     }
 }
