@@ -135,6 +135,17 @@ def test_a_server_that_cannot_start_says_why_in_one_line(guarded: tuple[str, dic
         assert words in run.stderr
 
 
+async def test_every_tool_refuses_unknown_arguments(aclient: murmur.AsyncClient, name: str) -> None:
+    async with in_process(aclient) as model:
+        for tool in (await model.session.list_tools()).tools:
+            assert tool.input_schema["additionalProperties"] is False
+            assert tool.output_schema and "lost_claims" in tool.output_schema["properties"]
+            valid = ", ".join(tool.input_schema["properties"])
+            assert await model.error(tool.name, slip=1) == f"slip: unknown argument. {tool.name} takes: {valid}"
+        assert "ttl_seconds" in await model.error("write_state", key=name, value="x", ttl=1)
+    assert await aclient.entries.get(name) is None
+
+
 async def test_a_task_has_one_holder_and_one_result(swarm: Swarm, aclient: murmur.AsyncClient, name: str) -> None:
     async with spawned(swarm.apis[1], "--allow-writes", "--claim-ttl=600") as first, in_process(aclient) as second:
         token = (await first.call("claim_task", task=name, comment="first"))["token"]
@@ -201,7 +212,8 @@ def test_a_terminated_server_releases_its_claims(client: murmur.Client, name: st
         for message in messages:
             print(json.dumps({"jsonrpc": "2.0", **message}), file=server.stdin, flush=True)
             if "id" in message:
-                assert "result" in json.loads(server.stdout.readline())
+                result = json.loads(server.stdout.readline())["result"]
+                assert message["id"] != 1 or result["serverInfo"]["version"]
         assert client.locks.get("task/" + name).holders
         server.send_signal(signal.SIGTERM)
         assert server.wait(TIMEOUT) == 0
