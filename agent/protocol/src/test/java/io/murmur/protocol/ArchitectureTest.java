@@ -39,6 +39,7 @@ public class ArchitectureTest {
             .definedBy("io.murmur.protocol.host..")
             .layer("behaviour")
             .definedBy(
+                    "io.murmur.protocol.call..",
                     "io.murmur.protocol.expiry..",
                     "io.murmur.protocol.gossip..",
                     "io.murmur.protocol.membership..",

@@ -1,5 +1,6 @@
 package io.murmur.protocol.agent;
 
+import io.murmur.protocol.call.Calls;
 import io.murmur.protocol.event.QueryHeader;
 import io.murmur.protocol.expiry.ExpiryIndex;
 import io.murmur.protocol.gossip.Convergence;
@@ -59,6 +60,9 @@ public final class Agent {
     /** Null until the agent writes, or its clock is compared with another. */
     private @Nullable EntryWriter writes;
 
+    /** Null while the agent remembers no caller or callee. */
+    private @Nullable Calls calls;
+
     /**
      * Creates an agent. It is inactive until {@link #start}.
      *
@@ -115,6 +119,21 @@ public final class Agent {
         return known;
     }
 
+    Calls calls() {
+        Calls known = calls;
+        if (known == null) {
+            known = new Calls(local);
+            calls = known;
+        }
+        return known;
+    }
+
+    private void flushCalls() {
+        if (calls != null && !calls.flush()) {
+            calls = null;
+        }
+    }
+
     // --- inputs ----------------------------------------------------------------------------------------------------
 
     /** Starts gossip and failure detection. An agent that knows no other member joins through the seeds. */
@@ -160,6 +179,7 @@ public final class Agent {
                 writes().repairVersions();
             }
             DatagramHandler.handle(this, datagram, from);
+            flushCalls();
             boolean claimed = afterInput();
             boolean wrote = expireKeys();
             if (claimed || wrote || datagram.hasUpdates()) {
@@ -241,6 +261,10 @@ public final class Agent {
                 runPending();
             }
             case Timer.CONTENT -> gossip.contents().fire();
+            case Timer.CALLS -> {
+                calls().fire(turn);
+                flushCalls();
+            }
             case Timer.EXPIRY -> writes().onExpiryTimer(turn);
             default -> {
                 if (Timer.kind(token) < Timer.EXTENSION) {
@@ -343,6 +367,12 @@ public final class Agent {
     public void requestResponse(long nowNanos, QueryHeader query, Member member) {
         local.now(nowNanos);
         gossip.contents().responses().request(member.address(), query.responseId(member.id()));
+    }
+
+    /** Returns the agent's calls, for commands at this time. */
+    public Calls calls(long nowNanos) {
+        local.now(nowNanos);
+        return calls();
     }
 
     /** Replaces the seed list. */

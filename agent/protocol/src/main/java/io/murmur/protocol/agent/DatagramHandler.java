@@ -1,13 +1,19 @@
 package io.murmur.protocol.agent;
 
+import io.murmur.protocol.call.Calls;
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
+import io.murmur.protocol.wire.Family;
+import io.murmur.protocol.wire.Malformed;
 import io.murmur.protocol.wire.Message;
+import io.murmur.protocol.wire.RecordReader;
 
 /** Dispatches each message of a datagram to the component that handles it, and sends the responses. */
 final class DatagramHandler {
@@ -98,7 +104,13 @@ final class DatagramHandler {
                 agent.membership().onAck(datagram.number(index), datagram.sender());
                 compareDigests(agent, datagram, reply);
             }
-            case DatagramLayout.EXTENSION -> agent.extension().receive(index, datagram, reply);
+            case DatagramLayout.EXTENSION -> {
+                if (datagram.family(index) != Family.CALL) {
+                    agent.extension().receive(index, datagram, reply);
+                } else {
+                    onCallMessage(agent, index, datagram, reply.to());
+                }
+            }
             default -> handle(agent, datagram.message(index), datagram, reply);
         }
     }
@@ -110,6 +122,10 @@ final class DatagramHandler {
             case Message.Fragment fragment -> agent.gossip().onFragment(fragment, reply, datagram);
             case Message.Nodes nodes -> agent.gossip().repair().nodes(nodes, reply, datagram);
             case Message.Leaves leaves -> agent.gossip().repair().leaves(leaves, reply, datagram);
+            case Message.Fetch fetch
+            when Calls.owns(fetch.content()) -> agent.calls().receive(datagram.sender(), reply.to(), fetch);
+            case Message.Chunk chunk
+            when Calls.owns(chunk.content()) -> agent.calls().receive(datagram.sender(), reply.to(), chunk);
             case Message.Fetch fetch -> agent.gossip().onFetch(fetch, reply);
             case Message.Chunk chunk -> agent.gossip().onChunk(chunk, reply, datagram);
             case Message.Join join -> {
@@ -131,6 +147,13 @@ final class DatagramHandler {
                     Message.Ping _,
                     Message.Ack _,
                     Message.Extension _ -> throw new IllegalStateException("is read in place: " + message);
+        }
+    }
+
+    private static void onCallMessage(Agent agent, int index, DatagramReader datagram, Address from) {
+        RecordReader body = new RecordReader(datagram.bytes(), datagram.bodyOffset(index), datagram.bodyLength(index));
+        if (!agent.calls().receive(datagram.sender(), from, body)) {
+            agent.local().observe(new Event.DatagramRejected(from, Malformed.RANGE));
         }
     }
 

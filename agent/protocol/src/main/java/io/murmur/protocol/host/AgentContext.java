@@ -457,7 +457,8 @@ public final class AgentContext {
         return limiter.acquire(datagram.length(), false) && transmit(to, datagram);
     }
 
-    private boolean sendUnlessSilent(Endpoint to, DatagramWriter datagram) {
+    /** Sends the open datagram without charging the send budget. The caller must have a budget of its own. */
+    public boolean sendUnlessSilent(Endpoint to, DatagramWriter datagram) {
         return lifecycle != Lifecycle.SILENT && transmit(to, datagram);
     }
 

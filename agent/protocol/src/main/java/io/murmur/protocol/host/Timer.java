@@ -18,6 +18,7 @@ public final class Timer {
     public static final int WATERMARK = 13;
     public static final int REGISTRATION = 14;
     public static final int ARRIVALS = 15;
+    public static final int CALLS = 16;
     /** The first kind that belongs to the agent's {@link Extension}. */
     public static final int EXTENSION = 64;
 

@@ -36,6 +36,9 @@ public final class Family {
     /** The agents' own metrics on their way to a leader. */
     public static final int ROLLUP = 14;
 
+    /** Calls between two agents. The agent handles them itself, whatever its extension. */
+    public static final int CALL = 15;
+
     private Family() {}
 
     /** Returns whether a family keeps the tree together. Leases expire and groups go missing if its messages wait. */

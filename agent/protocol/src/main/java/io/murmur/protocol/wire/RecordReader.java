@@ -34,6 +34,10 @@ public final class RecordReader {
         return !failed && position == end;
     }
 
+    public int remaining() {
+        return end - position;
+    }
+
     /** Records an error unless the condition is true. */
     public void check(boolean condition) {
         failed |= !condition;

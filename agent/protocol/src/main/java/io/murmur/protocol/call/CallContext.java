@@ -1,0 +1,163 @@
+package io.murmur.protocol.call;
+
+import io.murmur.protocol.call.CallMessage.Part;
+import io.murmur.protocol.call.CallMessage.Want;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Timer;
+import io.murmur.protocol.random.SplitMix64;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.DatagramWriter;
+import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/** What both sides of calls share: the outbox, the timer, and the bounds on memory and traffic. */
+final class CallContext {
+    static final long SECOND = 1_000_000_000L;
+
+    /** Calls have a send budget of their own, so that they take nothing from heartbeats and gossip. */
+    private static final int DATAGRAMS_PER_INTERVAL = 8_192;
+
+    private static final long INTERVAL_NANOS = SECOND / 5;
+
+    /** Retries are due at multiples of this, so that many calls share a timer. */
+    private static final long TICK_NANOS = SECOND / 20;
+
+    /** A host cannot cancel a timer, so none is set far ahead. */
+    private static final long AHEAD_NANOS_MAX = 5 * SECOND;
+
+    private static final long NEVER = Long.MAX_VALUE;
+
+    final AgentContext local;
+
+    /** The transfers to this agent that lack parts, oldest first. */
+    final Set<Inflow> inflows = new LinkedHashSet<>();
+
+    private final Queue<Outgoing> outbox = new ArrayDeque<>(2);
+    private long heldBytes;
+    private long interval;
+    private int sent;
+    private long wakeNanos = NEVER;
+    private long lastNumber;
+
+    /** The other end of a call. */
+    record Peer(long id, Address address) {}
+
+    private record Outgoing(Peer to, CallMessage message) {}
+
+    CallContext(AgentContext local) {
+        this.local = local;
+        lastNumber = secret() >>> 2;
+    }
+
+    /** Returns a number that is not 0, that others cannot predict, and that a restarted agent does not repeat. */
+    long secret() {
+        return SplitMix64.mix(local.nonce() ^ local.nowNanos()) | 1;
+    }
+
+    long nextNumber() {
+        return ++lastNumber;
+    }
+
+    /** Returns how long to wait for a peer before asking again. */
+    long retryNanos() {
+        return local.timeoutNanos(INTERVAL_NANOS);
+    }
+
+    /** Returns whether the roster lists an agent as dead or departed. In a tree it may only have changed its group. */
+    boolean seemsGone(long agent) {
+        Member member = local.roster().find(agent);
+        return member != null && !member.status().live();
+    }
+
+    /** Returns whether more bytes fit. Requests get half of the memory, so that they cannot block responses. */
+    boolean hasRoom(long bytes, boolean forRequest) {
+        long limit = Math.clamp(local.state().limits().memoryBytesMax() / 2, 8 << 20, 256 << 20);
+        return heldBytes + bytes <= (forRequest ? limit / 2 : limit);
+    }
+
+    /** Counts bytes against the memory of calls. A negative number releases them. */
+    void hold(long bytes) {
+        heldBytes += bytes;
+    }
+
+    void send(Peer to, CallMessage message) {
+        outbox.add(new Outgoing(to, message));
+    }
+
+    /** Sends the wanted parts of a request or response. Returns whether its last part was among them. */
+    boolean sendParts(Peer to, Want want, Bytes whole) {
+        boolean last = false;
+        for (long bits = want.bits(); bits != 0; bits &= bits - 1) {
+            int index = want.first() + Long.numberOfTrailingZeros(bits);
+            int left = whole.length() - index * CallMessage.PART_BYTES;
+            if (left > 0) {
+                Bytes part = whole.part(index * CallMessage.PART_BYTES, Math.min(left, CallMessage.PART_BYTES));
+                send(to, new Part(want.id(), !want.fromCaller(), whole.length(), index, part));
+                last |= left <= CallMessage.PART_BYTES;
+            }
+        }
+        return last;
+    }
+
+    /** Empties the outbox. Consecutive messages for a peer share datagrams. Those for this agent go to {@code self}. */
+    void flush(BiConsumer<Peer, CallMessage> self) {
+        Inflow.requestParts(inflows);
+        for (Outgoing next = outbox.peek(); next != null; next = outbox.peek()) {
+            if (next.to.id == local.id()) {
+                self.accept(next.to, outbox.remove().message);
+                Inflow.requestParts(inflows);
+            } else {
+                sendDatagram(next.to);
+            }
+        }
+    }
+
+    private void sendDatagram(Peer to) {
+        DatagramWriter datagram = local.open(to.address, Scope.SWARM);
+        datagram.write(outbox.remove().message.wrap());
+        for (Outgoing next = outbox.peek();
+                next != null && next.to.equals(to) && datagram.write(next.message.wrap());
+                next = outbox.peek()) {
+            outbox.remove();
+        }
+        long current = local.nowNanos() / INTERVAL_NANOS;
+        sent = current == interval ? sent + 1 : 1;
+        interval = current;
+        if (sent <= DATAGRAMS_PER_INTERVAL) {
+            local.sendUnlessSilent(to.address, datagram);
+        } else {
+            local.observe(new Event.Throttled());
+        }
+    }
+
+    /** Makes the timer fire at about this time. */
+    void wakeAround(long atNanos) {
+        wakeAt(Math.ceilDiv(atNanos, TICK_NANOS) * TICK_NANOS);
+    }
+
+    void wakeAt(long atNanos) {
+        long nowNanos = local.nowNanos();
+        long dueNanos = Math.clamp(atNanos, nowNanos, nowNanos + AHEAD_NANOS_MAX);
+        if (dueNanos < wakeNanos) {
+            wakeNanos = dueNanos;
+            local.schedule(dueNanos - nowNanos, Timer.token(Timer.CALLS, dueNanos));
+        }
+    }
+
+    /** Handles a timer. Returns the time up to which work is due, which is later if the host is early, or -1. */
+    long fire(long turn) {
+        if (turn != Timer.turn(wakeNanos)) {
+            return -1;
+        }
+        long dueNanos = Math.max(wakeNanos, local.nowNanos());
+        wakeNanos = NEVER;
+        return dueNanos;
+    }
+}

@@ -1,0 +1,41 @@
+package io.murmur.protocol.call;
+
+import io.murmur.protocol.host.Event;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.wire.Bytes;
+
+/** What {@link Calls} reports to the host. */
+public sealed interface CallEvent extends Event.Extended {
+    /**
+     * A call arrived. The host must {@linkplain Calls#respond respond}, if only to refuse it.
+     *
+     * @param callerName from the roster if the caller is in it, otherwise the caller's own word
+     * @param proven whether a pair key proves the caller's id
+     * @param timeoutNanos the time until it is cancelled
+     */
+    record Received(
+            long id,
+            long caller,
+            Address address,
+            String callerName,
+            boolean proven,
+            String service,
+            String instance,
+            String traceparent,
+            long timeoutNanos,
+            Bytes body)
+            implements CallEvent {}
+
+    /** Nobody waits for a received call any more: it was cancelled, its deadline passed, or its caller is gone. */
+    record Cancelled(long id) implements CallEvent {}
+
+    /**
+     * A call of this agent ended. This happens once for each call, and by its deadline.
+     *
+     * @param callee the one that the outcome is about
+     */
+    record Completed(long number, CallOutcome outcome, Callee callee, Bytes body) implements CallEvent {}
+
+    /** A message of {@link Calls#send} arrived. */
+    record Message(long from, Address address, Bytes body) implements CallEvent {}
+}

@@ -1,0 +1,117 @@
+package io.murmur.protocol.call;
+
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.Family;
+import io.murmur.protocol.wire.Message;
+import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.RecordWriter;
+import org.jspecify.annotations.Nullable;
+
+/** The messages of calls, and their codec. */
+sealed interface CallMessage {
+    /** The first 64 bits of the content hash in messages that every release parses. */
+    long MARK = 0x43616C6C73212121L;
+
+    /** A part with its header fills the smallest datagram. */
+    int PART_BYTES = 1_056;
+
+    int SLOTS_MAX = 1_024;
+
+    /** The longest encoding of a request or response. */
+    int TOTAL_MAX = CallRequest.BODY_BYTES_MAX + 1_024;
+
+    /**
+     * Identifies one call at one callee. A slot has one call at a time, and a higher sequence number ends the earlier
+     * one. So the callee detects duplicates by remembering one number for each slot.
+     *
+     * @param session chosen by the callee, which never uses it again
+     */
+    record Id(long session, int slot, long sequence) {}
+
+    /** Asks for a session. It is sent as a Fetch, to which a release without calls responds with an empty Chunk. */
+    record Open(long token, long callee) implements CallMessage {}
+
+    /** @param session 0 if the callee has too many callers */
+    record Opened(long token, long session) implements CallMessage {}
+
+    /** The callee does not know the session. */
+    record Reset(long session) implements CallMessage {}
+
+    /** The messages about one call. */
+    sealed interface About extends CallMessage {
+        Id id();
+
+        boolean fromCaller();
+    }
+
+    /** A part of the request or the response, whose encoding has {@code total} bytes. */
+    record Part(Id id, boolean fromCaller, int total, int index, Bytes bytes) implements About {}
+
+    /** Asks for part {@code first + i} for each bit i. */
+    record Want(Id id, boolean fromCaller, int first, long bits) implements About {}
+
+    /** The caller asks how the call stands. The callee responds that it is working. */
+    record Poll(Id id, boolean fromCaller) implements About {}
+
+    /** The caller needs the call no longer. The callee responds that it has dropped it. */
+    record Close(Id id, boolean fromCaller) implements About {}
+
+    static Hash name(long token, long agent) {
+        return Hash.of(MARK, token, agent, 0);
+    }
+
+    default Message wrap() {
+        RecordWriter to = new RecordWriter().u8(Family.CALL);
+        switch (this) {
+            case Open(long token, long callee) -> {
+                return new Message.Fetch(name(token, callee), 0);
+            }
+            case Opened(long token, long session) -> to.u8(1).u64(token).u64(session);
+            case Reset(long session) -> to.u8(2).u64(session);
+            case Part part -> head(to, 4, part).u32(part.total).u16(part.index).bytes(part.bytes);
+            case Want want -> head(to, 6, want).u16(want.first).u64(want.bits);
+            case Poll poll -> head(to, 8, poll);
+            case Close close -> head(to, 10, close);
+        }
+        return new Message.Extension(to.toBytes());
+    }
+
+    private static RecordWriter head(RecordWriter to, int kind, About message) {
+        Id id = message.id();
+        return to.u8(message.fromCaller() ? kind : kind + 1)
+                .u64(id.session)
+                .u16(id.slot)
+                .u64(id.sequence);
+    }
+
+    /** Decodes the body of an extension, or returns null if it is malformed. */
+    static @Nullable CallMessage read(RecordReader from) {
+        from.check(from.u8() == Family.CALL);
+        int kind = from.u8();
+        boolean fromCaller = kind % 2 == 0;
+        CallMessage message = switch (kind) {
+            case 1 -> new Opened(from.u64(), from.u64());
+            case 2 -> new Reset(from.u64());
+            case 4, 5 -> part(id(from), fromCaller, from);
+            case 6, 7 -> new Want(id(from), fromCaller, from.u16(), from.u64());
+            case 8, 9 -> new Poll(id(from), fromCaller);
+            case 10, 11 -> new Close(id(from), fromCaller);
+            default -> null;
+        };
+        return from.isComplete() ? message : null;
+    }
+
+    private static Id id(RecordReader from) {
+        Id id = new Id(from.u64(), from.u16(), from.u64());
+        from.check(id.slot < SLOTS_MAX);
+        return id;
+    }
+
+    private static Part part(Id id, boolean fromCaller, RecordReader from) {
+        int total = from.u32();
+        int index = from.u16();
+        from.check(total > index * PART_BYTES && total <= TOTAL_MAX);
+        return new Part(id, fromCaller, total, index, from.bytes(Math.min(PART_BYTES, total - index * PART_BYTES)));
+    }
+}

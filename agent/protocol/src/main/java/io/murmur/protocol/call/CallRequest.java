@@ -1,0 +1,32 @@
+package io.murmur.protocol.call;
+
+import io.murmur.protocol.wire.Bytes;
+import java.util.List;
+
+/**
+ * A call to make.
+ *
+ * @param callees at least one; equally near and idle ones are tried in this order
+ * @param service what the callee is asked for; empty leaves the choice to it
+ * @param idempotent whether the call may go to another callee although it may have run
+ * @param traceparent the caller's W3C trace context, or empty
+ */
+public record CallRequest(
+        List<Callee> callees, String service, Bytes body, long timeoutNanos, boolean idempotent, String traceparent) {
+    /** The maximum length of a request's body, and of a response's. */
+    public static final int BODY_BYTES_MAX = 1 << 20;
+
+    public static final long TIMEOUT_NANOS_MAX = 3_600_000_000_000L;
+
+    /** The maximum length of each text, in bytes of UTF-8. */
+    static final int TEXT_BYTES_MAX = 128;
+
+    public CallRequest {
+        if (body.length() > BODY_BYTES_MAX) {
+            throw new IllegalArgumentException("a call has at most " + BODY_BYTES_MAX + " bytes");
+        }
+        if (callees.isEmpty() || timeoutNanos <= 0 || timeoutNanos > TIMEOUT_NANOS_MAX) {
+            throw new IllegalArgumentException("a call needs a callee, and a positive timeout of at most an hour");
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package io.murmur.protocol.call;
+
+import io.murmur.protocol.call.CallContext.Peer;
+import io.murmur.protocol.call.CallEvent.Completed;
+import io.murmur.protocol.call.CallMessage.About;
+import io.murmur.protocol.call.CallMessage.Opened;
+import io.murmur.protocol.call.CallMessage.Reset;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.wire.Bytes;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The calls that this agent makes. */
+final class Caller {
+    private static final int OPEN_MAX = 4_096;
+    private static final int LINKS_MAX = 4_096;
+
+    /** The Opens that a callee may miss before a call gives up on it. */
+    private static final int OPENS_MAX = 15;
+
+    private static final int OPENS_MAX_WITH_ALTERNATIVE = 2;
+
+    private final CallContext context;
+    private final Map<Long, OpenCall> open = new LinkedHashMap<>(2);
+    private final Map<Long, Link> links = new LinkedHashMap<>(2);
+
+    Caller(CallContext context) {
+        this.context = context;
+    }
+
+    void start(long number, CallRequest request) {
+        if (open.size() >= OPEN_MAX || !context.hasRoom(bytes(request), true)) {
+            context.local.observe(new Completed(
+                    number, CallOutcome.OVERLOADED, request.callees().getFirst(), Bytes.NONE));
+            return;
+        }
+        OpenCall call = new OpenCall(this, context.local, number, request);
+        open.put(number, call);
+        context.hold(bytes(request));
+        context.wakeAt(call.deadlineNanos);
+        call.tryNext();
+    }
+
+    /** An attempt holds a copy of the body. */
+    private static long bytes(CallRequest request) {
+        return 2L * request.body().length();
+    }
+
+    void cancel(long number) {
+        OpenCall call = open.get(number);
+        if (call != null) {
+            call.abort(CallOutcome.CANCELLED);
+        }
+    }
+
+    void complete(CallRequest request, Completed result) {
+        open.remove(result.number());
+        context.hold(-bytes(request));
+        context.local.observe(result);
+    }
+
+    /** Orders callees: responsive before silent, then near before far, then by this agent's open calls to them. */
+    Comparator<Callee> preference() {
+        return Comparator.comparing((Callee callee) -> {
+                    Link link = links.get(callee.id());
+                    return link != null && link.hasMissed(1, context.local.nowNanos());
+                })
+                .thenComparingInt(Callee::distance)
+                .thenComparingInt(callee -> {
+                    Link link = links.get(callee.id());
+                    return link == null ? 0 : link.load();
+                });
+    }
+
+    OutgoingCall attempt(OpenCall call, Callee callee) {
+        Link link = links.get(callee.id());
+        if (link == null || (link.load() == 0 && !link.peer.address().equals(callee.address()))) {
+            if (links.size() >= LINKS_MAX) {
+                links.values().removeIf(idle -> idle.load() == 0);
+            }
+            link = new Link(context, new Peer(callee.id(), callee.address()));
+            links.put(callee.id(), link);
+        }
+        return new OutgoingCall(context, call, callee, link);
+    }
+
+    void receive(long from, CallMessage message) {
+        Link link = links.get(from);
+        if (link == null) {
+            return;
+        }
+        if (message instanceof Opened(long token, long session) && token == link.token) {
+            link.session = session;
+            onHeard(link);
+            if (session == 0) {
+                refuseWaiting(link, CallOutcome.BUSY);
+            }
+        } else if (message instanceof Reset(long session)) {
+            link.session = link.session == session ? 0 : link.session;
+            link.sent().stream().filter(call -> call.isIn(session)).forEach(OutgoingCall::onLost);
+        } else if (message instanceof About about) {
+            if (about.id().session() == link.session) {
+                onHeard(link);
+            }
+            OutgoingCall call = link.at(about.id().slot());
+            if (call != null) {
+                call.receive(about);
+            }
+        }
+    }
+
+    private static void onHeard(Link link) {
+        link.onHeard();
+        while (link.isFresh() && !link.waiting.isEmpty()) {
+            link.waiting.getFirst().send();
+        }
+    }
+
+    /** Handles the response of a release without calls to an Open. */
+    void onUnsupported(long from, Hash name) {
+        Link link = links.get(from);
+        if (link != null && name.equals(CallMessage.name(link.token, from))) {
+            link.session = 0;
+            link.onHeard();
+            refuseWaiting(link, CallOutcome.UNSUPPORTED);
+        }
+    }
+
+    private static void refuseWaiting(Link link, CallOutcome outcome) {
+        while (!link.waiting.isEmpty()) {
+            link.waiting.getFirst().end(outcome, Bytes.NONE, false);
+        }
+    }
+
+    void tick(long nowNanos) {
+        for (OpenCall call : List.copyOf(open.values())) {
+            if (nowNanos >= call.deadlineNanos) {
+                call.abort(CallOutcome.TIMED_OUT);
+            } else {
+                context.wakeAt(call.deadlineNanos);
+            }
+        }
+        for (Link link : List.copyOf(links.values())) {
+            link.sent().forEach(call -> call.tick(nowNanos));
+            for (OutgoingCall call : List.copyOf(link.waiting)) {
+                int opens = call.call.hasAlternative() ? OPENS_MAX_WITH_ALTERNATIVE : OPENS_MAX;
+                if (link.hasMissed(call.missedBefore + opens, nowNanos)) {
+                    call.onLost();
+                }
+            }
+            if (!link.waiting.isEmpty()) {
+                link.open(nowNanos);
+            }
+        }
+        links.values().removeIf(link -> link.hasExpired(nowNanos));
+    }
+
+    boolean isIdle() {
+        return links.isEmpty();
+    }
+}

@@ -1,0 +1,141 @@
+package io.murmur.protocol.call;
+
+import io.murmur.protocol.call.CallContext.Peer;
+import io.murmur.protocol.call.CallMessage.About;
+import io.murmur.protocol.call.CallMessage.Open;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.Message;
+import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.RecordWriter;
+import java.nio.ByteBuffer;
+
+/**
+ * An agent's calls, in both directions, and its direct messages. Outcomes and incoming calls are reported as
+ * {@link CallEvent}s, possibly before a command returns. The agent drops this object when it is idle, so a host must
+ * not retain it.
+ */
+public final class Calls {
+    /** The maximum length of a direct message. */
+    public static final int MESSAGE_BYTES_MAX = 1_000;
+
+    private final CallContext context;
+    private final Caller caller;
+    private final Responder responder;
+
+    public Calls(AgentContext local) {
+        context = new CallContext(local);
+        caller = new Caller(context);
+        responder = new Responder(context);
+    }
+
+    /** Starts a call. {@code number} identifies it, and must differ from those of the other open calls. */
+    public void start(long number, CallRequest request) {
+        caller.start(number, request);
+        flush();
+    }
+
+    /** Cancels a call, unless it has ended. */
+    public void cancel(long number) {
+        caller.cancel(number);
+        flush();
+    }
+
+    /**
+     * Responds to a received call. Returns false if it was cancelled, or if there is no memory for the response.
+     *
+     * @param outcome OK or FAILED if it ran, BUSY or NOT_SERVED if it certainly did not start, otherwise UNKNOWN
+     */
+    public boolean respond(long id, CallOutcome outcome, Bytes body) {
+        if (!outcome.isResponse() || body.length() > CallRequest.BODY_BYTES_MAX) {
+            throw new IllegalArgumentException("not a response: " + outcome + " with " + body.length() + " bytes");
+        }
+        boolean sent = responder.respond(id, outcome, body);
+        flush();
+        return sent;
+    }
+
+    /**
+     * Sends a message in one datagram, which may be lost. It is a Chunk, which a release without calls ignores.
+     *
+     * @return false if the send budget is exhausted
+     */
+    public boolean send(long to, Address address, Bytes body) {
+        if (body.length() > MESSAGE_BYTES_MAX) {
+            throw new IllegalArgumentException("a message has at most " + MESSAGE_BYTES_MAX + " bytes");
+        }
+        if (to == context.local.id()) {
+            context.local.observe(new CallEvent.Message(to, address, body));
+            return true;
+        }
+        Bytes part = new RecordWriter().u8(0).bytes(body).toBytes(); // a Chunk cannot be empty
+        return context.local.send(
+                address, new Message.Chunk(CallMessage.name(0, to), part.length(), 0, part), Scope.SWARM);
+    }
+
+    // --- inputs from the agent -------------------------------------------------------------------------------------
+
+    /** Returns whether a Fetch or Chunk with this content hash belongs to calls. */
+    public static boolean owns(Hash content) {
+        return content.prefix() == CallMessage.MARK;
+    }
+
+    /** Handles a message of {@link Family#CALL}. Returns false if it is malformed. */
+    public boolean receive(long from, Address address, RecordReader body) {
+        CallMessage message = CallMessage.read(body);
+        if (message != null) {
+            dispatch(new Peer(from, address), message);
+        }
+        return message != null;
+    }
+
+    public void receive(long from, Address address, Message.Fetch fetch) {
+        byte[] name = new byte[Hash.BYTES];
+        fetch.content().write(name, 0);
+        ByteBuffer fields = ByteBuffer.wrap(name);
+        dispatch(new Peer(from, address), new Open(fields.getLong(Long.BYTES), fields.getLong(2 * Long.BYTES)));
+    }
+
+    public void receive(long from, Address address, Message.Chunk chunk) {
+        Bytes part = chunk.part();
+        if (part.length() == 0) {
+            caller.onUnsupported(from, chunk.content());
+        } else if (chunk.content().equals(CallMessage.name(0, context.local.id()))) {
+            context.local.observe(new CallEvent.Message(from, address, part.part(1, part.length() - 1)));
+        }
+    }
+
+    private void dispatch(Peer from, CallMessage message) {
+        if (message instanceof Open(long token, long callee)) {
+            if (callee == context.local.id()) { // otherwise it is for an earlier agent at this address
+                responder.onOpen(from, token);
+            }
+        } else if (message instanceof About about && about.fromCaller()) {
+            responder.receive(from, about);
+        } else {
+            caller.receive(from.id(), message);
+        }
+    }
+
+    public void fire(long turn) {
+        long dueNanos = context.fire(turn);
+        if (dueNanos >= 0) {
+            responder.tick(dueNanos);
+            caller.tick(dueNanos);
+            context.inflows.forEach(inflow -> inflow.tick(dueNanos));
+        }
+    }
+
+    /** Sends what the input has queued. Returns whether anything remains to be remembered. */
+    public boolean flush() {
+        context.flush(this::dispatch);
+        boolean active = !caller.isIdle() || !responder.isIdle();
+        if (active) {
+            context.wakeAt(Long.MAX_VALUE);
+        }
+        return active;
+    }
+}

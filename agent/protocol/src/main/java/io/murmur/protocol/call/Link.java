@@ -1,0 +1,113 @@
+package io.murmur.protocol.call;
+
+import io.murmur.protocol.call.CallContext.Peer;
+import io.murmur.protocol.call.CallMessage.Open;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+import org.jspecify.annotations.Nullable;
+
+/** A caller's view of one callee: its session, and the calls that go to it. */
+final class Link {
+    /** A request goes only to a callee that has just responded. One that died earlier certainly does not get it. */
+    private static final long FRESH_NANOS = CallContext.SECOND;
+
+    private static final long IDLE_NANOS = 30 * CallContext.SECOND;
+
+    final Peer peer;
+
+    /** Identifies this link in Open, so that a repeated Open gets the same session. */
+    final long token;
+
+    /** The calls that wait for a session. */
+    final SequencedSet<OutgoingCall> waiting = new LinkedHashSet<>(2);
+
+    private final CallContext context;
+    private final Map<Integer, OutgoingCall> bySlot = new LinkedHashMap<>(2);
+    private final BitSet usedSlots = new BitSet();
+
+    /** 0 while there is none. */
+    long session;
+
+    /** The Opens that the callee has not responded to, since it last sent anything. */
+    int unanswered;
+
+    private long freshUntilNanos;
+    private long nextOpenNanos;
+    private long usedNanos;
+
+    Link(CallContext context, Peer peer) {
+        this.context = context;
+        this.peer = peer;
+        this.token = context.secret();
+    }
+
+    boolean isFresh() {
+        return session != 0 && context.local.nowNanos() < freshUntilNanos;
+    }
+
+    void onHeard() {
+        freshUntilNanos = context.local.nowNanos() - context.local.lagNanos() + FRESH_NANOS;
+        unanswered = 0;
+        nextOpenNanos = 0;
+    }
+
+    /** Notes that a poll got no response. Further calls wait until the callee responds again. */
+    void onSilent() {
+        freshUntilNanos = 0;
+    }
+
+    /** Asks for a session, unless the last request may still get its response. */
+    void open(long nowNanos) {
+        usedNanos = nowNanos;
+        if (nowNanos >= nextOpenNanos) {
+            unanswered++;
+            nextOpenNanos = nowNanos + context.retryNanos();
+            context.send(peer, new Open(token, peer.id()));
+        }
+        context.wakeAround(nextOpenNanos);
+    }
+
+    /** Returns whether this many Opens in a row have timed out. */
+    boolean hasMissed(int opens, long nowNanos) {
+        return unanswered > opens || (unanswered == opens && nowNanos >= nextOpenNanos);
+    }
+
+    int load() {
+        return bySlot.size() + waiting.size();
+    }
+
+    /** Gives a call the lowest free slot. Returns -1 if there is none. */
+    int occupy(OutgoingCall call) {
+        int slot = usedSlots.nextClearBit(0);
+        if (slot == CallMessage.SLOTS_MAX) {
+            return -1;
+        }
+        usedSlots.set(slot);
+        bySlot.put(slot, call);
+        usedNanos = context.local.nowNanos();
+        return slot;
+    }
+
+    void release(int slot) {
+        usedSlots.clear(slot);
+        bySlot.remove(slot);
+    }
+
+    @Nullable
+    OutgoingCall at(int slot) {
+        return bySlot.get(slot);
+    }
+
+    /** Returns a copy of the calls that have a slot. */
+    List<OutgoingCall> sent() {
+        return List.copyOf(bySlot.values());
+    }
+
+    boolean hasExpired(long nowNanos) {
+        return load() == 0 && nowNanos - usedNanos >= IDLE_NANOS;
+    }
+}

@@ -1,0 +1,239 @@
+package io.murmur.protocol.call;
+
+import io.murmur.protocol.call.CallContext.Peer;
+import io.murmur.protocol.call.CallMessage.About;
+import io.murmur.protocol.call.CallMessage.Close;
+import io.murmur.protocol.call.CallMessage.Id;
+import io.murmur.protocol.call.CallMessage.Opened;
+import io.murmur.protocol.call.CallMessage.Part;
+import io.murmur.protocol.call.CallMessage.Poll;
+import io.murmur.protocol.call.CallMessage.Reset;
+import io.murmur.protocol.call.CallMessage.Want;
+import io.murmur.protocol.call.Session.IncomingCall;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.RecordWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
+
+/**
+ * The calls that this agent receives. A call runs at most once: its slot refuses a sequence number that it has seen,
+ * and a session that is forgotten, as by a restart, refuses everything.
+ */
+final class Responder {
+    private static final int SESSIONS_MAX = 4_096;
+
+    /** A caller polls every second, and has given up before this. */
+    private static final long ORPHAN_NANOS = 15 * CallContext.SECOND;
+
+    private static final long ORPHAN_NANOS_IF_GONE = 5 * CallContext.SECOND;
+
+    private static final Bytes NO_MEMORY =
+            Bytes.of("the callee has no memory left for the response".getBytes(StandardCharsets.UTF_8));
+
+    private final CallContext context;
+    private final AgentContext local;
+
+    /** By caller, least recently opened first. */
+    private final SequencedMap<Long, Session> sessions = new LinkedHashMap<>(2);
+
+    private final Map<Long, IncomingCall> running = new HashMap<>(2);
+
+    Responder(CallContext context) {
+        this.context = context;
+        this.local = context.local;
+    }
+
+    void onOpen(Peer from, long token) {
+        Session session = sessions.remove(from.id());
+        if (session != null && (session.token != token || !session.peer.equals(from))) {
+            forget(session);
+            session = null;
+        }
+        if (session == null && (sessions.size() < SESSIONS_MAX || evict())) {
+            session = new Session(from, token, context.secret());
+        }
+        if (session != null) {
+            session.heardNanos = local.nowNanos();
+            sessions.put(from.id(), session);
+        }
+        context.send(from, new Opened(token, session == null ? 0 : session.id));
+    }
+
+    /** Forgets the oldest session if its caller has stopped using it. Otherwise another is looked at next time. */
+    private boolean evict() {
+        Session oldest = Objects.requireNonNull(sessions.pollFirstEntry()).getValue();
+        boolean idle = local.nowNanos() - oldest.heardNanos >= ORPHAN_NANOS_IF_GONE;
+        if (idle) {
+            forget(oldest);
+        } else {
+            sessions.put(oldest.peer.id(), oldest);
+        }
+        return idle;
+    }
+
+    private void forget(Session session) {
+        session.slots.values().forEach(this::close);
+        context.hold(-(long) Session.SLOT_BYTES * session.slots.size());
+    }
+
+    void receive(Peer from, About message) {
+        Id id = message.id();
+        Session session = sessions.get(from.id());
+        if (session == null || session.id != id.session()) {
+            context.send(from, new Reset(id.session()));
+            return;
+        }
+        session.heardNanos = local.nowNanos();
+        IncomingCall call = session.slots.get(id.slot());
+        if (call == null || id.sequence() > call.id.sequence()) {
+            onNewCall(session, message);
+        } else if (id.equals(call.id)) {
+            onKnownCall(call, message);
+        }
+    }
+
+    private void onNewCall(Session session, About message) {
+        Id id = message.id();
+        if (message instanceof Poll) {
+            context.send(session.peer, new Want(id, false, 0, Inflow.UNASKED));
+            return;
+        }
+        IncomingCall earlier = session.slots.get(id.slot());
+        if (earlier != null) {
+            close(earlier);
+        } else if (context.hasRoom(Session.SLOT_BYTES, false)) {
+            context.hold(Session.SLOT_BYTES);
+        } else {
+            return; // a refusal that is not remembered could be followed by a duplicate that runs
+        }
+        IncomingCall call = new IncomingCall(session, id, local.nowNanos() - local.lagNanos());
+        session.slots.put(id.slot(), call);
+        call.heardNanos = local.nowNanos();
+        context.wakeAround(local.nowNanos() + CallContext.SECOND);
+        if (!(message instanceof Part part)) {
+            onKnownCall(call, message);
+        } else if (part.total() == part.bytes().length()) {
+            start(call, part.bytes());
+        } else if (context.hasRoom(part.total(), true)) {
+            call.request = new Inflow(context, session.peer, part);
+            onKnownCall(call, part);
+        } else {
+            respond(call, CallOutcome.BUSY, Bytes.NONE);
+        }
+    }
+
+    private void onKnownCall(IncomingCall call, About message) {
+        Peer caller = call.session.peer;
+        call.heardNanos = local.nowNanos();
+        if (message instanceof Part part) {
+            Bytes whole = call.request == null ? null : call.request.accept(part);
+            if (whole != null) {
+                close(call);
+                start(call, whole);
+            }
+        } else if (message instanceof Close || call.isClosed()) {
+            close(call);
+            context.send(caller, new Close(call.id, false));
+        } else if (call.response != null) {
+            Want want = message instanceof Want wanted ? wanted : new Want(call.id, true, 0, Inflow.UNASKED);
+            var _ = context.sendParts(caller, want, call.response);
+        } else {
+            context.send(caller, new Poll(call.id, false));
+        }
+    }
+
+    private void start(IncomingCall call, Bytes request) {
+        RecordReader from = new RecordReader(request);
+        long timeoutNanos = Math.min(Integer.toUnsignedLong(from.u32()) * 1_000_000, CallRequest.TIMEOUT_NANOS_MAX);
+        List<String> texts = from.list(4, next -> next.text(CallRequest.TEXT_BYTES_MAX));
+        Bytes body = from.bytes(Math.min(from.remaining(), CallRequest.BODY_BYTES_MAX));
+        call.deadlineNanos = call.startNanos + timeoutNanos;
+        if (!from.isComplete()) {
+            respond(call, CallOutcome.NOT_SERVED, Bytes.NONE);
+        } else if (call.deadlineNanos > local.nowNanos()) {
+            Peer caller = call.session.peer;
+            Member member = local.roster().find(caller.id());
+            call.running = context.nextNumber();
+            running.put(call.running, call);
+            context.wakeAround(call.deadlineNanos);
+            local.observe(new CallEvent.Received(
+                    call.running,
+                    caller.id(),
+                    caller.address(),
+                    member == null ? texts.get(0) : member.name(),
+                    local.host().provesSenders() || caller.id() == local.id(),
+                    texts.get(1),
+                    texts.get(2),
+                    texts.get(3),
+                    call.deadlineNanos - local.nowNanos(),
+                    body));
+        }
+    }
+
+    boolean respond(long id, CallOutcome outcome, Bytes body) {
+        IncomingCall call = running.remove(id);
+        if (call == null) {
+            return false;
+        }
+        call.running = 0;
+        boolean fits = body.length() < CallMessage.PART_BYTES || context.hasRoom(body.length(), false);
+        respond(call, fits ? outcome : CallOutcome.UNKNOWN, fits ? body : NO_MEMORY);
+        return fits;
+    }
+
+    @SuppressWarnings("EnumOrdinal") // the wire code
+    private void respond(IncomingCall call, CallOutcome outcome, Bytes body) {
+        Bytes response = new RecordWriter().u8(outcome.ordinal()).bytes(body).toBytes();
+        call.response = response;
+        context.hold(response.length());
+        var _ = context.sendParts(call.session.peer, new Want(call.id, true, 0, Inflow.UNASKED), response);
+    }
+
+    /** Drops everything of a call but its number. */
+    private void close(IncomingCall call) {
+        if (call.request != null) {
+            call.request.close();
+            call.request = null;
+        }
+        if (call.response != null) {
+            context.hold(-call.response.length());
+            call.response = null;
+        }
+        if (running.remove(call.running) != null) {
+            local.observe(new CallEvent.Cancelled(call.running));
+            call.running = 0;
+        }
+    }
+
+    void tick(long nowNanos) {
+        for (Iterator<Session> all = sessions.values().iterator(); all.hasNext(); ) {
+            Session session = all.next();
+            long silenceNanos = context.seemsGone(session.peer.id()) ? ORPHAN_NANOS_IF_GONE : ORPHAN_NANOS;
+            if (nowNanos - session.heardNanos >= silenceNanos) {
+                forget(session);
+                all.remove();
+                continue;
+            }
+            for (IncomingCall call : session.slots.values()) {
+                if (nowNanos >= call.deadlineNanos || nowNanos - call.heardNanos >= silenceNanos) {
+                    close(call);
+                } else if (call.running != 0) {
+                    context.wakeAround(Math.min(call.deadlineNanos, nowNanos + CallContext.SECOND));
+                }
+            }
+        }
+    }
+
+    boolean isIdle() {
+        return sessions.isEmpty();
+    }
+}

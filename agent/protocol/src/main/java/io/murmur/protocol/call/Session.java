@@ -1,0 +1,55 @@
+package io.murmur.protocol.call;
+
+import io.murmur.protocol.call.CallContext.Peer;
+import io.murmur.protocol.call.CallMessage.Id;
+import io.murmur.protocol.wire.Bytes;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A callee's record of one caller: the latest call in each slot. */
+final class Session {
+    /** What a slot is counted as against the memory of calls. */
+    static final int SLOT_BYTES = 128;
+
+    final Peer peer;
+    final long token;
+    final long id;
+    final Map<Integer, IncomingCall> slots = new LinkedHashMap<>(2);
+    long heardNanos;
+
+    /** One call. It is being received, is running, has a response, or else is closed. */
+    static final class IncomingCall {
+        final Session session;
+        final Id id;
+        final long startNanos;
+
+        @Nullable
+        Inflow request;
+
+        /** The host's id for it while it runs; otherwise 0. */
+        long running;
+
+        @Nullable
+        Bytes response;
+
+        long deadlineNanos = Long.MAX_VALUE;
+        long heardNanos;
+
+        IncomingCall(Session session, Id id, long startNanos) {
+            this.session = session;
+            this.id = id;
+            this.startNanos = startNanos;
+        }
+
+        boolean isClosed() {
+            return request == null && running == 0 && response == null;
+        }
+    }
+
+    Session(Peer peer, long token, long id) {
+        this.peer = peer;
+        this.token = token;
+        this.id = id;
+    }
+}

@@ -1,0 +1,5 @@
+/** Tests of calls. */
+@NullMarked
+package io.murmur.protocol.call;
+
+import org.jspecify.annotations.NullMarked;
