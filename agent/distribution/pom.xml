@@ -26,6 +26,19 @@
       <artifactId>murmur-sim</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- The archive has its jar as a file. The scope keeps it out of murmur.jar. -->
+    <dependency>
+      <groupId>io.murmur</groupId>
+      <artifactId>murmur-client</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>

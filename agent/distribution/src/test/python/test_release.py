@@ -131,6 +131,11 @@ class ReleaseTest(WorkspaceTest):
         with ZipFile(wheel) as archive:
             self.assertLessEqual({"py.typed", "LICENSE"}, {Path(name).name for name in archive.namelist()})
 
+    def test_the_archive_has_the_java_client(self) -> None:
+        pom = released("murmur-client-*.pom")
+        for file in pom, pom.with_suffix(".jar"):
+            self.assertEqual(file.read_bytes(), Path("archive/java", file.name).read_bytes())
+
     def test_helm_renders_the_chart_with_this_releases_image(self) -> None:
         rendered = run(program("helm"), "template", released("*.tgz"), env={"HOME": str(self.work)})
         self.assertIn(f"localhost/murmur:{run(ROOT / '.ci/version')}", rendered)
