@@ -20,7 +20,7 @@ from mcp.types import TextContent
 
 import murmur
 from conftest import Swarm
-from murmur.mcp.results import LIST_BYTES_MAX, VALUE_CHARS_MAX
+from murmur.mcp.results import ENCODED_CHARS_MAX, LIST_BYTES_MAX, VALUE_CHARS_MAX
 from murmur.mcp.server import SwarmServer
 from murmur.mcp.tasks import CLAIMS_MAX
 from support import TIMEOUT, eventually, launcher, lone_agent, stopping
@@ -29,11 +29,11 @@ pytestmark = pytest.mark.anyio
 
 COMMAND = [sys.executable, "-m", "murmur.mcp"]
 READING = {
-    *("find_agents", "find_service", "read_state", "list_state"),
-    *("get_task", "list_claims", "get_question", "list_questions"),
+    *("find_agents", "find_service", "read_state", "list_state", "wait_for_state"),
+    *("get_task", "list_tasks", "list_claims", "get_question", "list_questions"),
 }
 WRITING = {
-    *("write_state", "delete_state", "claim_task", "finish_task", "release_task"),
+    *("write_state", "delete_state", "add_task", "claim_task", "finish_task", "release_task"),
     *("ask_agents", "propose_question", "vote"),
 }
 
@@ -149,7 +149,7 @@ async def test_every_tool_refuses_unknown_arguments(aclient: murmur.AsyncClient,
 async def test_a_task_has_one_holder_and_one_result(swarm: Swarm, aclient: murmur.AsyncClient, name: str) -> None:
     async with spawned(swarm.apis[1], "--allow-writes", "--claim-ttl=600") as first, in_process(aclient) as second:
         token = (await first.call("claim_task", task=name, comment="first"))["token"]
-        holder = {"task": name, "agent": swarm.names[1], "comment": "first", "token": token}
+        holder = {"task": name, "agent": swarm.names[1], "comment": "first"}
         for model in (first, second):
             refused = await model.call("claim_task", task=name)
             assert (refused["claimed"], refused["holder"]) == (False, holder)
@@ -193,18 +193,112 @@ async def test_any_tool_reports_a_lost_claim_once(aclient: murmur.AsyncClient, n
         assert "lost_claims" not in await model.call("read_state", key=name)
 
 
+async def test_only_the_claimant_can_end_a_claim(aclient: murmur.AsyncClient, name: str) -> None:
+    async with in_process(aclient) as model:
+        claim = await model.call("claim_task", task=name)
+        other = await model.call("claim_task", task=name + "/other")
+        for tool, arguments in [("claim_task", {"task": name}), ("get_task", {"task": name}), ("list_claims", {})]:
+            seen = json.dumps(await model.call(tool, **arguments))
+            assert name in seen and '"token"' not in seen and claim["handle"] not in seen
+        assert (await model.error("finish_task", task=name, result="x")).startswith("bad-request: ")
+        for wrong in ({"handle": other["handle"]}, {"handle": "", "token": claim["token"]}, {"token": 0}):
+            assert (await model.error("finish_task", task=name, result="x", **wrong)).startswith("claim-lost: ")
+            assert (await model.error("release_task", task=name, **wrong)).startswith("claim-lost: ")
+        await model.call("finish_task", task=name, handle=claim["handle"], result="mine")
+        assert (await model.call("get_task", task=name))["result"] == "mine"
+
+
+async def test_a_forgotten_claim_ends_without_a_further_call(aclient: murmur.AsyncClient, name: str) -> None:
+    async with in_process(aclient) as model:
+        handle = (await model.call("claim_task", task=name, hold_seconds=1))["handle"]
+        async with aclient.lock("task/" + name, wait=TIMEOUT):
+            [loss] = (await model.until("lost_claims", "read_state", key=name))["lost_claims"]
+        assert "hold_seconds" in loss
+        assert (await model.error("finish_task", task=name, handle=handle, result="x")).startswith("claim-lost: ")
+
+
+async def test_claims_that_time_out_are_not_held(swarm: Swarm, aclient: murmur.AsyncClient, name: str) -> None:
+    answered = set()
+    async with spawned(swarm.apis[0], "--allow-writes", "--claim-ttl=600") as model:
+        for step in range(30):
+            with contextlib.suppress(mcp.MCPError):
+                await model.session.call_tool("claim_task", {"task": f"{name}/{step}"}, 0.002 * 1.2**step)
+                answered.add(f"task/{name}/{step}")
+        async with asyncio.timeout(TIMEOUT):
+            while {lock.name async for lock in aclient.locks.list("task/" + name)} != answered:
+                await asyncio.sleep(0.02)
+
+
+async def test_tasks_are_listed_until_and_after_they_are_done(aclient: murmur.AsyncClient, name: str) -> None:
+    async def listed(**arguments: object) -> list[tuple[str, ...]]:
+        return [tuple(item.values()) for item in (await model.call("list_tasks", prefix=name, **arguments))["items"]]
+
+    a, b = name + "/a", name + "/b"
+    async with in_process(aclient) as model:
+        for task, added in [(a, True), (b, True), (a, False)]:
+            assert await model.call("add_task", task=task, description=str(added)) == {"added": added}
+        claim = await model.call("claim_task", task=a)
+        assert claim["description"] == "True"
+        assert await listed() == [(a, "held", "True"), (b, "free", "True")]
+        assert await listed(limit=1) + await listed(after=a) == await listed()
+        waiting = asyncio.create_task(model.call("get_task", task=a, wait_seconds=50))
+        assert (await model.call("get_task", task=a, wait_seconds=0.2))["status"] == "held"
+        await model.call("finish_task", task=a, handle=claim["handle"], result="42")
+        assert (await waiting)["result"] == "42"
+        assert not (await model.call("add_task", task=a))["added"]
+        assert (await listed(), await listed(done=True)) == ([(b, "free", "True")], [(a, "done", "42")])
+
+
+async def test_a_key_is_awaited_until_it_exists_or_changes(aclient: murmur.AsyncClient, name: str) -> None:
+    async with in_process(aclient) as model:
+        state: dict[str, Any] = {}
+        for value in ("first", "second", None):
+            wait = {"key": name, "known_version": state.get("version")}
+            waiting = asyncio.create_task(model.call("wait_for_state", **wait, wait_seconds=50))
+            await aclient.entries.put(name + "/other", "x")
+            assert (await model.call("wait_for_state", **wait, wait_seconds=0.2)).get("value") == state.get("value")
+            await (aclient.entries.put(name, value) if value else aclient.entries.delete(name))
+            assert (state := await waiting).get("value") == value
+
+
+@pytest.mark.parametrize("text", ["aé😀\n" * 4500, "\0" * 16_384], ids=["text", "binary"])
+async def test_a_long_text_is_read_in_bounded_parts(aclient: murmur.AsyncClient, name: str, text: str) -> None:
+    async def whole(field: str, tool: str, offset: int = 0, **arguments: object) -> str:
+        part = await model.call(tool, offset=offset, **arguments)
+        assert len(json.dumps(part[field], ensure_ascii=False)) <= ENCODED_CHARS_MAX
+        assert part["partial"] == ("next_offset" in part)
+        return str(part[field]) + (
+            await whole(field, tool, part["next_offset"], **arguments) if part["partial"] else ""
+        )
+
+    async with in_process(aclient) as model:
+        await model.call("write_state", key=name, value=text)
+        await model.call("add_task", task=name, description=text)
+        assert await whole("value", "read_state", key=name) == await whole("description", "get_task", task=name) == text
+        await model.call(
+            "finish_task", task=name, handle=(await model.call("claim_task", task=name))["handle"], result=text
+        )
+        assert await whole("result", "get_task", task=name) == text
+        assert await whole("value", "read_state", 10**6, key=name) == ""
+    await aclient.entries.delete(name)
+
+
 async def test_claims_are_bounded(aclient: murmur.AsyncClient, name: str) -> None:
     async with in_process(aclient) as model:
         calls = [model.session.call_tool("claim_task", {"task": f"{name}/{i}"}) for i in range(CLAIMS_MAX + 3)]
         assert sum(result.is_error for result in await asyncio.gather(*calls)) == 3
 
 
-def test_a_terminated_server_releases_its_claims(client: murmur.Client, name: str) -> None:
+def test_a_server_releases_a_claim_that_is_cancelled_late_and_all_when_it_ends(
+    client: murmur.Client, name: str
+) -> None:
     hello = {"protocolVersion": "2025-06-18", "capabilities": {}, "clientInfo": {"name": "test", "version": "1"}}
     messages: list[dict[str, object]] = [
         {"id": 1, "method": "initialize", "params": hello},
         {"method": "notifications/initialized"},
         {"id": 2, "method": "tools/call", "params": {"name": "claim_task", "arguments": {"task": name}}},
+        {"id": 3, "method": "tools/call", "params": {"name": "claim_task", "arguments": {"task": name + "/late"}}},
+        {"method": "notifications/cancelled", "params": {"requestId": 3}},
     ]
     command = [*COMMAND, "--api", client.api, "--allow-writes", "--claim-ttl=600"]
     with stopping(subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)) as server:
@@ -214,6 +308,7 @@ def test_a_terminated_server_releases_its_claims(client: murmur.Client, name: st
             if "id" in message:
                 result = json.loads(server.stdout.readline())["result"]
                 assert message["id"] != 1 or result["serverInfo"]["version"]
+        eventually(lambda: not client.locks.get(f"task/{name}/late").holders)
         assert client.locks.get("task/" + name).holders
         server.send_signal(signal.SIGTERM)
         assert server.wait(TIMEOUT) == 0
@@ -224,9 +319,12 @@ async def test_state_is_shared_as_it_was_written(
     aclient: murmur.AsyncClient, clients: list[murmur.Client], name: str
 ) -> None:
     async with in_process(aclient) as model:
-        await model.call("write_state", key=name, value='{"step": 1}')
+        written = await model.call("write_state", key=name, value='{"step": 1}')
         assert eventually(lambda: clients[-1].entries.get(name)).text == '{"step": 1}'
-        assert await model.call("read_state", key=name) == {"found": True, "value": '{"step": 1}', "partial": False}
+        assert (
+            await model.call("read_state", key=name)
+            == {"found": True, "value": '{"step": 1}', "partial": False} | written
+        )
         assert (await model.call("delete_state", key=name))["existed"]
         assert await model.call("read_state", key=name) == {"found": False, "partial": False}
 

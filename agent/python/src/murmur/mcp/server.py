@@ -5,6 +5,7 @@ import importlib.metadata
 import inspect
 from typing import Any
 
+from mcp.server.context import CallNext, HandlerResult, ServerRequestContext
 from mcp.server.mcpserver import Context, MCPServer
 from mcp.server.mcpserver.exceptions import ToolError
 from mcp.types import CallToolResult, InputRequiredResult, TextContent, Tool, ToolAnnotations
@@ -40,10 +41,12 @@ class SwarmServer(MCPServer[None]):
         super().__init__("murmur", version=_version(), instructions=_INSTRUCTIONS + restriction, log_level="WARNING")
         discovery, state, voting = DiscoveryTools(client), StateTools(client), VotingTools(client)
         self._tasks = tasks = TaskTools(client, claim_ttl)
+        self.middleware.append(self._undo_cancelled)
         self._offer(_READS, discovery.find_agents, discovery.find_service, state.read_state, state.list_state)
+        self._offer(_READS, state.wait_for_state, tasks.list_tasks)
         self._offer(_READS, tasks.get_task, tasks.list_claims, voting.get_question, voting.list_questions)
         if read_only_reason is None:
-            self._offer(_ADDS, tasks.claim_task, tasks.release_task, voting.propose_question)
+            self._offer(_ADDS, tasks.add_task, tasks.claim_task, tasks.release_task, voting.propose_question)
             # A query runs whatever its responders have configured.
             self._offer(_CANNOT_BE_UNDONE, discovery.ask_agents, state.write_state, state.delete_state)
             self._offer(_CANNOT_BE_UNDONE, tasks.finish_task, voting.vote)
@@ -51,6 +54,12 @@ class SwarmServer(MCPServer[None]):
     def _offer(self, annotations: ToolAnnotations, *tools: Any) -> None:
         for tool in tools:
             self.add_tool(tool, description=inspect.getdoc(tool), annotations=annotations)
+
+    async def _undo_cancelled(self, ctx: ServerRequestContext[Any, Any], call_next: CallNext) -> HandlerResult:
+        """A cancellation can cross the response, which the client then ignores."""
+        if ctx.method == "notifications/cancelled":
+            await self._tasks.cancel(str((ctx.params or {}).get("requestId")))
+        return await call_next(ctx)
 
     async def list_tools(self) -> list[Tool]:
         tools = await super().list_tools()

@@ -7,14 +7,15 @@ from pydantic import Field
 from typing_extensions import TypedDict
 
 from .. import AsyncClient, Entry
-from .results import Limit, Listing, Result, head, listing, preview, value_text
+from .results import Excerpt, Limit, Listing, Offset, Wait, head, listing, preview, read_until, value_text
 
 Key = Annotated[str, Field(min_length=1, description="The key. Slashes group keys, as in `plan/step-1`.")]
 
 
-class StateValue(Result):
+class StateValue(Excerpt):
     found: bool
     value: NotRequired[str]
+    version: NotRequired[str]
 
 
 class StateItem(TypedDict):
@@ -37,13 +38,29 @@ class Deleted(TypedDict):
 class StateTools:
     client: AsyncClient
 
-    async def read_state(self, key: Key) -> StateValue:
+    async def read_state(self, key: Key, offset: Offset = 0) -> StateValue:
         """Read a key of the state that all agents share. A write at another agent takes a moment to arrive."""
         entry = await self.client.entries.get(key)
         result = StateValue(found=entry is not None, partial=False)
         if entry is not None:
-            result["value"] = value_text(entry.value, result)
+            result["value"] = value_text(entry.value, result, offset)
+            result["version"] = entry.version
         return result
+
+    async def wait_for_state(
+        self,
+        key: Key,
+        known_version: Annotated[str | None, Field(description="The `version` that you have already read.")] = None,
+        wait_seconds: Wait = 30,
+    ) -> StateValue:
+        """Wait until a key exists or, with `known_version`, until it changes or is deleted. Then read it.
+
+        If the time runs out, the result is the unchanged state, and you can call again.
+        """
+        watch = self.client.entries.watch(key)
+        return await read_until(
+            watch, wait_seconds, lambda: self.read_state(key), lambda state: state.get("version") != known_version
+        )
 
     async def list_state(
         self,

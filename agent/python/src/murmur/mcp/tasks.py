@@ -2,82 +2,136 @@
 
 import asyncio
 import contextlib
-from typing import Annotated, Literal, NotRequired, cast
+import secrets
+from dataclasses import dataclass
+from typing import Annotated, Any, Literal, NotRequired, cast
 
+from mcp.server.mcpserver import Context
 from pydantic import Field
 from typing_extensions import TypedDict
 
 from .. import AsyncClient, AsyncLock, LockHeld, LockLost, MurmurError, Transaction, TransactionRefused
-from .results import Limit, Listing, Result, head, listing, preview, value_text
+from .results import Excerpt, Limit, Listing, Offset, Wait, head, listing, preview, read_until, value_text
 
 CLAIMS_MAX = 64
 LOCK_PREFIX = "task/"
+PENDING_PREFIX = "task-pending/"
 RESULT_PREFIX = "task-result/"
 
 Task = Annotated[
     str, Field(min_length=1, max_length=200, description="The name by which all agents know the task: `review/pr-17`.")
 ]
-Token = Annotated[int, Field(description="The token that `claim_task` returned.")]
+Prefix = Annotated[str, Field(description="Only tasks whose names start with this.")]
+Handle = Annotated[str | None, Field(description="The `handle` that `claim_task` returned to you.")]
+Token = Annotated[int | None, Field(description="Instead of the handle: the `token` that `claim_task` returned.")]
 
 
 class Claim(TypedDict):
     task: str
     agent: str
     comment: str
-    token: int
 
 
 class Claims(Listing[Claim]): ...
 
 
-class TaskState(Result):
+class TaskItem(TypedDict):
+    task: str
+    status: Literal["free", "held", "done"]
+    preview: str
+
+
+class TaskItems(Listing[TaskItem]): ...
+
+
+class TaskState(Excerpt):
     status: Literal["free", "held", "done"]
     holder: NotRequired[Claim]
+    description: NotRequired[str]
     result: NotRequired[str]
 
 
 class ClaimOutcome(TaskState):
     claimed: bool
+    handle: NotRequired[str]
     token: NotRequired[int]
+
+
+class Added(TypedDict):
+    added: bool
 
 
 class Released(TypedDict):
     released: bool
 
 
+@dataclass(frozen=True)
+class _Held:
+    lock: AsyncLock
+    handle: str
+    request: str
+    expiry: asyncio.Task[None]
+
+
 class TaskTools:
-    """Claims are identified by their tokens, because several conversations may share one server."""
+    """Several conversations may share one server, so only the claimant learns a claim's handle and token."""
 
     def __init__(self, client: AsyncClient, ttl: float) -> None:
         self._client = client
         self._ttl = ttl
-        self._claims: dict[int, AsyncLock] = {}
+        self._claims: dict[str, _Held] = {}
         self._claiming = 0
 
-    async def get_task(self, task: Task) -> TaskState:
-        """Show whether a task is `free`, `held` (with its holder and that holder's token) or `done` (with its result).
+    async def add_task(
+        self, task: Task, description: Annotated[str, Field(description="What is to be done.")] = ""
+    ) -> Added:
+        """Put a task on the list of pending ones, for any agent to claim. If it is pending or done, nothing changes."""
+        new = Transaction().expect_absent(RESULT_PREFIX + task).expect_absent(PENDING_PREFIX + task)
+        try:
+            await self._client.ledger.commit(new.put(PENDING_PREFIX + task, description))
+        except TransactionRefused:
+            return {"added": False}
+        return {"added": True}
+
+    async def get_task(self, task: Task, offset: Offset = 0, wait_seconds: Wait = 0) -> TaskState:
+        """Show whether a task is `free`, `held` (with its holder) or `done` (with its result), or wait for its result.
 
         A task needs no creation: one that nobody has claimed or finished is free.
         """
-        # In this order, a task that is finished meanwhile cannot appear free.
-        holders = (await self._client.locks.get(LOCK_PREFIX + task)).holders
-        state = TaskState(status="free", partial=False)
-        if done := await self._client.ledger.get(RESULT_PREFIX + task):
-            state["status"] = "done"
-            state["result"] = value_text(done.value, state)
-        elif holders:
-            state["status"] = "held"
-            state["holder"] = Claim(task=task, agent=holders[0].owner, comment=holders[0].value, token=holders[0].token)
-        return state
+        watch = self._client.ledger.watch(RESULT_PREFIX + task)
+        return await read_until(
+            watch, wait_seconds, lambda: self._state(task, offset), lambda state: state["status"] == "done"
+        )
 
-    async def list_claims(
+    async def list_tasks(
         self,
-        prefix: Annotated[str, Field(description="Only tasks whose names start with this.")] = "",
+        done: Annotated[bool, Field(description="List the finished tasks instead of the pending ones.")] = False,
+        prefix: Prefix = "",
+        after: Annotated[str, Field(description="Continue after this task.")] = "",
         limit: Limit = 50,
-    ) -> Claims:
+    ) -> TaskItems:
+        """List in order the pending tasks, which `add_task` added and nobody has finished, or the finished ones.
+
+        Each has the start of its description or result. `get_task` reads all of it.
+        """
+        space = RESULT_PREFIX if done else PENDING_PREFIX
+        held = set() if done else {lock.name async for lock in self._client.locks.list(LOCK_PREFIX + prefix)}
+        items = []
+        for key in await head(
+            (k async for k in self._client.ledger.list(space + prefix) if k.key > space + after), limit
+        ):
+            task, text = key.key.removeprefix(space), preview(key.value.decode(errors="replace"))
+            items.append(
+                TaskItem(
+                    task=task, status="done" if done else "held" if LOCK_PREFIX + task in held else "free", preview=text
+                )
+            )
+        return listing(items, limit, "Pass the last task as `after`.")
+
+    async def list_claims(self, prefix: Prefix = "", limit: Limit = 50) -> Claims:
         """List the tasks that are being worked on in the whole swarm, and who holds each."""
         claims = (
-            Claim(task=lock.name.removeprefix(LOCK_PREFIX), agent=h.owner, comment=preview(h.value), token=h.token)
+            Claim(task=lock.name.removeprefix(LOCK_PREFIX), agent=h.owner, comment=preview(h.value))
             for lock in await head(self._client.locks.list(LOCK_PREFIX + prefix), limit)
             for h in lock.holders
         )
@@ -85,14 +139,17 @@ class TaskTools:
 
     async def claim_task(
         self,
+        context: Context[None, Any],
         task: Task,
         comment: Annotated[str, Field(max_length=200, description="Who you are, for others to read.")] = "",
+        hold_seconds: Annotated[int, Field(ge=1, le=86_400, description="The claim is lost after this time.")] = 3600,
     ) -> ClaimOutcome:
         """Try to become the only one who works on a task. Work on it only if `claimed` is true.
 
-        This server keeps the claim alive until you call `finish_task` or `release_task` with the returned `token`.
-        Always call one of them. If the claim is lost, the next result of any tool says so: then stop working on it.
-        The token is a fencing token: it is higher than that of every earlier claim.
+        This server keeps the claim alive until you call `finish_task` or `release_task` with the returned `handle`.
+        Always call one of them, and share the handle with nobody.
+        If the claim is lost, the next result of any tool says so: then stop working on it.
+        `token` is a fencing token: it is higher than that of every earlier claim.
         """
         if len(self._claims) + self._claiming >= CLAIMS_MAX:
             raise MurmurError(f"this server holds {CLAIMS_MAX} claims: finish or release one first", "claims")
@@ -101,68 +158,111 @@ class TaskTools:
             async with contextlib.AsyncExitStack() as undo:
                 lock = await self._client.lock(LOCK_PREFIX + task, ttl=self._ttl, wait=0, value=comment).acquire()
                 undo.push_async_callback(lock.release)
-                state = await self.get_task(task)
+                state = await self._state(task)
                 if state["status"] == "done":
+                    # A server of release 0.3 leaves the task that it finishes on the list.
+                    await self._client.ledger.delete(PENDING_PREFIX + task)
                     return _refused(state)
                 undo.pop_all()
-                self._claims[lock.token] = lock
-                return {"claimed": True, "token": lock.token, "status": "held", "partial": False}
+                handle, expiry = "claim-" + secrets.token_hex(8), asyncio.create_task(_expire(lock, hold_seconds))
+                self._claims[handle] = _Held(lock, handle, context.request_id, expiry)
+                return cast(ClaimOutcome, {"claimed": True, "handle": handle, "token": lock.token, **state})
         except LockHeld:
-            return _refused(await self.get_task(task))
+            return _refused(await self._state(task))
         finally:
             self._claiming -= 1
 
     async def finish_task(
-        self, task: Task, token: Token, result: Annotated[str, Field(description="The outcome, for all to read.")]
+        self,
+        task: Task,
+        result: Annotated[str, Field(description="The outcome, for all to read.")],
+        handle: Handle = None,
+        token: Token = None,
     ) -> TaskState:
         """Record the result of a task that you have claimed, and end the claim. Nobody can claim the task again.
 
-        The result is recorded only if the claim still holds, so a task gets at most one result.
+        Pass the claim's `handle`. The result is recorded only if the claim still holds, so a task gets at most one.
         """
-        lock, key = self._claim(task, token), RESULT_PREFIX + task
+        held, key = self._claim(task, handle, token), RESULT_PREFIX + task
+        finish = Transaction().expect_lock(held.lock).expect_absent(key).put(key, result).delete(PENDING_PREFIX + task)
         try:
             # Only an earlier call with an unknown outcome can have written the key under this lock.
             with contextlib.suppress(TransactionRefused):
-                await self._client.ledger.commit(Transaction().expect_lock(lock).expect_absent(key).put(key, result))
+                await self._client.ledger.commit(finish)
         except LockLost:
-            await self._end(lock)
-            raise _not_held(task, token) from None
-        await self._end(lock)
+            await self._end(held)
+            raise _not_held(task) from None
+        await self._end(held)
         return {"status": "done", "partial": False}
 
-    async def release_task(self, task: Task, token: Token) -> Released:
-        """Give up a task that you have claimed, without a result, so that another agent can claim it."""
-        await self._end(self._claim(task, token))
+    async def release_task(self, task: Task, handle: Handle = None, token: Token = None) -> Released:
+        """Give up a task that you have claimed, so that another agent can claim it. Pass the claim's `handle`."""
+        await self._end(self._claim(task, handle, token))
         return {"released": True}
+
+    async def cancel(self, request: str) -> None:
+        """Releases the claim that a request made, if any."""
+        await self._end(*(held for held in self._claims.values() if held.request == request))
 
     async def take_losses(self) -> list[str]:
         """Forgets the claims that were lost, and returns a line for each."""
-        lost = [self._claims.pop(token) for token, lock in list(self._claims.items()) if lock.lost]
-        await asyncio.gather(*(lock.release() for lock in lost))
-        return [
-            f"The claim on the task {lock.name.removeprefix(LOCK_PREFIX)!r} with token {lock.token} is lost. "
+        lost = [held for held in self._claims.values() if held.lock.lost or held.expiry.done()]
+        lines = [
+            f"The claim on the task {held.lock.name.removeprefix(LOCK_PREFIX)!r} with token {held.lock.token} is lost"
+            f"{'' if held.lock.lost else ', because its hold_seconds have passed'}. "
             "Stop working on it: another agent may have it now."
-            for lock in lost
+            for held in lost
         ]
+        await self._end(*lost)
+        return lines
 
-    def _claim(self, task: str, token: int) -> AsyncLock:
-        lock = self._claims.get(token)
-        if lock is None or lock.name != LOCK_PREFIX + task:
-            raise _not_held(task, token)
-        return lock
+    async def _state(self, task: str, offset: int = 0) -> TaskState:
+        # In this order, a task that is finished meanwhile cannot appear free.
+        holders = (await self._client.locks.get(LOCK_PREFIX + task)).holders
+        pending = await self._client.ledger.get(PENDING_PREFIX + task)
+        done = await self._client.ledger.get(RESULT_PREFIX + task)
+        state = TaskState(status="done" if done else "held" if holders else "free", partial=False)
+        if done:
+            state["result"] = value_text(done.value, state, offset)
+            return state
+        if holders:
+            state["holder"] = Claim(task=task, agent=holders[0].owner, comment=holders[0].value)
+        if pending:
+            state["description"] = value_text(pending.value, state, offset)
+        return state
 
-    async def _end(self, lock: AsyncLock) -> None:
-        self._claims.pop(lock.token, None)
-        await lock.release()
+    def _claim(self, task: str, handle: str | None, token: int | None) -> _Held:
+        if handle is None and token is None:
+            raise MurmurError("pass the `handle` that claim_task returned", "bad-request")
+        for held in self._claims.values():
+            if (
+                held.lock.name == LOCK_PREFIX + task
+                and handle in (None, held.handle)
+                and token in (None, held.lock.token)
+            ):
+                return held
+        raise _not_held(task)
+
+    async def _end(self, *claims: _Held) -> None:
+        for held in claims:
+            self._claims.pop(held.handle, None)
+            held.expiry.cancel()
+        # A cancelled call must still release what it has forgotten.
+        await asyncio.shield(asyncio.gather(*(held.lock.release() for held in claims)))
+
+
+async def _expire(lock: AsyncLock, seconds: float) -> None:
+    await asyncio.sleep(seconds)
+    await lock.release()
 
 
 def _refused(state: TaskState) -> ClaimOutcome:
     return cast(ClaimOutcome, {"claimed": False, **state})
 
 
-def _not_held(task: str, token: int) -> LockLost:
+def _not_held(task: str) -> LockLost:
     return LockLost(
-        f"you do not hold the task {task!r} with token {token}, so this call changed nothing. "
+        f"you do not hold the task {task!r} with this handle or token, so this call changed nothing. "
         "The claim was lost, finished or released: get_task shows the task's state",
         "claim-lost",
     )
