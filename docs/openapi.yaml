@@ -7802,6 +7802,10 @@ components:
           type: integer
           format: int64
           description: "when the lease expires unless renewed, in milliseconds since the Unix epoch on the agent's clock; absent if the agent may not act"
+        leaseLeftMillis:
+          type: integer
+          format: int64
+          description: "the time until then, for a client with another clock; absent if the agent may not act"
         generation:
           type: integer
           format: int64

@@ -43,7 +43,7 @@ class Process:
 def ledger_agents(folder: Path) -> Iterator[dict[str, Process]]:
     """Starts three agents with data directories and a ledger, and yields them by the address of their API."""
     subprocess.run([*launcher(), "--version"], check=True, stdout=subprocess.DEVNULL)  # builds once, if necessary
-    ports = _free_ports()
+    ports = free_ports()
     gossip = [f"127.0.0.1:{next(ports)}" for _ in NAMES]
     shared = {
         "MURMUR_SECURITY_KEYS": base64.b64encode(os.urandom(32)).decode(),
@@ -62,7 +62,7 @@ def ledger_agents(folder: Path) -> Iterator[dict[str, Process]]:
         yield agents
 
 
-def _free_ports() -> Iterator[int]:
+def free_ports() -> Iterator[int]:
     """The ports are below the ephemeral range, so that no connection takes one while its agent restarts."""
     for port in range(random.randrange(10_000, 30_000), 32_768):
         try:

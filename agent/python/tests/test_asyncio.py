@@ -1,14 +1,16 @@
 """What differs on asyncio. The other tests cover the logic, which both clients share."""
 
 import asyncio
+import contextlib
 from collections.abc import Awaitable, Callable
 
 import anyio
 import pytest
 
-from murmur import AsyncClient, LockLost, Put, Query, Snapshot, Transaction
+from conftest import Swarm
+from murmur import AsyncClient, Client, Leader, LockLost, Put, Query, Snapshot, Transaction
 from relay import Relay
-from support import TIMEOUT
+from support import TIMEOUT, eventually
 
 pytestmark = pytest.mark.anyio
 
@@ -106,3 +108,65 @@ async def test_a_coroutine_responds_to_queries(aclient: AsyncClient, name: str) 
         serving = tasks.create_task(aclient.queries.serve(name, echo))
         await until(echoed)
         serving.cancel()
+
+
+async def test_a_coroutine_learns_of_a_loss_and_can_release_the_lock(relay: Relay, name: str) -> None:
+    async def on_lost() -> None:
+        relay.mend()
+        await lock.release()
+        released.set()
+
+    released = asyncio.Event()
+    async with AsyncClient(relay.api, timeout=TIMEOUT) as client:
+        lock = await client.lock(name, ttl=2, on_lost=on_lost).acquire()
+        relay.cut()
+        await asyncio.wait_for(released.wait(), TIMEOUT)
+
+
+def test_the_blocking_client_refuses_coroutines(client: Client, name: str) -> None:
+    async def callback(*arguments: object) -> None: ...
+
+    with pytest.raises(TypeError, match="AsyncClient"):
+        client.lock(name, on_lost=callback)
+    with pytest.raises(TypeError, match="AsyncClient"):
+        client.queries.serve(name, callback)  # type: ignore[arg-type]
+
+
+async def test_a_holder_that_blocks_its_loop_is_told_of_the_loss(
+    aclient: AsyncClient, client: Client, name: str
+) -> None:
+    notified = asyncio.Event()
+    with pytest.raises(LockLost):
+        async with aclient.lock(name, ttl=2, on_lost=notified.set) as lock:
+            with client.lock(name, wait=TIMEOUT):
+                assert lock.lost
+            await asyncio.wait_for(notified.wait(), TIMEOUT)
+
+
+def test_a_client_serves_one_loop_after_another(swarm: Swarm, client: Client, name: str) -> None:
+    shared = AsyncClient(swarm.apis[0], timeout=TIMEOUT)
+    assert [asyncio.run(shared.ledger.add(name)) for _ in range(4)] == [1, 2, 3, 4]
+    asyncio.run(shared.lock(name, ttl=3600).acquire())
+    watch = asyncio.run(shared.events.watch(name).__aenter__())
+    with pytest.raises(RuntimeError, match="ended with its event loop"):
+        asyncio.run(watch.next(TIMEOUT))
+    asyncio.run(shared.close())
+    assert not client.locks.get(name).holders
+
+
+async def test_a_second_running_loop_is_refused_before_it_sends(aclient: AsyncClient, name: str) -> None:
+    await aclient.ledger.add(name)
+    with pytest.raises(RuntimeError, match="another event loop"):
+        await asyncio.to_thread(asyncio.run, aclient.ledger.add(name))
+    assert await aclient.ledger.add(name) == 2
+
+
+async def test_a_leader_stops_acting_when_its_agent_hangs(clients: list[Client]) -> None:
+    leader = eventually(lambda: next((client for client in clients if client.leader().acts), None))
+    with contextlib.closing(Relay(leader.api)) as relay:
+        async with AsyncClient(relay.api, timeout=10 * TIMEOUT) as client, client.watch_leader() as watch:
+            while not (await watch.next(TIMEOUT)).acts:
+                pass
+            relay.freeze()
+            while await watch.next(TIMEOUT) != Leader():
+                pass

@@ -35,10 +35,12 @@ def test_a_semaphore_admits_as_many_as_its_permits(client: Client, name: str) ->
     assert not client.locks.get(name).holders
 
 
-def test_heartbeats_keep_a_lock_beyond_its_ttl(clients: list[Client], name: str) -> None:
-    with clients[0].lock(name, ttl=8) as lock:
-        with pytest.raises(LockHeld):
-            clients[1].lock(name, wait=9).acquire()
+def test_heartbeats_keep_the_lock_of_a_busy_holder_beyond_its_ttl(clients: list[Client], name: str) -> None:
+    with clients[0].lock(name, ttl=8) as lock, ThreadPoolExecutor() as threads:
+        rival = threads.submit(clients[1].lock(name, wait=9).acquire)
+        while not rival.done():
+            sum(range(10_000))
+        assert isinstance(rival.exception(), LockHeld)
         lock.check()
 
 

@@ -1,3 +1,5 @@
+import contextlib
+
 import pytest
 
 from conftest import Swarm
@@ -77,3 +79,21 @@ def test_a_watch_knows_no_leader_while_it_is_disconnected(relayed: Client, relay
         first(watch, lambda leader: leader == Leader())
         relay.mend()
         first(watch, lambda leader: leader.id)
+
+
+@pytest.mark.parametrize("top", [False, True])
+def test_a_leader_acts_while_its_lease_is_confirmed_and_not_while_its_agent_hangs(
+    clients: list[Client], top: bool
+) -> None:
+    leader = eventually(lambda: next((client for client in clients if client.leader(top=top).acts), None))
+    # With this timeout, the stream's own silence cannot end the test's wait.
+    with (
+        contextlib.closing(Relay(leader.api)) as relay,
+        Client(relay.api, timeout=10 * TIMEOUT) as client,
+        client.watch_leader(top=top) as watch,
+    ):
+        first(watch, lambda leader: leader.acts)
+        eventually(lambda: relay.count(b"GET /v1/leader") > 10)
+        assert relay.count(b"GET /v1/leader/watch") < 4, "renewals keep the stream open, except under overload"
+        relay.freeze()
+        first(watch, lambda leader: leader == Leader())

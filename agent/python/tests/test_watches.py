@@ -1,11 +1,13 @@
 import threading
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import AbstractContextManager
 from pathlib import Path
 
 import pytest
 
-from murmur import Batch, Client, Gap, MurmurError, Put, Snapshot
+from murmur import Batch, Client, Delete, Gap, MurmurError, Put, Snapshot
 from murmur._wire import EventParser, ServerEvent
+from processes import free_ports
 from relay import Relay
 from support import TIMEOUT, eventually, first, lone_agent
 
@@ -36,6 +38,45 @@ def test_watches_report_what_a_restart_has_lost(tmp_path_factory: pytest.TempPat
             assert isinstance(events.next(TIMEOUT), Gap)
             written = client.entries.put("b", "2")
             assert entries.next(TIMEOUT) == Put(written)
+
+
+def test_a_watch_and_a_waiter_continue_at_a_new_ledger(tmp_path_factory: pytest.TempPathFactory) -> None:
+    socket: Path = tmp_path_factory.mktemp("api") / "s"
+    bind = f"127.0.0.1:{next(free_ports())}"
+
+    def agent() -> AbstractContextManager[str]:
+        ledger = {"MURMUR_LEDGER_FOUNDERS": "ada", "MURMUR_LEDGER_BIND": bind, "MURMUR_LEDGER_REPLICAS": "1"}
+        data = str(tmp_path_factory.mktemp("data"))
+        return lone_agent(MURMUR_API_SOCKET=str(socket), MURMUR_AGENT_NAME="ada", MURMUR_STORE_DATA_DIR=data, **ledger)
+
+    with ThreadPoolExecutor() as threads, Client(f"unix:{socket}", timeout=TIMEOUT) as client:
+        with agent():
+            client.wait_ready(TIMEOUT)
+            forgotten = client.ledger.put("a", "1")
+            watch = client.ledger.watch().__enter__()
+            assert watch.next(TIMEOUT) == Snapshot([forgotten])
+            client.lock("primary", ttl=3600).acquire()
+            standby = threads.submit(client.lock("primary", ttl=3).acquire)
+            eventually(lambda: client.locks.get("primary").waiting)
+        with agent():
+            assert watch.next(TIMEOUT) == Snapshot([])
+            written = client.ledger.put("b", "2")
+            assert watch.next(TIMEOUT) == Put(written)
+            standby.result(TIMEOUT)
+            client.close()
+
+
+def test_lists_and_watches_can_include_large_values(client: Client, name: str) -> None:
+    old = client.entries.put(name, "a" * 17_000)
+    with pytest.raises(MurmurError, match="large=True"):
+        _ = client.entries.list(name).all()[0].text
+    with client.entries.watch(name, large=True) as watch:
+        assert watch.next(TIMEOUT) == Snapshot([old])
+        for text in ("b" * 17_000, "small"):
+            written = client.entries.put(name, text)
+            assert watch.next(TIMEOUT) == Put(written)
+        client.entries.delete(name)
+        assert watch.next(TIMEOUT) == Delete(name)
 
 
 def test_a_slow_reader_misses_nothing(client: Client, name: str) -> None:

@@ -36,7 +36,7 @@ Change: TypeAlias = Snapshot[T] | Put[T] | Delete
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """A gossiped entry. `content` is `None` for a large value in a list or a watch: `get` reads it."""
+    """A gossiped entry. `content` is `None` for a large value in a list or a watch without `large`."""
 
     key: str
     content: bytes | None
@@ -49,7 +49,7 @@ class Entry:
     @property
     def value(self) -> bytes:
         if self.content is None:
-            raise MurmurError(f"lists and watches omit the large value of {self.key!r}: read it with get", "large")
+            raise MurmurError(f"{self.key!r} has a large value: read it with get, or pass large=True", "large")
         return self.content
 
     @property

@@ -2,12 +2,12 @@
 
 import math
 import os
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from typing import Self
 
 from .._clock import Deadline, backoff
 from .._endpoint import Endpoint
-from .._wire import ServerEvent, Where, conditions, query, read_document
+from .._wire import Where, conditions, query, read_document
 from ..errors import OutcomeUnknown, Unavailable
 from ..swarm import Access, Chosen, Health, Leader, Version
 from .aggregates import AsyncAggregates
@@ -15,12 +15,13 @@ from .connection import AsyncConnection
 from .discovery import AsyncMembers, AsyncServices, AsyncTags
 from .entries import AsyncEntries
 from .events import AsyncEvents, AsyncQueries
+from .leader import AsyncLeaderWatch
 from .ledger import AsyncLedger
 from .locks import AsyncLock, AsyncLocks
 from .merging import AsyncCounter, AsyncExtreme, AsyncMap, AsyncSet
 from .runtime import finish, sleep
 from .voting import AsyncQuestions
-from .watch import AsyncFeed, AsyncWatch
+from .watch import AsyncWatch
 
 
 class AsyncClient:
@@ -91,7 +92,7 @@ class AsyncClient:
 
         It waits for `wait` seconds, or by default without limit. If the holder dies, it is free after `ttl` seconds.
         Several `permits` make it a semaphore, and others can read `value` while it is held. The background heartbeat
-        calls `on_lost` if the lock is lost.
+        calls `on_lost` if the lock is lost. On asyncio that may be a coroutine function.
         """
         return AsyncLock(self._connection, name, ttl, wait, permits, value, on_lost)
 
@@ -100,8 +101,8 @@ class AsyncClient:
         return Leader._read(await self._connection.get("leader" + _level(top)))
 
     def watch_leader(self, *, top: bool = False) -> AsyncWatch[Leader]:
-        """Delivers the current leader and each change. When the agent is unreachable, no leader is known."""
-        return AsyncWatch(self._connection, _AsyncLeaderFeed("leader/watch" + _level(top)))
+        """Delivers the current leader and each change. An outage or the end of the lease delivers an empty one."""
+        return AsyncLeaderWatch(self._connection, _level(top))
 
     async def choose(
         self,
@@ -145,22 +146,6 @@ class AsyncClient:
             if deadline.passed:
                 raise Unavailable(f"the agent is not ready after {timeout:g} s: {reason}", "not-ready")
             await sleep(deadline.left(next(pauses)))
-
-
-class _AsyncLeaderFeed(AsyncFeed[Leader]):
-    """Withdraws the right to act when the stream breaks, because the lease may end unnoticed."""
-
-    def __init__(self, target: str) -> None:
-        super().__init__(target, "leader", Leader._read, sends_ready=True)
-        self._known = False
-
-    async def handle(self, event: ServerEvent) -> Sequence[Leader]:
-        self._known = True
-        return await super().handle(event)
-
-    def disconnected(self) -> Sequence[Leader]:
-        known, self._known = self._known, False
-        return [Leader()] if known else ()
 
 
 def _level(top: bool) -> str:

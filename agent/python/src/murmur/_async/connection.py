@@ -12,7 +12,7 @@ from .._clock import Deadline, backoff, now
 from .._endpoint import Endpoint, is_untrusted
 from .._wire import Document, duration, extend, read_document, read_problem
 from ..errors import MurmurError, NotFound, OutcomeUnknown, Unavailable
-from .runtime import Semaphore, sleep
+from .runtime import Loop, Semaphore, sleep
 
 Effect: TypeAlias = Literal["none", "idempotent", "once"]
 """What a request changes, and so whether it may be repeated after a lost response.
@@ -47,13 +47,19 @@ class AsyncConnection:
     def _reset(self) -> None:
         self._process = os.getpid()
         self._cleanups: set[Callable[[], Awaitable[None]]] = set()
+        self._loop = Loop()
+        self._forget_sockets()
+
+    def _forget_sockets(self) -> None:
         self._idle: list[httpx.AsyncHTTPTransport] = []
         self._slots = Semaphore(_CONCURRENT_REQUESTS)
 
     def _check_process(self) -> None:
-        """A forked child must neither read its parent's sockets nor release its locks."""
+        """A forked child must neither read its parent's sockets nor release its locks. Sockets end with their loop."""
         if self._process != os.getpid():
             self._reset()
+        if self._loop.changed():
+            self._forget_sockets()
 
     @property
     def cleanups(self) -> set[Callable[[], Awaitable[None]]]:

@@ -81,13 +81,18 @@ class AsyncEntries:
         written = await self._connection.call("POST", "entries", "once", body)
         return [self._read(entry, value) for entry, value in zip(written["entries"], batch._values(), strict=True)]
 
-    def list(self, prefix: str = "") -> AsyncPages[Entry]:
+    def list(self, prefix: str = "", *, large: bool = False) -> AsyncPages[Entry]:
+        """Lists entries in order. Large values are omitted, unless `large` allows a further read for each."""
         target = extend("entries" + self._query, prefix=prefix or None)
-        return AsyncPages(self._connection, target, "entries", self._read)
+        return AsyncPages(self._connection, target, "entries", self._read, complete=self._whole if large else None)
 
-    def watch(self, prefix: str = "") -> AsyncWatch[Change[Entry]]:
+    def watch(self, prefix: str = "", *, large: bool = False) -> AsyncWatch[Change[Entry]]:
+        """With `large`, an entry with a large value is read when it arrives, and may by then be a later version."""
         target = extend("watch" + self._query, prefix=prefix or None)
-        return AsyncWatch(self._connection, AsyncCollectionFeed(target, self.list(prefix), self._change))
+        return AsyncWatch(self._connection, AsyncCollectionFeed(target, self.list(prefix, large=large), self._change))
+
+    async def _whole(self, entry: Entry) -> Entry | None:
+        return await self.get(entry.key) if entry.content is None else entry
 
     def _target(self, key: str) -> str:
         return f"entries/{escape(key)}{self._query}"

@@ -8,6 +8,7 @@ from .._wire import ServerEvent, Value, Where, conditions, duration, escape, ext
 from ..errors import MurmurError
 from ..messages import Event, Gap, Query, QueryResult
 from .connection import AsyncConnection
+from .runtime import check_callback
 from .watch import AsyncFeed, AsyncWatch
 
 _log = logging.getLogger("murmur")
@@ -77,6 +78,7 @@ class AsyncQueries:
         A query gets no response if the handler returns `None` or fails. Failures are logged. A query that had to
         wait is skipped if it has less time left than the last one took: under overload, all responses would be late.
         """
+        check_callback(handler)
         started = finished = now()
         async with self.listen(name) as queries:
             async for received in queries:

@@ -59,9 +59,11 @@ class _AsyncLedgerFeed(AsyncFeed[Change[LedgerKey]]):
         super().__init__(target, "change", _change, sends_ready=True)
         self._start = target
         self._pages = pages
+        self._resumes = False
 
     async def prepare(self) -> Sequence[Change[LedgerKey]]:
-        if self.target != self._start:
+        self._resumes = self.target != self._start
+        if self._resumes:
             return ()
         keys = await self._pages.all()
         self.target = extend(self._start, since=self._pages._cursor)
@@ -72,7 +74,8 @@ class _AsyncLedgerFeed(AsyncFeed[Change[LedgerKey]]):
         return await super().handle(event)
 
     def recover(self, error: MurmurError) -> bool:
-        if error.kind == "compacted":
+        # A ledger that was founded anew or restored refuses the cursor.
+        if error.kind == "compacted" or (error.kind == "bad-request" and self._resumes):
             self.target = self._start
             return True
         return super().recover(error)

@@ -9,7 +9,7 @@ from ..errors import LockHeld, LockLost, Unavailable
 from ..state import LockState
 from .connection import AsyncConnection
 from .pages import AsyncPages
-from .runtime import finish, sleep
+from .runtime import check_callback, finish, sleep
 from .session import AsyncSession
 from .watch import AsyncFeed, AsyncWatch
 
@@ -30,6 +30,7 @@ class AsyncLock:
         value: str,
         on_lost: Callable[[], object] | None,
     ) -> None:
+        check_callback(on_lost)
         self.name = name
         self._connection = connection
         self._ttl = ttl

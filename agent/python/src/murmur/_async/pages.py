@@ -1,6 +1,6 @@
 """Lists that are fetched a page at a time."""
 
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable
 from typing import Generic, TypeVar
 
 from .._clock import Deadline, backoff
@@ -32,11 +32,13 @@ class AsyncPages(Generic[T]):
         *,
         allow_partial: bool = False,
         snapshot: bool = False,
+        complete: Callable[[T], Awaitable[T | None]] | None = None,
     ) -> None:
         self._connection = connection
         self._target = target
         self._field = field
         self._read = read
+        self._complete = complete  # fetches what a page omits of an item, or finds that it is gone
         self._allow_partial = allow_partial
         self._snapshot = "new" if snapshot else None
         self._cursor: str | None = None
@@ -50,7 +52,10 @@ class AsyncPages(Generic[T]):
             if after is None:
                 self._cursor = page.get("cursor")
             for item in page[self._field]:
-                yield self._read(item)
+                if self._complete is None:
+                    yield self._read(item)
+                elif whole := await self._complete(self._read(item)):
+                    yield whole
             after, snapshot = page.get("next"), page.get("snapshot")
             if after is None:
                 return

@@ -1,6 +1,9 @@
 """Concurrency on asyncio. `_blocking.runtime` has the same names on threads."""
 
 import asyncio
+import contextlib
+import inspect
+import socket
 from asyncio import Semaphore, sleep
 from collections.abc import Awaitable, Callable
 
@@ -8,7 +11,22 @@ import httpx
 
 from .._trace import background
 
-__all__ = ["Background", "Flag", "Semaphore", "finish", "interrupt", "sleep"]
+__all__ = ["Background", "Flag", "Loop", "Semaphore", "check_callback", "finish", "interrupt", "notify", "sleep"]
+
+_notifying: set[asyncio.Future[object]] = set()  # a loop keeps only weak references to its tasks
+
+
+class Loop:
+    """Remembers the event loop to which a client's connections belong."""
+
+    _loop: asyncio.AbstractEventLoop | None = None
+
+    def changed(self) -> bool:
+        last, current = self._loop, asyncio.get_running_loop()
+        if last and last is not current and last.is_running():
+            raise RuntimeError("this client is in use by another event loop: give each loop its own")
+        self._loop = current
+        return last is not current
 
 
 class Flag(asyncio.Event):
@@ -29,8 +47,19 @@ class Background:
         self._task = asyncio.create_task(run(), name=name)
 
     async def stop(self) -> None:
-        self._task.cancel()
-        await asyncio.wait([self._task])
+        if self._task.cancel():
+            await asyncio.wait([self._task])
+
+
+def check_callback(callback: object) -> None:
+    """Accepts functions and coroutine functions."""
+
+
+def notify(callback: Callable[[], object]) -> None:
+    """A coroutine gets a task of its own, so that it can stop the one that notifies it."""
+    if inspect.isawaitable(result := callback()):
+        _notifying.add(task := asyncio.ensure_future(result))
+        task.add_done_callback(_notifying.discard)
 
 
 async def finish(cleanup: Callable[[], Awaitable[None]]) -> None:
@@ -48,4 +77,7 @@ async def finish(cleanup: Callable[[], Awaitable[None]]) -> None:
 
 
 def interrupt(response: httpx.Response) -> None:
-    """Does nothing, because stopping a task already ends its read."""
+    """Ends another task's read of the response. It copies the socket, because uvloop's own has no `shutdown`."""
+    own = response.extensions["network_stream"].get_extra_info("socket")
+    with contextlib.suppress(OSError), socket.fromfd(own.fileno(), own.family, own.type) as copy:
+        copy.shutdown(socket.SHUT_RDWR)

@@ -8,7 +8,7 @@ from .._clock import Deadline, now
 from .._wire import duration, query, read_document
 from ..errors import MurmurError, OutcomeUnknown, Unavailable
 from .connection import AsyncConnection
-from .runtime import Background, Flag
+from .runtime import Background, Flag, notify
 
 _log = logging.getLogger("murmur")
 
@@ -71,7 +71,7 @@ class AsyncSession:
         self.ended.set()
         if self._loss and self.on_lost and not self._closed:
             try:
-                self.on_lost()
+                notify(self.on_lost)
             except Exception:
                 _log.exception("on_lost of the session %s failed", self.id)
 

@@ -13,7 +13,7 @@ from .._clock import Deadline, backoff
 from .._trace import Traced
 from .._wire import Document, EventParser, ServerEvent, extend
 from ..errors import MurmurError, OutcomeUnknown, Unavailable
-from ..state import Change, Snapshot
+from ..state import Change, Put, Snapshot
 from .connection import AsyncConnection
 from .pages import AsyncPages
 from .runtime import Background, Flag, finish, interrupt
@@ -68,9 +68,14 @@ class AsyncCollectionFeed(AsyncFeed[Change[T]]):
             return ()
         if event.name in ("ready", "reset"):
             self.target = self._start
-            changes: Sequence[Change[T]] = [Snapshot(await self._pages.all())]
+            changes: list[Change[T]] = [Snapshot(await self._pages.all())]
         else:
-            changes = await super().handle(event)
+            changes = []
+            for change in await super().handle(event):
+                if not (isinstance(change, Put) and self._pages._complete):
+                    changes.append(change)
+                elif item := await self._pages._complete(change.item):
+                    changes.append(Put(item))
         self.target = extend(self._start, since=event.id)
         return changes
 
@@ -105,7 +110,7 @@ class AsyncWatch(Generic[T]):
         self._reader = Background("murmur-watch", self._run)
         try:
             await self._started.wait()
-            if self._failure:
+            if self._failure and not self._closed.is_set():
                 raise self._failure
         except BaseException:
             await self.close()
@@ -169,6 +174,8 @@ class AsyncWatch(Generic[T]):
             await self._reconnect()
         except Exception as error:
             self._failure = error
+        finally:
+            self._failure = self._failure or RuntimeError("the watch ended with its event loop; open a new one")
             self._started.set()
             self._readable.set()
 
@@ -207,9 +214,12 @@ class AsyncWatch(Generic[T]):
         parser = EventParser()
         async for chunk in response.aiter_raw():
             for event in parser.feed(chunk):
-                self._deliver([_with_context(item, event) for item in await self._feed.handle(event)])
+                await self._receive(event, response)
                 self._started.set()
                 await self._wait_for_room()
+
+    async def _receive(self, event: ServerEvent, response: httpx.Response) -> None:
+        self._deliver([_with_context(item, event) for item in await self._feed.handle(event)])
 
     def _deliver(self, items: Sequence[T]) -> None:
         self._items.extend(items)

@@ -3,12 +3,12 @@
 
 import math
 import os
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from typing import Self
 
 from .._clock import Deadline, backoff
 from .._endpoint import Endpoint
-from .._wire import ServerEvent, Where, conditions, query, read_document
+from .._wire import Where, conditions, query, read_document
 from ..errors import OutcomeUnknown, Unavailable
 from ..swarm import Access, Chosen, Health, Leader, Version
 from .aggregates import Aggregates
@@ -16,12 +16,13 @@ from .connection import Connection
 from .discovery import Members, Services, Tags
 from .entries import Entries
 from .events import Events, Queries
+from .leader import LeaderWatch
 from .ledger import Ledger
 from .locks import Lock, Locks
 from .merging import Counter, Extreme, Map, Set
 from .runtime import finish, sleep
 from .voting import Questions
-from .watch import Feed, Watch
+from .watch import Watch
 
 
 class Client:
@@ -92,7 +93,7 @@ class Client:
 
         It waits for `wait` seconds, or by default without limit. If the holder dies, it is free after `ttl` seconds.
         Several `permits` make it a semaphore, and others can read `value` while it is held. The background heartbeat
-        calls `on_lost` if the lock is lost.
+        calls `on_lost` if the lock is lost. On asyncio that may be a coroutine function.
         """
         return Lock(self._connection, name, ttl, wait, permits, value, on_lost)
 
@@ -101,8 +102,8 @@ class Client:
         return Leader._read(self._connection.get("leader" + _level(top)))
 
     def watch_leader(self, *, top: bool = False) -> Watch[Leader]:
-        """Delivers the current leader and each change. When the agent is unreachable, no leader is known."""
-        return Watch(self._connection, _LeaderFeed("leader/watch" + _level(top)))
+        """Delivers the current leader and each change. An outage or the end of the lease delivers an empty one."""
+        return LeaderWatch(self._connection, _level(top))
 
     def choose(
         self,
@@ -146,22 +147,6 @@ class Client:
             if deadline.passed:
                 raise Unavailable(f"the agent is not ready after {timeout:g} s: {reason}", "not-ready")
             sleep(deadline.left(next(pauses)))
-
-
-class _LeaderFeed(Feed[Leader]):
-    """Withdraws the right to act when the stream breaks, because the lease may end unnoticed."""
-
-    def __init__(self, target: str) -> None:
-        super().__init__(target, "leader", Leader._read, sends_ready=True)
-        self._known = False
-
-    def handle(self, event: ServerEvent) -> Sequence[Leader]:
-        self._known = True
-        return super().handle(event)
-
-    def disconnected(self) -> Sequence[Leader]:
-        known, self._known = self._known, False
-        return [Leader()] if known else ()
 
 
 def _level(top: bool) -> str:

@@ -82,13 +82,18 @@ class Entries:
         written = self._connection.call("POST", "entries", "once", body)
         return [self._read(entry, value) for entry, value in zip(written["entries"], batch._values(), strict=True)]
 
-    def list(self, prefix: str = "") -> Pages[Entry]:
+    def list(self, prefix: str = "", *, large: bool = False) -> Pages[Entry]:
+        """Lists entries in order. Large values are omitted, unless `large` allows a further read for each."""
         target = extend("entries" + self._query, prefix=prefix or None)
-        return Pages(self._connection, target, "entries", self._read)
+        return Pages(self._connection, target, "entries", self._read, complete=self._whole if large else None)
 
-    def watch(self, prefix: str = "") -> Watch[Change[Entry]]:
+    def watch(self, prefix: str = "", *, large: bool = False) -> Watch[Change[Entry]]:
+        """With `large`, an entry with a large value is read when it arrives, and may by then be a later version."""
         target = extend("watch" + self._query, prefix=prefix or None)
-        return Watch(self._connection, CollectionFeed(target, self.list(prefix), self._change))
+        return Watch(self._connection, CollectionFeed(target, self.list(prefix, large=large), self._change))
+
+    def _whole(self, entry: Entry) -> Entry | None:
+        return self.get(entry.key) if entry.content is None else entry
 
     def _target(self, key: str) -> str:
         return f"entries/{escape(key)}{self._query}"

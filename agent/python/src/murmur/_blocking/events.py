@@ -9,6 +9,7 @@ from .._wire import ServerEvent, Value, Where, conditions, duration, escape, ext
 from ..errors import MurmurError
 from ..messages import Event, Gap, Query, QueryResult
 from .connection import Connection
+from .runtime import check_callback
 from .watch import Feed, Watch
 
 _log = logging.getLogger("murmur")
@@ -78,6 +79,7 @@ class Queries:
         A query gets no response if the handler returns `None` or fails. Failures are logged. A query that had to
         wait is skipped if it has less time left than the last one took: under overload, all responses would be late.
         """
+        check_callback(handler)
         started = finished = now()
         with self.listen(name) as queries:
             for received in queries:

@@ -10,7 +10,7 @@ from ..errors import LockHeld, LockLost, Unavailable
 from ..state import LockState
 from .connection import Connection
 from .pages import Pages
-from .runtime import finish, sleep
+from .runtime import check_callback, finish, sleep
 from .session import Session
 from .watch import Feed, Watch
 
@@ -31,6 +31,7 @@ class Lock:
         value: str,
         on_lost: Callable[[], object] | None,
     ) -> None:
+        check_callback(on_lost)
         self.name = name
         self._connection = connection
         self._ttl = ttl

@@ -33,11 +33,13 @@ class Pages(Generic[T]):
         *,
         allow_partial: bool = False,
         snapshot: bool = False,
+        complete: Callable[[T], T | None] | None = None,
     ) -> None:
         self._connection = connection
         self._target = target
         self._field = field
         self._read = read
+        self._complete = complete  # fetches what a page omits of an item, or finds that it is gone
         self._allow_partial = allow_partial
         self._snapshot = "new" if snapshot else None
         self._cursor: str | None = None
@@ -51,7 +53,10 @@ class Pages(Generic[T]):
             if after is None:
                 self._cursor = page.get("cursor")
             for item in page[self._field]:
-                yield self._read(item)
+                if self._complete is None:
+                    yield self._read(item)
+                elif whole := self._complete(self._read(item)):
+                    yield whole
             after, snapshot = page.get("next"), page.get("snapshot")
             if after is None:
                 return

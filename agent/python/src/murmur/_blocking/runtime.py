@@ -1,6 +1,7 @@
 """Concurrency on threads. `_async.runtime` has the same names on asyncio."""
 
 import contextlib
+import inspect
 import socket
 import threading
 from collections.abc import Callable
@@ -11,7 +12,13 @@ import httpx
 
 from .._trace import background
 
-__all__ = ["Background", "Flag", "Semaphore", "finish", "interrupt", "sleep"]
+__all__ = ["Background", "Flag", "Loop", "Semaphore", "check_callback", "finish", "interrupt", "notify", "sleep"]
+
+
+class Loop:
+    def changed(self) -> bool:
+        """Any thread can use a client's connections."""
+        return False
 
 
 class Flag(threading.Event):
@@ -29,6 +36,15 @@ class Background:
 
     def stop(self) -> None:
         """Does nothing, because a thread cannot be cancelled. It ends when it sees its owner's flag."""
+
+
+def check_callback(callback: object) -> None:
+    if inspect.iscoroutinefunction(callback):
+        raise TypeError(f"the blocking client cannot await {callback!r}: pass a plain function, or use AsyncClient")
+
+
+def notify(callback: Callable[[], object]) -> None:
+    callback()
 
 
 def finish(cleanup: Callable[[], None]) -> None:

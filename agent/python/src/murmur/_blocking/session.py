@@ -9,7 +9,7 @@ from .._clock import Deadline, now
 from .._wire import duration, query, read_document
 from ..errors import MurmurError, OutcomeUnknown, Unavailable
 from .connection import Connection
-from .runtime import Background, Flag
+from .runtime import Background, Flag, notify
 
 _log = logging.getLogger("murmur")
 
@@ -72,7 +72,7 @@ class Session:
         self.ended.set()
         if self._loss and self.on_lost and not self._closed:
             try:
-                self.on_lost()
+                notify(self.on_lost)
             except Exception:
                 _log.exception("on_lost of the session %s failed", self.id)
 

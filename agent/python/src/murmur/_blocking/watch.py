@@ -14,7 +14,7 @@ from .._clock import Deadline, backoff
 from .._trace import Traced
 from .._wire import Document, EventParser, ServerEvent, extend
 from ..errors import MurmurError, OutcomeUnknown, Unavailable
-from ..state import Change, Snapshot
+from ..state import Change, Put, Snapshot
 from .connection import Connection
 from .pages import Pages
 from .runtime import Background, Flag, finish, interrupt
@@ -69,9 +69,14 @@ class CollectionFeed(Feed[Change[T]]):
             return ()
         if event.name in ("ready", "reset"):
             self.target = self._start
-            changes: Sequence[Change[T]] = [Snapshot(self._pages.all())]
+            changes: list[Change[T]] = [Snapshot(self._pages.all())]
         else:
-            changes = super().handle(event)
+            changes = []
+            for change in super().handle(event):
+                if not (isinstance(change, Put) and self._pages._complete):
+                    changes.append(change)
+                elif item := self._pages._complete(change.item):
+                    changes.append(Put(item))
         self.target = extend(self._start, since=event.id)
         return changes
 
@@ -106,7 +111,7 @@ class Watch(Generic[T]):
         self._reader = Background("murmur-watch", self._run)
         try:
             self._started.wait()
-            if self._failure:
+            if self._failure and not self._closed.is_set():
                 raise self._failure
         except BaseException:
             self.close()
@@ -170,6 +175,8 @@ class Watch(Generic[T]):
             self._reconnect()
         except Exception as error:
             self._failure = error
+        finally:
+            self._failure = self._failure or RuntimeError("the watch ended with its event loop; open a new one")
             self._started.set()
             self._readable.set()
 
@@ -208,9 +215,12 @@ class Watch(Generic[T]):
         parser = EventParser()
         for chunk in response.iter_raw():
             for event in parser.feed(chunk):
-                self._deliver([_with_context(item, event) for item in self._feed.handle(event)])
+                self._receive(event, response)
                 self._started.set()
                 self._wait_for_room()
+
+    def _receive(self, event: ServerEvent, response: httpx.Response) -> None:
+        self._deliver([_with_context(item, event) for item in self._feed.handle(event)])
 
     def _deliver(self, items: Sequence[T]) -> None:
         self._items.extend(items)

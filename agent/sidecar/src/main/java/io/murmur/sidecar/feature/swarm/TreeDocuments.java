@@ -36,6 +36,7 @@ public final class TreeDocuments {
      * @param acts whether this agent may act as the leader: it holds an unexpired lease granted by a majority
      * @param leaseEndsMillis when the lease expires unless renewed, in milliseconds since the Unix epoch on the agent's
      *     clock; absent if the agent may not act
+     * @param leaseLeftMillis the time until then, for a client with another clock; absent if the agent may not act
      * @param generation with {@code level=top}, the first part of the swarm's term. It increases, in irregular steps,
      *     whenever another group becomes the top. Each side of a long partition has its own generation and leader
      * @param token with {@code level=top}, the fencing token: generation and term in one number, ordered like the pair
@@ -48,6 +49,7 @@ public final class TreeDocuments {
             boolean leads,
             boolean acts,
             @Nullable Long leaseEndsMillis,
+            @Nullable Long leaseLeftMillis,
             @Nullable Long generation,
             @Nullable Long token,
             @Nullable List<LostDocument> lostGroups) {}

@@ -73,7 +73,8 @@ record Trees(Node node) {
 
     private LeaderDocument leader(TreeView tree, boolean top) {
         Leadership leadership = leadership(tree, top);
-        boolean acts = leadership.holdsLease(node.nowNanos());
+        long now = node.nowNanos();
+        boolean acts = leadership.holdsLease(now);
         Descriptor unit = top ? tree.tree().unit(tree.leader().level()) : null;
         return new LeaderDocument(
                 leadership.group() == 0 ? null : Encodings.hex(leadership.group()),
@@ -82,6 +83,7 @@ record Trees(Node node) {
                 leadership.leader() == node.self().id(),
                 acts,
                 acts ? node.wallMillis(leadership.actsUntilNanos()) : null,
+                acts ? (leadership.actsUntilNanos() - now) / 1_000_000 : null,
                 top ? tree.leader().term().generation() : null,
                 top ? tree.leader().term().value() : null,
                 top ? tree.lost().stream().map(LostDocument::of).toList() : null);
