@@ -6299,6 +6299,9 @@ components:
         tokens:
           type: boolean
           description: whether a token granted the role; false if this listener trusts every caller
+        development:
+          type: boolean
+          description: "`true` under `murmur dev`, where the agent's page may write without a token; absent otherwise"
     Added:
       description: The result of an addition.
       type: object

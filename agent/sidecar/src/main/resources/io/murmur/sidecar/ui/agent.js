@@ -8,10 +8,6 @@ export function useToken(text) {
   token = text;
 }
 
-export function hasToken() {
-  return token !== '';
-}
-
 /** An error response from the agent. */
 export class ApiError extends Error {
   constructor(problem) {
@@ -21,7 +17,7 @@ export class ApiError extends Error {
   }
 }
 
-async function request(path, options) {
+export async function request(path, options) {
   const headers = {...options.headers};
   if (token) {
     headers.Authorization = 'Bearer ' + token;
@@ -39,9 +35,15 @@ export function withQuery(path, parameters) {
   return query ? path + '?' + query : path;
 }
 
-/** Sends a request and returns the JSON response. */
+/** Keeps the digits of a number that is too large for JavaScript, as a string. */
+function exactly(_, value, context) {
+  return typeof value === 'number' && Math.abs(value) > Number.MAX_SAFE_INTEGER ? context?.source ?? value : value;
+}
+
+/** Sends a request and returns the JSON response, or null if it is empty. */
 export async function fetchJson(path, options = {}) {
-  return (await request(path, options)).json();
+  const text = await (await request(path, options)).text();
+  return JSON.parse(text || 'null', /":\s*-?\d{16}/.test(text) ? exactly : undefined); // a reviver is slow
 }
 
 /** Parses server-sent events in the agent's format: one field per line, then an empty line. */

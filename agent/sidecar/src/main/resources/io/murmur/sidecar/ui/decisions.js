@@ -29,9 +29,9 @@ function status(question) {
 function Ballots({question: {id, status: state, choices, choice, answer}, epoch}) {
   const all = Math.max(1, epoch?.weight ?? 0);
   return html`
-    ${choices.map(({name, weight}) => html`<label class=${name === choice ? 'choice won' : 'choice'}>
+    <div class="choices">${choices.map(({name, weight}) => html`<label class=${name === choice ? 'choice won' : 'choice'}>
       <span>${name}</span><progress max=${all} value=${weight}/><span>${percent(weight / all)}</span>
-    </label>`)}
+    </label>`)}</div>
     ${state === 'open' && epoch && html`<p class="faint">A choice needs ${percent(epoch.quorum / all)} of the weight.</p>`}
     ${state !== 'open' ? html`<${Command} words=${['decisions', shortId(id)]}/>`
       : !answer && epoch?.isVoter && html`<${Command} words=${['vote']} operands=${[shortId(id), choices[0].name]}/>`}`;

@@ -1,19 +1,39 @@
-// A form that writes and deletes an entry, if the token permits it.
-import {fetchJson, hasToken} from './agent.js';
+// Changes that the page may make: to entries with a token, and to all values under `murmur dev`.
+import {href} from './address.js';
+import {fetchJson} from './agent.js';
 import {Command} from './command.js';
-import {addressOf, path} from './entries.js';
 import {html, useJson, useState} from './view.js';
 
-/** The agent refuses a page's writes without a token, even if programs need none. */
+/** A longer value would make the command unreadable. */
+const TYPED_MAX = 200;
+
+/** Outside development, the agent refuses a page's writes without a token, even if programs need none. */
 export function useMayWrite() {
-  return ['write', 'admin'].includes(useJson(hasToken() ? 'access' : null, () => false).data?.role);
+  const {role, tokens, development} = useAccess();
+  return development || (tokens && role !== 'read');
+}
+
+export function useDevelopment() {
+  return useAccess().development;
+}
+
+function useAccess() {
+  return useJson('access', () => false).data ?? {};
+}
+
+/** A button that deletes what is at a path. */
+export function Action({label, path, done}) {
+  const [error, setError] = useState('');
+  const send = () => fetchJson(path, {method: 'DELETE'}).then(done, ({message}) => setError(message));
+  return html`<button type="button" class="bad" onClick=${send}>${label}</button>${error && html` <span role="alert" class="bad">${error}</span>`}`;
 }
 
 /**
+ * @param store its path in the API, the view of one of its keys, and the words of the command that writes one
  * @param name the key, or its start if it is not fixed
  * @param entry the key's current entry, if any
  */
-export function Editor({name, entry, fixed}) {
+export function Editor({store, name, entry, fixed}) {
   const [key, setKey] = useState(name);
   const [opened, setOpened] = useState(entry);
   const [value, setValue] = useState(entry?.value ?? '');
@@ -23,11 +43,11 @@ export function Editor({name, entry, fixed}) {
   async function send(method, body, done) {
     const headers = opened ? {'If-Match': '"' + opened.version + '"'} : {'If-None-Match': '*'};
     try {
-      const written = await fetchJson(path('entries', {key}), {method, body, headers});
+      const written = await fetchJson(store.path + '/' + encodeURIComponent(key), {method, body, headers});
       setOpened(method === 'PUT' ? written : undefined);
       setOutcome({text: done});
       if (!fixed) {
-        location.replace(addressOf(written));
+        location.replace(href(store.view, key));
       }
     } catch (error) {
       const conflict = error.kind === 'precondition';
@@ -37,7 +57,7 @@ export function Editor({name, entry, fixed}) {
 
   function submit(event) {
     event.preventDefault();
-    send('PUT', value, 'Written. The value is spreading.');
+    send('PUT', value, 'Written.');
   }
 
   function reopen() {
@@ -53,10 +73,10 @@ export function Editor({name, entry, fixed}) {
     <textarea id="value" rows="4" spellcheck=${false} value=${value} onInput=${event => setValue(event.target.value)}/>
     <div class="row">
       <button class="primary">Write</button>
-      ${opened && html`<button type="button" class="bad" onClick=${() => send('DELETE', undefined, 'Deleted. The deletion is spreading.')}>Delete</button>`}
+      ${opened && html`<button type="button" class="bad" onClick=${() => send('DELETE', undefined, 'Deleted.')}>Delete</button>`}
       ${fixed && outcome.conflict && html`<button type="button" onClick=${reopen}>Load the current value</button>`}
     </div>
     <p role="status" class=${outcome.failed ? 'bad' : ''}>${outcome.text}</p>
-    ${key && html`<${Command} words=${['put']} operands=${[key, value]}/>`}
+    ${key && value.length <= TYPED_MAX && html`<${Command} words=${store.put} operands=${[key, value]}/>`}
   </form>`;
 }

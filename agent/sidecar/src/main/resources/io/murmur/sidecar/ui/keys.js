@@ -1,17 +1,20 @@
 // The entries of the swarm as folders, and one entry with its proof.
 import {href} from './address.js';
-import {fetchJson} from './agent.js';
+import {fetchJson, request} from './agent.js';
 import {Command, option} from './command.js';
 import {Editor, useMayWrite} from './editor.js';
-import {addressOf, brief, commandFor, content, entryAt, isOwn, label, path} from './entries.js';
+import {addressOf, brief, commandFor, entryAt, isOwn, label, path, remark, spreadOf} from './entries.js';
 import {Folder, headingOf, useFolder} from './folders.js';
-import {percent, plural, time} from './format.js';
+import {plural, size, textOf, time} from './format.js';
 import {AgentLink, Badge, Card, Disabled, Facts, Heading, joined, Loaded, mono} from './parts.js';
 import {html, useListener, useLoad} from './view.js';
 
 const ROOT = ['Keys', 'keys'];
+const SHOWN_BYTES_MAX = 1 << 20;
 const STORE = {
   path: 'entries',
+  view: 'key',
+  put: ['put'],
   field: 'entries',
   // The cursor is a key in hexadecimal, and no UTF-8 text has the byte ff.
   behind: folder => [...new TextEncoder().encode(folder), 0xff].map(byte => byte.toString(16).padStart(2, '0')).join(''),
@@ -37,21 +40,33 @@ export function Keys({subject: folder, query}) {
 
 export function NewEntry({subject: folder}) {
   return useMayWrite()
-    ? html`<${Heading} title="New key" trail=${headingOf(ROOT, folder + '.').trail}/><${Card}><${Editor} name=${folder}/><//>`
-    : html`<${Disabled} title="New key">The page writes only with a token that has the role <code>write</code>.<//>`;
+    ? html`<${Heading} title="New key" trail=${headingOf(ROOT, folder + '.').trail}/><${Card}><${Editor} store=${STORE} name=${folder}/><//>`
+    : html`<${Disabled} title="New key">The page writes only under <code>murmur dev</code>, or with a token that has the role <code>write</code>.<//>`;
+}
+
+/** An entry has only the hash of a large value. Returns the value as text, or else a remark that says why not. */
+async function loadLarge(wanted, {version, referenceBytes}, signal) {
+  const unshown = reason => ({remark: `This value of ${size(referenceBytes)} ${reason}`});
+  if (referenceBytes > SHOWN_BYTES_MAX) {
+    return unshown('is too large to show.');
+  }
+  const headers = {Accept: 'application/octet-stream', 'If-Match': '"' + version + '"'};
+  return request(path('entries', wanted), {headers, signal}).then(response => response.arrayBuffer()).then(
+    bytes => ({value: new TextDecoder('utf-8', {fatal: true, ignoreBOM: true}).decode(bytes)}),
+    error => unshown('cannot be read. ' + error.message)).catch(() => unshown('is not text.'));
 }
 
 function Value({wanted, entry}) {
   // In a tree this asks many agents, so it is repeated only while the entry spreads.
   const spread = useLoad(entry.version, signal => fetchJson(path('convergence', wanted), {signal}), ({share}) => share < 1).data;
   return html`
-    <pre tabindex="0">${content(entry)}</pre>
+    ${entry.remark ? html`<p>${remark(entry.remark)}</p>` : html`<pre tabindex="0">${textOf(entry, 'value')}</pre>`}
     <${Facts} facts=${{
       Written: html`${time(entry.writtenMillis)} by <${AgentLink} id=${entry.owner}/>`,
       Writers: joined((entry.writers ?? []).map(id => html`<${AgentLink} id=${id}/>`)),
       Version: mono(String(entry.version)),
       Expires: entry.lifetime === 'owner' ? 'with the agent that wrote it' : entry.endsMillis ? time(entry.endsMillis) : 'never',
-      'Stored by': spread && 'about ' + percent(spread.share) + ' of the members' + (spread.coverage?.scope === 'group' ? ' of this group' : '')
+      'Stored by': spread && spreadOf(entry, spread).text + ' of the members' + (spread.coverage?.scope === 'group' ? ' of this group' : '')
         + (spread.coverage?.partial ? ' that responded' : ''),
     }}/>
     <${Command} ...${commandFor('get', wanted)}/><${Command} ...${commandFor('convergence', wanted)}/>`;
@@ -59,7 +74,15 @@ function Value({wanted, entry}) {
 
 export function Entry({subject, query}) {
   const wanted = entryAt(subject, query);
-  const proved = useLoad(addressOf(wanted), async signal => fetchJson(path('proofs', wanted, {under: 'swarm'}), {signal}));
+  const proved = useLoad(addressOf(wanted), async signal => {
+    const proof = await fetchJson(path('proofs', wanted, {under: 'swarm'}), {signal});
+    const known = proved.data?.content;
+    if (proof.content?.kind === 'reference' && !proof.ended) {
+      const unchanged = known?.value !== undefined && known.reference === proof.content.reference;
+      Object.assign(proof.content, unchanged ? {value: known.value} : await loadLarge(wanted, proof.content, signal));
+    }
+    return proof;
+  });
   const mayWrite = useMayWrite();
   useListener('entry', ({entry}) => label(entry) === label(wanted) && proved.reload());
   return html`
@@ -77,6 +100,6 @@ export function Entry({subject, query}) {
         <//>
       </div>
       ${mayWrite && wanted.key !== undefined && (!entry || entry.value !== undefined)
-        && html`<${Card} title="Edit"><${Editor} name=${wanted.key} entry=${entry} fixed/><//>`}`;
+        && html`<${Card} title="Edit"><${Editor} store=${STORE} name=${wanted.key} entry=${entry} fixed/><//>`}`;
     }}<//>`;
 }

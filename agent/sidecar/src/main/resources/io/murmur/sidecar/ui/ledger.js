@@ -2,22 +2,19 @@
 import {href} from './address.js';
 import {withQuery} from './agent.js';
 import {Command, option} from './command.js';
+import {Action, Editor, useDevelopment} from './editor.js';
 import {Folder, headingOf, useFolder} from './folders.js';
 import {number, shorten, size, span, textOf} from './format.js';
-import {Badge, Card, Disabled, Facts, Heading, joined, Loaded, mono, nameLink, Pager, Search, Table} from './parts.js';
+import {Badge, Card, Disabled, Facts, Heading, joined, Loaded, mono, nameLink, Pager, Search, Table, Tabs} from './parts.js';
 import {html, isDisabled, useJson, useWatch} from './view.js';
 
 const PAGE = 50;
 const ROOT = ['Ledger keys', 'ledger-keys'];
-const STORE = {path: 'ledger', field: 'keys', behind: folder => folder + '\u{10ffff}'};
+const TABS = {label: 'Ledger', tabs: [['Shards and locks', 'ledger'], ['Keys', 'ledger-keys']]};
+const STORE = {path: 'ledger', view: 'ledger-key', put: ['ledger', 'put'], field: 'keys', behind: folder => folder + '\u{10ffff}'};
 
 function NoLedger() {
   return html`<${Disabled} title="Ledger">This agent does not serve the ledger, which has strongly consistent keys and locks. Open the page of an agent that sets <code>ledger.bind</code>.<//>`;
-}
-
-function Tabs({view}) {
-  return html`<nav class="tabs" aria-label="Ledger">${[['Shards and locks', 'ledger'], ['Keys', 'ledger-keys']].map(([label, name]) => html`
-    <a href=${href(name)} aria-current=${name === view ? 'page' : undefined}>${label}</a>`)}</nav>`;
 }
 
 function Shards({status}) {
@@ -58,6 +55,7 @@ function Locks({locks, query}) {
 }
 
 function Sessions({sessions, locks}) {
+  const development = useDevelopment();
   const held = session => locks.filter(lock => lock.holders.some(holder => holder.session === session)).map(({lock}) => lock);
   return html`<${Card} id="sessions" title="Sessions">
     <${Loaded} from=${sessions}>${({sessions: all}) => html`
@@ -66,6 +64,7 @@ function Sessions({sessions, locks}) {
         Agent: ({owner}) => nameLink(owner),
         TTL: ({ttlMillis}) => span(ttlMillis),
         'Listed locks': ({session}) => held(session).join(', '),
+        '': ({session}) => development && html`<span class="actions"><${Action} label="End" path=${'sessions/' + session} done=${sessions.reload}/></span>`,
       }}/>
       ${all.length > PAGE && html`<p class="faint">The command lists ${number(all.length - PAGE)} more.</p>`}`}<//>
     <${Command} words=${['ledger', 'sessions']}/>
@@ -81,7 +80,7 @@ export function Ledger({query}) {
     sessions.reload();
   });
   return isDisabled(status.error) ? html`<${NoLedger}/>` : html`
-    <${Heading} title="Ledger"/><${Tabs} view="ledger"/>
+    <${Heading} title="Ledger"/><${Tabs} ...${TABS} view="ledger"/>
     <${Shards} status=${status}/>
     <${Locks} locks=${locks} query=${query}/>
     <${Sessions} sessions=${sessions} locks=${locks.data?.locks ?? []}/>`;
@@ -89,9 +88,12 @@ export function Ledger({query}) {
 
 export function LedgerKeys({subject: folder, query}) {
   const listing = useFolder(STORE, folder, query);
+  const development = useDevelopment();
   useWatch(withQuery('ledger-watch', {prefix: folder}), name => name === 'progress' || listing.reload());
   return isDisabled(listing.error) ? html`<${NoLedger}/>` : html`
-    <${Heading} ...${folder ? headingOf(ROOT, folder) : {title: 'Ledger'}}/><${Tabs} view="ledger-keys"/>
+    <${Heading} ...${folder ? headingOf(ROOT, folder) : {title: 'Ledger'}}>
+      ${development && html`<a class="button" href=${href('new-ledger-key', folder)}>New key</a>`}
+    <//><${Tabs} ...${TABS} view="ledger-keys"/>
     <${Card} id="keys">
       <${Folder} view="ledger-keys" folder=${folder} query=${query} listing=${listing}
         link=${({key}) => html`<a class="key" href=${href('ledger-key', key)}>${key.slice(folder.length) || key}</a>`}
@@ -100,7 +102,14 @@ export function LedgerKeys({subject: folder, query}) {
     <//>`;
 }
 
+export function NewLedgerKey({subject: folder}) {
+  return useDevelopment()
+    ? html`<${Heading} title="New key" trail=${headingOf(ROOT, folder + '.').trail}/><${Card}><${Editor} store=${STORE} name=${folder}/><//>`
+    : html`<${Disabled} title="New key">The page writes to the ledger only under <code>murmur dev</code>.<//>`;
+}
+
 export function LedgerKey({subject: key}) {
+  const development = useDevelopment();
   const found = useJson('ledger/' + encodeURIComponent(key));
   useWatch(withQuery('ledger-watch', {prefix: key}), (name, change) => (name === 'ready' || change.key === key) && found.reload());
   return isDisabled(found.error) ? html`<${NoLedger}/>` : html`
@@ -110,5 +119,7 @@ export function LedgerKey({subject: key}) {
         <pre tabindex="0">${textOf(item, 'value')}</pre><${Facts} facts=${{Version: mono(String(item.version))}}/>
         <${Command} words=${['ledger', 'get']} operands=${[key]}/>`}<//>
       <${Command} words=${['ledger', 'proof']} operands=${[key]}/>
-    <//>`;
+    <//>
+    ${development && (found.data?.value !== undefined || found.error?.status === 404)
+      && html`<${Card} title="Edit"><${Editor} store=${STORE} name=${key} entry=${found.data} fixed/><//>`}`;
 }

@@ -2,14 +2,12 @@
 import {href} from './address.js';
 import {Command} from './command.js';
 import {number, plural, time} from './format.js';
-import {MemberRing} from './members.js';
+import {MemberRing, useEveryone} from './members.js';
 import {Card, Figures, useTitle} from './parts.js';
 import * as swarm from './swarm.js';
 import * as troubles from './troubles.js';
 import {html, useJson, useTopic} from './view.js';
 import {DelayChart, Writes} from './writes.js';
-
-const MEMBERS_MILLIS = 500;
 
 export function Problems() {
   return html`<section id="troubles" aria-label="Problems" aria-live="polite">${
@@ -30,7 +28,7 @@ function MainFigures() {
   useTopic('services');
   const {live, dead, groups, lost, partial} = troubles.census();
   const services = troubles.services.data?.services;
-  const shards = useJson('ledger-status').data?.shards;
+  const {shards} = troubles;
   const voting = useJson('questions').data;
   const atLeast = partial ? '≥ ' : '';
   return html`<${Figures} figures=${[
@@ -46,10 +44,10 @@ function MainFigures() {
 }
 
 function Group() {
-  useTopic('members', MEMBERS_MILLIS);
-  return html`<${Card} id="members" title=${swarm.inTree ? 'This agent’s group' : 'Members'}
+  const everyone = useEveryone()?.data?.members;
+  return html`<${Card} id="members" title=${everyone ? 'Members' : 'This agent’s group'}
       aside=${html`<a href=${href('agents')}>All agents</a>`}>
-    <${MemberRing} members=${swarm.sorted()} leader=${swarm.leader}/>
+    <${MemberRing} members=${everyone ?? swarm.sorted()} leader=${everyone ? null : swarm.leader}/>
     <${Command} words=${['members']}/>
   <//>`;
 }

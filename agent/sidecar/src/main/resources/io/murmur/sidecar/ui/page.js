@@ -2,11 +2,12 @@
 import {render} from './preact.js';
 import {current, href} from './address.js';
 import {useToken} from './agent.js';
+import {Aggregate, Aggregates} from './aggregates.js';
 import {Decision, Decisions} from './decisions.js';
 import {Events} from './events.js';
 import {plural} from './format.js';
 import {Entry, Keys, NewEntry} from './keys.js';
-import {Ledger, LedgerKey, LedgerKeys} from './ledger.js';
+import {Ledger, LedgerKey, LedgerKeys, NewLedgerKey} from './ledger.js';
 import {Member} from './member.js';
 import {Members} from './members.js';
 import {Overview, Problems} from './overview.js';
@@ -15,13 +16,14 @@ import {Service, Services} from './services.js';
 import * as swarm from './swarm.js';
 import {Tree} from './tree.js';
 import * as troubles from './troubles.js';
+import {KINDS, Value, Values} from './values.js';
 import {html, useLayoutEffect, useRef, useState, useTopic} from './view.js';
 
 /** A page that has been hidden for this long stops its watches. */
 const HIDDEN_MILLIS = 5_000;
 
-const SECTIONS = {'': 'Overview', tree: 'Tree', agents: 'Agents', services: 'Services', keys: 'Keys', ledger: 'Ledger',
-  decisions: 'Decisions', events: 'Events'};
+const SECTIONS = {'': 'Overview', tree: 'Tree', agents: 'Agents', services: 'Services', keys: 'Keys', counters: 'Values',
+  ledger: 'Ledger', decisions: 'Decisions', events: 'Events'};
 
 /** By the first part of an address: the view, the view if the address has a subject, and the section if it differs. */
 const VIEWS = new Map(Object.entries({
@@ -32,7 +34,10 @@ const VIEWS = new Map(Object.entries({
   keys: {view: Keys},
   key: {view: Keys, ofSubject: Entry, section: 'keys'},
   'new-key': {view: NewEntry, section: 'keys'},
+  ...Object.fromEntries(Object.keys(KINDS).map(kind => [kind, {view: Values, ofSubject: Value, section: 'counters'}])),
+  aggregates: {view: Aggregates, ofSubject: Aggregate, section: 'counters'},
   ledger: {view: Ledger},
+  'new-ledger-key': {view: NewLedgerKey, section: 'ledger'},
   'ledger-keys': {view: LedgerKeys, section: 'ledger'},
   'ledger-key': {view: LedgerKeys, ofSubject: LedgerKey, section: 'ledger'},
   decisions: {view: Decisions, ofSubject: Decision},

@@ -1,7 +1,7 @@
 // The components that views share.
 import {here, href, replace} from './address.js';
 import {ApiError} from './agent.js';
-import {plural, shorten} from './format.js';
+import {number, plural, shorten} from './format.js';
 import {nameOf} from './names.js';
 import * as swarm from './swarm.js';
 import {PARTIAL_BECAUSE} from './troubles.js';
@@ -9,7 +9,8 @@ import {html, useLayoutEffect, useTopic} from './view.js';
 
 const TONES = {alive: 'good', healthy: 'good', decided: 'good', suspect: 'warn', degraded: 'warn', 'no quorum': 'warn',
   dead: 'bad', unhealthy: 'bad', 'no leader': 'bad', open: 'info', leader: 'info'};
-const TAG_LENGTH_MAX = 40;
+const TAG_LENGTH_MAX = 32;
+const TAG_ITEMS_MAX = 4;
 
 /**
  * The heading of a view, which also names the browser's tab.
@@ -73,8 +74,12 @@ export function Badge({text, tone = TONES[text] ?? ''}) {
 
 /** @param whole whether to show long tags in full, instead of keeping a table's other columns in sight */
 export function tagList(tags = {}, whole = false) {
-  const all = Object.entries(tags).map(tag => tag.join('='));
-  return all.length > 0 && html`<span class="tags">${all.map(tag => html`<code title=${tag}>${whole ? tag : shorten(tag, TAG_LENGTH_MAX)}</code>`)}</span>`;
+  return Object.keys(tags).length > 0 && html`<span class="tags">${Object.entries(tags).map(([name, value]) => {
+    const items = value.split(',');
+    const shown = whole ? items : items.slice(0, TAG_ITEMS_MAX).map(item => shorten(item, TAG_LENGTH_MAX));
+    return html`<code title=${name + '=' + value}><i>${name}=</i>${shown.map((item, i) => html`<span>${item}${i < items.length - 1 && html`<i>,</i>`}</span>`)}${
+      shown.length < items.length && html`<i>+${items.length - shown.length} more</i>`}</code>`;
+  })}</span>`;
 }
 
 export function mono(text) {
@@ -111,6 +116,23 @@ export function Loaded({from: {data, error}, children}) {
 export function Search({label, query}) {
   return html`<input type="search" id="search" aria-label=${label} placeholder=${label} autocomplete="off" spellcheck=${false}
     value=${query.q ?? ''} onInput=${event => replace(here({q: event.target.value, after: ''}))}/>`;
+}
+
+/**
+ * Links that set the parameter health of the address.
+ *
+ * @param count returns the number of rows with a health, if it is known
+ */
+export function HealthFilter({choices, query, count}) {
+  return html`<nav class="filter" aria-label="Filter by health">${['', ...choices].map(health => html`
+    <a href=${here({health, after: ''})} aria-current=${health === (query.health ?? '') ? 'true' : undefined}>${health || 'all'}${
+      count && html` <b>${number(count(health))}</b>`}</a>`)}</nav>`;
+}
+
+/** @param tabs the [label, view] of each */
+export function Tabs({label, tabs, view}) {
+  return html`<nav class="tabs" aria-label=${label}>${tabs.map(([text, name]) => html`
+    <a href=${href(name)} aria-current=${name === view ? 'page' : undefined}>${text}</a>`)}</nav>`;
 }
 
 function toStartOfCard(event) {

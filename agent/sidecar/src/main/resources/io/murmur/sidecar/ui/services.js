@@ -3,11 +3,13 @@ import {href} from './address.js';
 import {withQuery} from './agent.js';
 import {Command} from './command.js';
 import {number, plural} from './format.js';
-import {AgentLink, Badge, Card, Heading, Loaded, mono, Pager, Search, Table, tagList} from './parts.js';
+import {AgentLink, Badge, Card, Heading, HealthFilter, Loaded, mono, Pager, Search, Table, tagList} from './parts.js';
 import * as troubles from './troubles.js';
 import {html, useJson, useTopic, useWatch} from './view.js';
 
 const PAGE = 100;
+/** The API cannot select unhealthy instances, so the page picks them from a longer list. */
+const SEARCHED_PAGE = 1_000;
 
 function health({healthy, instances}) {
   return healthy === instances ? 'healthy' : healthy > 0 ? 'degraded' : 'unhealthy';
@@ -27,10 +29,11 @@ export function Services({query}) {
   return html`<${Heading} title="Services"/><${Card} id="services">
     <${Search} label="Find by name" query=${query}/>
     <${Loaded} from=${troubles.services}>${({services, next}) => {
-      const found = services.filter(({name}) => name.includes(wanted))
-        .sort((one, other) => one.healthy / one.instances - other.healthy / other.instances);
+      const having = filter => services.filter(service => service.name.includes(wanted) && (!filter || health(service) === filter));
+      const found = having(query.health).sort((one, other) => one.healthy / one.instances - other.healthy / other.instances);
       return html`
-        <${ServiceTable} services=${found.slice(0, PAGE)} empty=${wanted ? 'No service matches.' : 'No service is registered.'}/>
+        <${HealthFilter} choices=${['healthy', 'degraded', 'unhealthy']} query=${query} count=${filter => having(filter).length}/>
+        <${ServiceTable} services=${found.slice(0, PAGE)} empty=${services.length > 0 ? 'No service matches.' : 'No service is registered.'}/>
         ${found.length > PAGE && html`<p class="faint">${number(found.length - PAGE)} more: type to filter.</p>`}
         ${next && html`<p class="notice">The swarm has more services than the ${number(services.length)} that the page has loaded.</p>`}`;
     }}<//>
@@ -41,16 +44,19 @@ export function Services({query}) {
 export function Service({subject: name, query}) {
   useTopic('services');
   const path = 'services/' + encodeURIComponent(name);
-  const page = useJson(withQuery(path, {health: 'any', limit: PAGE, after: query.after}));
+  const [good, bad] = [query.health === 'healthy', query.health === 'unhealthy'];
+  const page = useJson(withQuery(path, {health: good ? 'good' : 'any', limit: bad ? SEARCHED_PAGE : PAGE, after: query.after}));
   useWatch(path + '/watch?health=any', page.reload);
   const totals = troubles.services.data?.services.find(service => service.name === name);
   return html`
     <${Heading} title=${name} trail=${[['Services', href('services')]]}>${totals && html`<${Badge} text=${health(totals)}/>`}<//>
     <${Card} id="instances" title="Instances"
         aside=${totals && html`<span class="faint">${number(totals.healthy)} of ${plural(totals.instances, 'instance')} healthy</span>`}>
+      <${HealthFilter} choices=${['healthy', 'unhealthy']} query=${query}/>
       <${Loaded} from=${page}>${({instances, next}) => html`
-        <${Table} rows=${[...instances].sort((one, other) => one.healthy - other.healthy)} rowKey=${({agent, id}) => agent + id}
-            empty="No live agent has an instance of this service." columns=${{
+        <${Table} rows=${instances.filter(one => !(bad && one.healthy)).sort((one, other) => one.healthy - other.healthy)} rowKey=${({agent, id}) => agent + id}
+            empty=${good || bad ? `No instance${next || query.after ? ' on this page' : ''} is ${query.health}.` : 'No live agent has an instance of this service.'}
+            columns=${{
           Instance: ({id, address, port}) => [mono((address.includes(':') ? `[${address}]` : address) + ':' + port),
             id !== name && html` <span class="faint">${id}</span>`],
           Health: ({healthy, reason}) => html`<${Badge} text=${healthy ? 'healthy' : 'unhealthy'}/> ${reason}`,
@@ -60,6 +66,6 @@ export function Service({subject: name, query}) {
           Tags: ({tags}) => tagList(tags),
         }}/>
         <${Pager} query=${query} next=${next}/>`}<//>
-      <${Command} words=${['service', 'find']} operands=${[name]} options=${['--all']}/>
+      <${Command} words=${['service', 'find']} operands=${[name]} options=${good ? [] : ['--all']}/>
     <//>`;
 }

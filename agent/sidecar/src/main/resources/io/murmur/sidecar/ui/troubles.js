@@ -10,6 +10,7 @@ const SERVICES_MILLIS = 1_000;
 const NAMED_MAX = 5;
 const FORGET_MAX = 3;
 const OUTAGES_MAX = 3;
+const SEARCHED_MAX = 100;
 export const PARTIAL_BECAUSE = {
   missing: 'Some groups did not respond.',
   changing: 'Groups are being formed or split.',
@@ -22,6 +23,8 @@ export const PARTIAL_BECAUSE = {
 export let status = {good: '', bad: '', problems: []};
 /** The services of the swarm, in the form of useLoad. Changes are announced on the topic "services". */
 export let services = {data: undefined, error: null};
+/** The shards of the ledger, if this agent serves it. Changes are announced on the same topic. */
+export let shards;
 let outages = [];
 let announced = '';
 
@@ -102,6 +105,10 @@ function problems() {
   if (refusal !== null) {
     found.push(trouble('This page gets no live updates', refusal.message, 'Close other pages of this agent, or raise api.watchersMax.'));
   }
+  const leaderless = shards?.filter(shard => !shard.leader).length;
+  if (leaderless > 0) {
+    found.push(trouble('The ledger has ' + plural(leaderless, 'shard') + ' without a leader', '', 'A shard needs a majority of its replicas:', ['ledger', 'status']));
+  }
   return [...dead(census()), ...gaps(), ...found, ...outages];
 }
 
@@ -132,16 +139,26 @@ const updateSoon = swarm.throttled(() => {
   }
 }, () => swarm.members.size > 200 ? UPDATE_MILLIS : 0);
 
-/** Describes a service without a healthy instance, with the reason that its nearest instance gives. */
-async function outage({name}) {
-  const found = await fetchJson('services/' + encodeURIComponent(name) + '?health=any&most=1').catch(() => null);
-  const [first] = found?.instances ?? [];
+/** Describes a service with failed checks, with the reason that its nearest unhealthy instance gives. */
+async function outage({name, healthy, instances}) {
+  const found = await fetchJson('services/' + encodeURIComponent(name) + '?health=any&most=' + Math.min(SEARCHED_MAX, healthy + 1)).catch(() => null);
+  const first = found?.instances.find(instance => !instance.healthy);
   return {
-    title: name + ' has no healthy instance',
+    title: name + ' has ' + (healthy === 0 ? 'no healthy instance' : plural(instances - healthy, 'unhealthy instance')),
     reason: first?.reason ? 'At ' + (first.agentName || first.agent) + ': ' + first.reason : '',
     link: ['See its instances', href('services', name)],
     commands: [{words: ['service', 'find'], operands: [name], options: ['--all']}],
   };
+}
+
+let hasLedger = true;
+
+async function readShards() {
+  shards = !hasLedger ? undefined : await fetchJson('ledger-status').then(ledger => ledger.shards, error => {
+    hasLedger = error.kind !== 'no-ledger';
+  });
+  swarm.emit('services');
+  updateSoon();
 }
 
 let readingServices = false;
@@ -154,7 +171,8 @@ const readServicesSoon = swarm.throttled(async () => {
   readingServices = true;
   services = await fetchJson('services').then(data => ({data, error: null}), error => ({data: services.data, error}));
   swarm.emit('services');
-  outages = await Promise.all((services.data?.services ?? []).filter(service => service.healthy === 0).slice(0, OUTAGES_MAX).map(outage));
+  outages = await Promise.all((services.data?.services ?? []).filter(service => service.healthy < service.instances)
+    .sort((one, other) => one.healthy - other.healthy).slice(0, OUTAGES_MAX).map(outage));
   readingServices = false;
   updateSoon();
 }, SERVICES_MILLIS);
@@ -163,5 +181,6 @@ const readServicesSoon = swarm.throttled(async () => {
 swarm.on('entry', ({entry}) => /^murmur\/(service\/|absent)/.test(entry.name ?? '') && readServicesSoon());
 swarm.on('members', () => swarm.inTree || readServicesSoon());
 swarm.on('beat', readServicesSoon);
+swarm.on('beat', readShards);
 swarm.on('members', updateSoon);
 swarm.on('state', updateSoon);

@@ -3,10 +3,11 @@ import {href} from './address.js';
 import {fetchJson} from './agent.js';
 import {Command} from './command.js';
 import {Delays} from './delays.js';
-import {addressOf, content, isOwn, label, path} from './entries.js';
-import {percent, plural, shorten, span} from './format.js';
+import {addressOf, brief, isOwn, label, partOf, path, remark, spreadOf} from './entries.js';
+import {plural, shorten, span} from './format.js';
 import {AgentLink, Card, Table} from './parts.js';
 import * as swarm from './swarm.js';
+import {KINDS} from './values.js';
 import {html, useLayoutEffect, useListener, useRef, useState, useTopic} from './view.js';
 
 const ROWS = 8;
@@ -23,7 +24,7 @@ let arrived = 0;
 swarm.on('entry', change => {
   if (!isOwn(change.entry)) {
     arrived++;
-    latest = [change, ...latest.slice(0, ROWS - 1)];
+    latest = [{...change, part: partOf(change.entry)}, ...latest.slice(0, ROWS - 1)];
     if (swarm.self && change.entry.owner !== swarm.self.id) {
       delays.add(change.delayMillis);
     }
@@ -46,8 +47,9 @@ function Spread() {
     for (let i = 0; i < POLLS_MAX && state.shown && !document.hidden; i++) {
       // Only the group: asking every agent of a tree is too expensive to poll.
       const now = await fetchJson(path('convergence', entry, {scope: entry.scope, group: true})).catch(() => null);
-      setSpread(now && {...now, entry});
-      if (now === null || now.share === 1) {
+      const found = now && {...now, ...spreadOf(entry, now), entry};
+      setSpread(found);
+      if (found === null || found.share === 1) {
         break;
       }
       await new Promise(resolve => setTimeout(resolve, POLL_MILLIS));
@@ -56,8 +58,8 @@ function Spread() {
   });
   const whom = swarm.inTree ? 'members of this group' : 'members';
   return spread && html`
-    <p class="spread">${shorten(label(spread.entry), 40)} ${spread.share === 1 ? 'appears to be on all ' + whom
-      : `is on about ${percent(spread.share)} of the ${whom} after ${span(spread.ageMillis)}`}</p>
+    <p class="spread">${shorten(partOf(spread.entry)?.name ?? label(spread.entry), 40)} ${spread.share === 1 ? 'appears to be on all ' + whom
+      : `is on ${spread.text} of the ${whom} after ${span(spread.ageMillis)}`}</p>
     <progress max="1" value=${spread.share} aria-label="Estimated share of the members that have the latest write"/>`;
 }
 
@@ -90,8 +92,8 @@ export function Writes() {
   return html`<${Card} id="writes" title="Writes as they spread" aside=${html`<a href=${href('keys')}>All keys</a>`}>
     <${Spread}/>
     <${Table} rows=${latest} empty="No writes since the page was opened." columns=${{
-      Key: ({entry}) => html`<a href=${addressOf(entry)}>${shorten(label(entry), 40)}</a>`,
-      Value: ({entry, ended}) => ended ? 'expired' : shorten(content(entry), 30),
+      Key: ({entry, part}) => html`<a href=${part ? href(part.view, part.name) : addressOf(entry)}>${shorten(part?.name ?? label(entry), 40)}</a>`,
+      Value: ({entry, ended, part}) => part ? remark('a ' + KINDS[part.view].word) : ended ? remark('expired') : brief(entry, 30),
       By: ({entry}) => html`<${AgentLink} id=${entry.owner}/>`,
       Delay: ({entry, delayMillis}) => entry.owner === swarm.self.id ? 'local' : span(delayMillis),
     }}/>

@@ -4,11 +4,11 @@ import java.net.InetSocketAddress;
 
 /** Serves requests on one address. */
 public final class ApiServer implements AutoCloseable {
-    private final RequestThreads threads;
+    private final ServerContext context;
     private final Listener listener;
 
-    ApiServer(RequestThreads threads, Listener listener) {
-        this.threads = threads;
+    ApiServer(ServerContext context, Listener listener) {
+        this.context = context;
         this.listener = listener;
     }
 
@@ -17,10 +17,15 @@ public final class ApiServer implements AutoCloseable {
         return listener.bound();
     }
 
+    /** Lets the agent's own page write without a token. Only {@code murmur dev} does this, so it is no setting. */
+    public void enableDevelopment() {
+        context.guard().enableDevelopment();
+    }
+
     @Override
     public void close() {
         listener.stopAccepting();
-        threads.close();
+        context.threads().close();
         listener.close();
     }
 }

@@ -78,7 +78,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         try {
             server.guard().check(http, target);
             requireTls(context);
-            Caller caller = server.access().caller(http.headers());
+            Caller known = server.access().caller(http.headers());
+            Caller caller = server.guard().isDevelopment() && known.equals(Caller.TRUSTED) ? Caller.DEVELOPER : known;
             ApiRequest request = ApiRequest.of(caller, http, target);
             start(context, request, exchange);
         } catch (ApiException e) {

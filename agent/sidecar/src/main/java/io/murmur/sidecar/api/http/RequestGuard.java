@@ -31,6 +31,7 @@ final class RequestGuard {
     private final int bodyBytesMax;
     private final boolean exposed;
     private final Supplier<List<String>> names;
+    private volatile boolean development;
 
     /**
      * Creates a guard.
@@ -42,6 +43,15 @@ final class RequestGuard {
         this.bodyBytesMax = bodyBytesMax;
         this.exposed = exposed;
         this.names = names;
+    }
+
+    /** Lets the agent's own page write without a token. Other sites stay excluded. */
+    void enableDevelopment() {
+        development = true;
+    }
+
+    boolean isDevelopment() {
+        return development;
     }
 
     /** Throws if the request must be rejected. */
@@ -119,7 +129,7 @@ final class RequestGuard {
      * Rejects cross-site requests. The agent's own page may read, and may write if it sends a token. Any site may link
      * to that page, because the linking site cannot read it.
      */
-    private static void checkOrigin(FullHttpRequest request, Target target) throws ApiException {
+    private void checkOrigin(FullHttpRequest request, Target target) throws ApiException {
         HttpHeaders headers = request.headers();
         boolean reads =
                 request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
@@ -131,7 +141,7 @@ final class RequestGuard {
         if (!own || (origin != null && !isSelf(origin, headers))) {
             throw new ApiException(Problem.of(ProblemKind.ORIGIN, "pages of other sites may not use this API"));
         }
-        if (origin != null && !reads && !headers.contains(HttpHeaderNames.AUTHORIZATION)) {
+        if (origin != null && !reads && !development && !headers.contains(HttpHeaderNames.AUTHORIZATION)) {
             throw new ApiException(Problem.of(ProblemKind.ORIGIN, "a page needs a token to write"));
         }
     }

@@ -112,7 +112,7 @@ public final class Servers implements AutoCloseable {
 
     private static ApiServer listen(String setting, HostPort at, ServerContext context)
             throws UnknownHostException, InterruptedException {
-        return new ApiServer(context.threads(), new Listener(setting, at, context));
+        return new ApiServer(context, new Listener(setting, at, context));
     }
 
     /** Returns the server on {@code api.bind}, or null if it is disabled. */

@@ -26,7 +26,7 @@ final class SocketServer implements AutoCloseable {
         SocketFile file = new SocketFile(path);
         try {
             Listener listener = new Listener("api.socket", file.prepare(), context);
-            SocketServer server = new SocketServer(file, new ApiServer(context.threads(), listener));
+            SocketServer server = new SocketServer(file, new ApiServer(context, listener));
             try {
                 file.publish(permissions);
                 return server;

@@ -160,11 +160,12 @@ final class DevSwarm implements AutoCloseable {
     private Passport startAgent(String name) throws IOException, InterruptedException {
         Path data = directory().resolve(name);
         Path file = data.resolve(name + ".passport");
-        agents.start(
+        Sidecar agent = agents.start(
                 name,
                 settings(name),
                 Map.of("security.authority", authorityFile(), "security.passport", file),
                 variables(names.indexOf(name)));
+        Objects.requireNonNull(agent.api()).enableDevelopment();
         Passport passport =
                 authority.issue(SwarmFile.REQUEST.read(data.resolve(name + ".request")), name, 1, PASSPORT_LIFETIME);
         SwarmFile.PASSPORT.replace(file, passport);

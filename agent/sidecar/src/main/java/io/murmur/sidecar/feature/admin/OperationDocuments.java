@@ -21,10 +21,15 @@ public final class OperationDocuments {
      *
      * @param role {@code read}, {@code write} or {@code admin}
      * @param tokens whether a token granted the role; false if this listener trusts every caller
+     * @param development {@code true} under {@code murmur dev}, where the agent's page may write without a token;
+     *     absent otherwise
      */
-    public record AccessDocument(String role, boolean tokens) {
+    public record AccessDocument(
+            String role, boolean tokens, @Nullable Boolean development) {
         static AccessDocument of(Caller caller) {
-            return new AccessDocument(caller.role().label(), !caller.equals(Caller.TRUSTED));
+            return caller.equals(Caller.DEVELOPER)
+                    ? new AccessDocument(caller.role().label(), false, true)
+                    : new AccessDocument(caller.role().label(), !caller.equals(Caller.TRUSTED), null);
         }
     }
 

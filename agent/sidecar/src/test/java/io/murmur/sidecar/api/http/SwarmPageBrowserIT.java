@@ -110,6 +110,14 @@ class SwarmPageBrowserIT {
             browser.click(".brand");
             browser.awaitText("#writes tbody", "plain");
 
+            put(api, token, "sets/crew/elements/ada", "");
+            browser.awaitText("#writes tbody", "crewa set");
+            browser.click("#writes tbody a");
+            browser.awaitText("#value tbody", "ada");
+            assertEquals("", browser.text("#change, .actions"), "only murmur dev changes values that merge");
+            browser.click(".brand");
+            browser.awaitText("#writes tbody", "crew");
+
             assertEquals(
                     360,
                     browser.evaluate("document.documentElement.scrollWidth").asInt(),
@@ -132,7 +140,7 @@ class SwarmPageBrowserIT {
             browser.show(1100, 900, false);
             browser.open("http://127.0.0.1:" + Requests.to(agent).address().getPort() + "/");
             browser.await(HEADLINE + " === '9 members are alive in " + groups.size() + " groups'");
-            browser.await("document.getElementById('members').innerText.includes('This agent’s group')");
+            browser.awaitText("#members .legend", "9 alive");
 
             swarm.kill(groups.getLast());
             browser.await(HEADLINE + " === 'At least " + swarm.agents().size() + " members are alive in "
@@ -162,6 +170,7 @@ class SwarmPageBrowserIT {
             browser.awaitText(".heading", "agent-99999dead");
             browser.click("aside a[href='#/agents']");
             browser.awaitText("#members", "50 of 100,000 agents");
+            browser.awaitText(".filter", "alllivedead");
 
             assertTrue(tree.largestList() <= 100, "no response lists more than a group: " + tree.largestList());
             assertEquals(0, tree.laterPages(), "the page does not follow the pages of a list by itself");
@@ -181,6 +190,11 @@ class SwarmPageBrowserIT {
             browser.await("document.querySelector('#writes tbody')?.rows.length === 8");
             swarm.kill(7);
             browser.await(HEADLINE + " === '999 members are alive. 1 is dead'");
+            browser.evaluate("location.hash = '#/agents?health=dead'");
+            browser.await("document.querySelector('#members tbody').rows.length === 1");
+            browser.awaitText("#members tbody", "agent-7");
+            browser.click(".brand");
+            browser.awaitText("#troubles", "agent-7");
             JsonNode todo = browser.evaluate("document.querySelector('#troubles code').textContent");
             assertTrue(todo.asText().startsWith("murmur forget agent-7 --api http://127.0.0.1:"), todo.toString());
             browser.await("""

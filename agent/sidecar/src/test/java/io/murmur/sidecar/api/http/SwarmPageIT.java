@@ -132,6 +132,25 @@ class SwarmPageIT {
     }
 
     @Test
+    void onlyInDevelopmentThePageWritesWithoutATokenAndOtherSitesNever() throws Exception {
+        ApiServer open = Objects.requireNonNull(swarm.start().api());
+        InetSocketAddress at = open.bound();
+        String put = "PUT /v1/entries/a";
+        String own = "Content-Length: 0\r\nOrigin: http://127.0.0.1:" + at.getPort() + "\r\n";
+        assertEquals(403, send(at, put, own).code());
+        assertFalse(send(at, "GET /v1/access", "").body().contains("development"));
+
+        open.enableDevelopment();
+
+        assertEquals(200, send(at, put, own).code());
+        assertTrue(send(at, "GET /v1/access", "").body().contains("\"development\":true"));
+        for (String other : List.of("Origin: http://127.0.0.1:1", "Origin: null", "Sec-Fetch-Site: same-site")) {
+            assertEquals(
+                    403, send(at, put, "Content-Length: 0\r\n" + other + "\r\n").code(), other);
+        }
+    }
+
+    @Test
     void allowsCrossSiteNavigationOnlyToThePage() throws IOException {
         String link = "Sec-Fetch-Site: cross-site\r\nSec-Fetch-Mode: navigate\r\n";
         assertEquals(302, send("GET /", link + BROWSER).code());

@@ -106,6 +106,15 @@ class SwarmPageViewsIT {
         Eventually.until(() -> api.put(path, body).statusCode() / 100 == 2);
     }
 
+    private void fill(String field, String text) throws Exception {
+        browser.await("(field => (field.focus(), field.select(), true))(document.querySelector('" + field + "'))");
+        browser.type(text);
+    }
+
+    private void awaitOnlyRow(String card, String text) throws Exception {
+        browser.awaitText(card + " tbody tr:only-child", text);
+    }
+
     /** Asserts that the view fits a phone, and that its commands succeed. Watches, which never end, are left out. */
     private void assertUsable() throws Exception {
         browser.await("!document.querySelector('[aria-busy]') && document.documentElement.scrollWidth === 390");
@@ -188,6 +197,96 @@ class SwarmPageViewsIT {
     }
 
     @Test
+    void aFailedCheckIsAProblemAndTheFiltersFindIt() throws Exception {
+        put("/v1/services/cache", "{\"port\": 1}");
+        Requests other = requests(agents.getLast());
+        other.put("/v1/services/cache", "{\"port\": 2, \"check\": {\"ttl\": \"1s\"}}");
+        open("#/");
+        browser.awaitText("#troubles", "cache has 1 unhealthy instance");
+        browser.awaitText("#status.bad", "problem");
+        open("#/services?health=degraded");
+        awaitOnlyRow("#services", "cache");
+        browser.click("#services tbody a");
+        browser.click(".filter a[href$='=unhealthy']");
+        awaitOnlyRow("#instances", ":2unhealthy");
+        browser.click(".filter a[href$='=healthy']");
+        awaitOnlyRow("#instances", ":1healthy");
+        assertUsable();
+        other.delete("/v1/services/cache");
+    }
+
+    @Test
+    void showsAllOfASmallTreeAndFindsPartOfAName() throws Exception {
+        open("#/");
+        browser.awaitText("#members .legend", "5 alive");
+        browser.reload();
+        browser.awaitText("#members .legend", "5 alive");
+        put("/v1/entries/spreading", "1");
+        browser.awaitText(".spread", "spreading");
+        assertFalse(browser.text(".spread").contains(" 0\u00a0%"), "this agent has the write");
+        open("#/agents?q=cle");
+        awaitOnlyRow("#members", "cleo");
+        browser.click(".filter a[href$='=dead']");
+        browser.awaitText("#members", "No agent matches");
+        assertUsable();
+    }
+
+    @Test
+    void showsALargeValueAndNeverItsSizeAsTheValue() throws Exception {
+        String prompt = MARKUP.repeat(2_048);
+        put("/v1/entries/prompts/long", prompt);
+        open("#/keys/prompts/");
+        browser.awaitText("#keys tbody i", "large value, 22 KiB");
+        browser.click("a.key");
+        browser.awaitText("#entry pre", prompt);
+    }
+
+    @Test
+    void showsAndChangesValuesThatMerge() throws Exception {
+        open("#/counters");
+        fill("[name=Name]", "a/" + MARKUP);
+        fill("[name=Amount]", "9007199254740993");
+        browser.click("#change .primary");
+        awaitOnlyRow("#values", "a/" + MARKUP + "9,007,199,254,740,993");
+        browser.click("#values tbody a");
+        browser.awaitText("#value", "9,007,199,254,740,993");
+        assertUsable();
+        browser.click("#value button.bad");
+        browser.awaitText("#values", "There are no counters");
+
+        put("/v1/maps/owners/fields/a%2Fb", MARKUP);
+        open("#/maps/owners");
+        awaitOnlyRow("#value", "a/b" + MARKUP);
+        browser.click(".actions button");
+        browser.await("document.querySelector('[name=Field]').value === 'a/b'");
+        fill("[name=Value]", "ben");
+        browser.click("#change .primary");
+        awaitOnlyRow("#value", "a/bben");
+        assertUsable();
+        browser.click(".actions button.bad");
+        browser.await("!document.querySelector('#value tbody')");
+
+        open("#/maxima/peak");
+        fill("[name=Number]", "-7");
+        browser.click("#change .primary");
+        browser.awaitText("#value dl", "Value-7");
+        assertUsable();
+    }
+
+    @Test
+    void showsTheFiguresOfAnAggregate() throws Exception {
+        String here = "--api=" + agents.getFirst().api();
+        CommandResult.of("aggregate", "define", "load", "--with=top:3", here).assertSuccess();
+        CommandResult.of("report", "load", "0.125", here).assertSuccess();
+        open("#/aggregates");
+        awaitOnlyRow("#values", "top:30.125");
+        browser.click("#values tbody a");
+        browser.awaitText("#aggregate dl", "Mean0.125");
+        awaitOnlyRow("#aggregate", "ada0.125");
+        assertUsable();
+    }
+
+    @Test
     void showsKeysAsFoldersAndSkipsALargeOne() throws Exception {
         String changes = IntStream.range(0, 120)
                 .mapToObj(i -> "{\"key\": \"-a/big/" + i + "\", \"value\": \"\"}")
@@ -207,8 +306,6 @@ class SwarmPageViewsIT {
         browser.reload();
         browser.awaitText("#entry pre", MARKUP);
         browser.awaitText("#proof", "present under the swarm root");
-        assertFalse(
-                browser.evaluate("Boolean(document.querySelector('.editor'))").asBoolean(), "there is no token");
         assertUsable();
 
         open("#/keys/-a/big/");
@@ -232,7 +329,7 @@ class SwarmPageViewsIT {
         browser.awaitText("#locks tbody", "jobs/nightly ada" + session);
         browser.awaitText("#sessions tbody", "jobs/nightly");
         assertUsable();
-        Eventually.until(() -> api.delete("/v1/sessions/" + session).statusCode() == 204);
+        browser.click("#sessions tbody button");
         browser.awaitText("#locks", "No lock is held");
 
         for (int batch = 0; batch < 110; batch += 10) {
@@ -250,6 +347,16 @@ class SwarmPageViewsIT {
         browser.click("a.key");
         put("/v1/ledger/orders/7", "shipped");
         browser.awaitText("#entry pre", "shipped");
+        browser.reload();
+        fill("#value", "returned");
+        browser.click(".editor .primary");
+        browser.awaitText("#entry pre", "returned");
+        browser.click(".editor button.bad");
+        Eventually.until(() -> api.get("/v1/ledger/orders/7").statusCode() == 404);
+        browser.awaitText(".editor [role=status]", "Deleted");
+        browser.await("!document.querySelector('#entry pre')");
+        browser.click(".editor .primary");
+        browser.awaitText("#entry pre", "returned");
         assertUsable();
     }
 
