@@ -4781,6 +4781,241 @@ paths:
           description: "`value-size`: The value is too large."
         default:
           $ref: "#/components/responses/Problem"
+  /v1/calls:
+    post:
+      operationId: postCalls
+      summary: "Calls an agent or a service, and returns the response. `Murmur-Agent-Id` and `Murmur-Agent-Name` (percent-encoded) tell who responded. A disconnect cancels the call."
+      parameters:
+        - name: service
+          in: query
+          required: false
+          description: "The service to call. Optional with `agent`, if that serves only one."
+          schema:
+            type: string
+        - name: agent
+          in: query
+          required: false
+          description: Calls only the agent with this name or id.
+          schema:
+            type: string
+        - name: where
+          in: query
+          required: false
+          description: "Filters by tag: `role=worker` or `role!=worker`. May be repeated."
+          schema:
+            type: string
+        - name: timeout
+          in: query
+          required: false
+          description: The time after which the call is cancelled. At most `1h`.
+          schema:
+            type: string
+            default: 1m
+        - name: idempotent
+          in: query
+          required: false
+          description: Whether the call may go to another instance although it may have run.
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`unknown-agent`: No such agent."
+        "424":
+          $ref: "#/components/responses/Problem"
+          description: "`call-failed`: The call failed."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`callee-busy`: The callee is busy. `calls`: Too many open calls."
+        "501":
+          $ref: "#/components/responses/Problem"
+          description: "`callee-release`: The callee cannot take calls."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`not-admitted`: The swarm does not admit the agent. `not-running`: The agent is not responding. `partial`: Part of the swarm did not respond. `no-instance`: No instance takes the call. `callee-unreachable`: The callee is unreachable."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`call-timeout`: The call timed out. `outcome-unknown`: The outcome is unknown."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/calls/{service}:
+    get:
+      operationId: getCallsByService
+      summary: "Serves calls as an instance of a service, until the stream of server-sent events ends."
+      parameters:
+        - name: service
+          in: path
+          required: true
+          description: The name of the service.
+          schema:
+            type: string
+        - name: concurrency
+          in: query
+          required: false
+          description: How many calls the worker takes at once. Further ones go to other instances.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 1024
+            default: 1
+        - name: tag
+          in: query
+          required: false
+          description: "A tag of the worker's instance, such as `skills=search,code`. May be repeated."
+          schema:
+            type: string
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            text/event-stream:
+              schema:
+                type: string
+              x-events:
+                - event: ready
+                  description: The worker takes calls.
+                  data:
+                    $ref: "#/components/schemas/Worker"
+                - event: call
+                  description: A call awaits its response.
+                  data:
+                    $ref: "#/components/schemas/IncomingCall"
+                - event: cancel
+                  description: The call should stop. It counts against `concurrency` until it has a response.
+                  data:
+                    $ref: "#/components/schemas/CancelledCall"
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`services`: Too many services. `watchers`: Too many watches."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/call-responses/{id}:
+    post:
+      operationId: postCall-responsesById
+      summary: "Responds to a received call. The body is the response, up to 1 MiB."
+      parameters:
+        - name: id
+          in: path
+          required: true
+          description: "The `id` of the call, from its event."
+          schema:
+            type: string
+        - name: failed
+          in: query
+          required: false
+          description: "Whether the call failed. The body is then the message, up to 4 KiB."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "204":
+          description: No Content
+        "410":
+          $ref: "#/components/responses/Problem"
+          description: "`call-ended`: The call has ended."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/workers/{id}:
+    delete:
+      operationId: deleteWorkersById
+      summary: "Gives a worker no more calls, and ends its stream when it has responded to the others."
+      parameters:
+        - name: id
+          in: path
+          required: true
+          description: "The `id` of the worker, from the event `ready`."
+          schema:
+            type: string
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "204":
+          description: No Content
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/call-channels:
+    post:
+      operationId: postCall-channels
+      summary: "Upgrades the connection to `murmur-calls/1`, which carries many calls at once."
+      parameters:
+        - name: serve
+          in: query
+          required: false
+          description: Makes the client a worker of this service.
+          schema:
+            type: string
+        - name: concurrency
+          in: query
+          required: false
+          description: How many calls the worker takes at once. Further ones go to other instances.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 1024
+            default: 1
+        - name: tag
+          in: query
+          required: false
+          description: "A tag of the worker's instance, such as `skills=search,code`. May be repeated."
+          schema:
+            type: string
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "101":
+          description: Switching Protocols
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`services`: Too many services. `watchers`: Too many watches."
+        default:
+          $ref: "#/components/responses/Problem"
   /v1/aggregates:
     get:
       operationId: getAggregates
@@ -6536,6 +6771,15 @@ components:
         example:
           type: string
           description: the name of one of them
+    CancelledCall:
+      description: A call that nobody waits for any more.
+      type: object
+      required:
+        - id
+      properties:
+        id:
+          type: string
+          description: that of the call
     Census:
       description: "A question to every agent of a roll. Other agents than the asker have counts only once it has closed, and they have only the asker's word for the result: the proof is the certificate."
       type: object
@@ -7501,6 +7745,41 @@ components:
         progress:
           type: string
           description: "what the agent is waiting for, while it is `joining`"
+    IncomingCall:
+      description: A call that awaits this worker's response.
+      type: object
+      required:
+        - id
+        - caller
+        - callerName
+        - proven
+        - timeoutMillis
+      properties:
+        id:
+          type: string
+          description: identifies it at this agent
+        body:
+          type: string
+          description: "the request, if it is UTF-8"
+        bodyBase64:
+          type: string
+          description: "the request, if it is not"
+        caller:
+          type: string
+          description: the id of the calling agent
+        callerName:
+          type: string
+          description: "its name, which is only its own word"
+        proven:
+          type: boolean
+          description: whether a pair key proves `caller`
+        timeoutMillis:
+          type: integer
+          format: int64
+          description: the time until it is cancelled
+        traceparent:
+          type: string
+          description: its W3C trace context; absent if it has none
     IncomingQuery:
       description: A query for a program to answer.
       type: object
@@ -8253,7 +8532,7 @@ components:
           type: string
           description: "the text that the holder supplied, such as its address"
     Problem:
-      description: "An error response (RFC 9457). The request changed nothing, unless the kind is `copies`, `not-saved` or `outcome-unknown`."
+      description: "An error response (RFC 9457). The request changed nothing, unless the kind is `copies`, `not-saved`, `call-failed`, `call-timeout` or `outcome-unknown`."
       type: object
       required:
         - type
@@ -9373,6 +9652,15 @@ components:
         ifAbsent:
           type: boolean
           description: '`true` if the entry must not exist'
+    Worker:
+      description: A worker that takes calls.
+      type: object
+      required:
+        - id
+      properties:
+        id:
+          type: string
+          description: "identifies it at this agent, until its stream ends"
     Written:
       description: The entries that a batch wrote.
       type: object

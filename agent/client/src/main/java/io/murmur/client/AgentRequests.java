@@ -112,6 +112,16 @@ final class AgentRequests implements Connection {
         return new AgentRequests(http, base, token, retries, idleTimeout, headers);
     }
 
+    CallChannel.Target target() {
+        return new CallChannel.Target(base, http.sslContext(), token);
+    }
+
+    /** Retries an action that has no effect if it fails. */
+    <T> T retrying(Duration timeout, Supplier<T> action) {
+        Duration limit = timeout.compareTo(TIMEOUT) < 0 ? timeout : TIMEOUT;
+        return retries.run(Request.Effect.NONE, limit, action);
+    }
+
     Map<String, String> trace() {
         return trace.get();
     }
@@ -279,7 +289,8 @@ final class AgentRequests implements Connection {
         return "the connection to the agent at " + base + " closed before it responded";
     }
 
-    private MurmurException error(int status, byte[] body) {
+    /** @param status 0 to take it from the problem */
+    MurmurException error(int status, byte[] body) {
         JsonNode problem = read(status, body);
         String type = problem.path("type").asText();
         if (!type.startsWith(PROBLEM)) {
@@ -293,7 +304,7 @@ final class AgentRequests implements Connection {
             case TooFewCopiesException.KIND ->
                 new TooFewCopiesException(
                         status, message, problem.path("copies").asInt());
-            default -> new MurmurException(kind, status, message, null);
+            default -> new MurmurException(kind, problem.path("status").asInt(status), message, null);
         };
     }
 

@@ -164,6 +164,11 @@ public final class MurmurClient {
         return new Queries(requests);
     }
 
+    /** Returns the calls that go to one agent, or to one instance of a service. */
+    public SwarmCalls calls() {
+        return new SwarmCalls(requests, "", Duration.ofMinutes(1), false);
+    }
+
     /** Returns the keys and transactions of the ledger, which is strongly consistent. */
     public Ledger ledger() {
         return new Ledger(requests);

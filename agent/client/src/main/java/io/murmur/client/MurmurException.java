@@ -15,12 +15,15 @@ public class MurmurException extends RuntimeException {
 
     /** The server errors with which an agent refuses a request before it changes anything. */
     private static final Set<String> REFUSALS = Set.of(
+            "callee-release",
+            "callee-unreachable",
             "clock",
             "elsewhere",
             "full",
             "identity",
             "joining",
             "leaving",
+            "no-instance",
             "no-quorum",
             "not-admitted",
             "partial",
@@ -63,7 +66,7 @@ public class MurmurException extends RuntimeException {
     /** Returns whether a write that failed with this exception may have been applied nevertheless. */
     public boolean mayHaveBeenApplied() {
         return switch (kind) {
-            case "interrupted" -> true;
+            case "interrupted", "call-failed" -> true;
             case "answer" -> status < 300 || status >= 500;
             default -> status >= 500 && !REFUSALS.contains(kind);
         };

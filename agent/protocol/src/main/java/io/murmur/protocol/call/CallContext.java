@@ -8,6 +8,7 @@ import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramWriter;
@@ -70,10 +71,10 @@ final class CallContext {
         return local.timeoutNanos(INTERVAL_NANOS);
     }
 
-    /** Returns whether the roster lists an agent as dead or departed. In a tree it may only have changed its group. */
-    boolean seemsGone(long agent) {
+    /** Returns an agent's status in the roster. One of another group counts as alive. */
+    Status status(long agent) {
         Member member = local.roster().find(agent);
-        return member != null && !member.status().live();
+        return member == null ? Status.ALIVE : member.status();
     }
 
     /** Returns whether more bytes fit. Requests get half of the memory, so that they cannot block responses. */

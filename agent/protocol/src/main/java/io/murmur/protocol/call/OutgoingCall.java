@@ -6,6 +6,7 @@ import io.murmur.protocol.call.CallMessage.Id;
 import io.murmur.protocol.call.CallMessage.Part;
 import io.murmur.protocol.call.CallMessage.Poll;
 import io.murmur.protocol.call.CallMessage.Want;
+import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.Bytes;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,10 @@ final class OutgoingCall {
     /** Silence is counted in polls and not in time, so that this agent's own pause does not end a call. */
     private static final int POLLS_MAX = 16;
 
-    private static final int POLLS_MAX_IF_GONE = 6;
+    private static final int POLLS_MAX_IF_DEAD = 2;
+
+    /** In a tree, a member that has left may only have changed its group. */
+    private static final int POLLS_MAX_IF_LEFT = 6;
 
     final OpenCall call;
     final Callee callee;
@@ -134,7 +138,7 @@ final class OutgoingCall {
     void tick(long nowNanos) {
         if (id == null || nowNanos < pollNanos) {
             context.wakeAround(pollNanos);
-        } else if (unanswered >= (closing || context.seemsGone(callee.id()) ? POLLS_MAX_IF_GONE : POLLS_MAX)) {
+        } else if (unanswered >= pollsMax()) {
             onLost();
         } else {
             if (unanswered > 0) {
@@ -142,6 +146,14 @@ final class OutgoingCall {
             }
             poll(id);
         }
+    }
+
+    private int pollsMax() {
+        Status status = context.status(callee.id());
+        if (status == Status.DEAD) {
+            return POLLS_MAX_IF_DEAD;
+        }
+        return closing || status == Status.LEFT ? POLLS_MAX_IF_LEFT : POLLS_MAX;
     }
 
     private void poll(Id sent) {

@@ -217,7 +217,7 @@ final class Responder {
     void tick(long nowNanos) {
         for (Iterator<Session> all = sessions.values().iterator(); all.hasNext(); ) {
             Session session = all.next();
-            long silenceNanos = context.seemsGone(session.peer.id()) ? ORPHAN_NANOS_IF_GONE : ORPHAN_NANOS;
+            long silenceNanos = context.status(session.peer.id()).live() ? ORPHAN_NANOS : ORPHAN_NANOS_IF_GONE;
             if (nowNanos - session.heardNanos >= silenceNanos) {
                 forget(session);
                 all.remove();

@@ -21,6 +21,9 @@ import io.murmur.sidecar.feature.authority.AuthorityFollower;
 import io.murmur.sidecar.feature.authority.AuthorityRoutes;
 import io.murmur.sidecar.feature.bridge.RemoteAgents;
 import io.murmur.sidecar.feature.bridge.SwarmCopies;
+import io.murmur.sidecar.feature.call.CallRoutes;
+import io.murmur.sidecar.feature.call.OpenCalls;
+import io.murmur.sidecar.feature.call.Workers;
 import io.murmur.sidecar.feature.census.CensusLog;
 import io.murmur.sidecar.feature.census.CensusQuestions;
 import io.murmur.sidecar.feature.census.CensusRoutes;
@@ -99,6 +102,8 @@ final class Features {
     private final Catalogue catalogue = new Catalogue();
     private final RemoteAgents remoteAgents = new RemoteAgents();
     private final Handlers handlers = new Handlers();
+    private final Workers workers = new Workers();
+    private final OpenCalls openCalls = new OpenCalls();
     private final CensusLog censusLog = new CensusLog();
     private final Feed feed;
     private final IsolationWatch isolation;
@@ -141,6 +146,8 @@ final class Features {
     List<Observer> observers() {
         List<Observer> observers = new ArrayList<>(List.of(
                 feed, isolation, memory, refusals, revocationEntries, keyEntries, remoteAgents, catalogue, handlers));
+        observers.add(workers);
+        observers.add(openCalls);
         observers.add(censusLog);
         observers.add(authorityEntries);
         observers.add(issuerEntries);
@@ -187,6 +194,7 @@ final class Features {
         add(new LedgerRoutes(node, ledger));
         add(EventRoutes.of(node, entries, counts, watches, tags, signals));
         add(new ResponderRoutes(node, handlers.programs()));
+        add(CallRoutes.start(node, services, registrations, openCalls, workers));
         add(new AggregateRoutes(node, entries, signals));
         ReportRoutes reports = add(new ReportRoutes(node, entries, signals));
         add(new ChoiceRoutes(node, tags));
@@ -290,6 +298,10 @@ final class Features {
     /** Returns the event handlers, which close after the agent rather than with the features. */
     Handlers handlers() {
         return handlers;
+    }
+
+    Workers workers() {
+        return workers;
     }
 
     Catalogue catalogue() {

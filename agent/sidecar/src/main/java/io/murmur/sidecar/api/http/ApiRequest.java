@@ -4,6 +4,7 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.trust.access.AccessRole;
 import io.murmur.sidecar.trust.access.Caller;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -14,6 +15,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** An API request. It holds no buffers of the connection, so it may be retained. */
@@ -27,6 +30,9 @@ public final class ApiRequest {
     private final HttpHeaders headers;
     private final byte[] body;
     private final @Nullable Route route;
+
+    /** Asks the connection to watch for a disconnect. */
+    Supplier<CompletableFuture<Void>> disconnect = CompletableFuture::new;
 
     private ApiRequest(
             Caller caller,
@@ -70,7 +76,22 @@ public final class ApiRequest {
 
     /** Binds this request to its route, which locates the key in the path. */
     ApiRequest withRoute(Route route) {
-        return new ApiRequest(caller, method, path, parameters, headers, body, route);
+        ApiRequest bound = new ApiRequest(caller, method, path, parameters, headers, body, route);
+        bound.disconnect = disconnect;
+        return bound;
+    }
+
+    /** Returns a request of the same caller that has arrived in a {@link Frame}. */
+    public ApiRequest framed(String query, List<Parameter> known) throws ApiException {
+        ApiRequest framed =
+                new ApiRequest(caller, method, path, parameters(query), EmptyHttpHeaders.INSTANCE, body, route);
+        framed.rejectUnknownParameters(known);
+        return framed;
+    }
+
+    /** Returns a future that completes if the client disconnects before it has the response. */
+    public CompletableFuture<Void> disconnected() {
+        return disconnect.get();
     }
 
     public Caller caller() {

@@ -40,6 +40,9 @@ public final class ApiResponse {
     public interface Stream {
         /** Starts writing to a connection. Runs on its event loop. */
         ChangeStream start(Channel channel);
+
+        /** Called instead of {@link #start} if the stream is not sent. */
+        default void discard() {}
     }
 
     public static ApiResponse json(int status, Object document) {
@@ -69,6 +72,13 @@ public final class ApiResponse {
     /** Returns a response that streams bytes as they are produced. */
     public static ApiResponse download(Stream stream) {
         return new ApiResponse(200, "application/octet-stream", new byte[0], stream);
+    }
+
+    /** Returns a response that switches the connection to {@link Frame}s. */
+    public static ApiResponse upgrade(Stream stream) {
+        return new ApiResponse(101, "", new byte[0], stream)
+                .withHeader("Connection", "upgrade")
+                .withHeader("Upgrade", FrameChannel.PROTOCOL);
     }
 
     public static ApiResponse notModified() {

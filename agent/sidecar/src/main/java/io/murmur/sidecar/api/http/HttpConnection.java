@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -43,6 +44,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     private final RequestAssembler assembler;
     private @Nullable ChangeStream watch;
     private boolean responsePending;
+
+    /** Null unless the pending request wants to know of a disconnect. */
+    private @Nullable CompletableFuture<Void> disconnect;
 
     /**
      * The properties of a request that affect how its response is written.
@@ -81,6 +85,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             Caller known = server.access().caller(http.headers());
             Caller caller = server.guard().isDevelopment() && known.equals(Caller.TRUSTED) ? Caller.DEVELOPER : known;
             ApiRequest request = ApiRequest.of(caller, http, target);
+            request.disconnect = () -> watchForDisconnect(context);
             start(context, request, exchange);
         } catch (ApiException e) {
             write(context, ApiResponse.problem(e.problem()), exchange);
@@ -90,6 +95,27 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             logFailure(target.path(), e);
             write(context, FAILED, exchange);
         }
+    }
+
+    private CompletableFuture<Void> watchForDisconnect(ChannelHandlerContext context) {
+        CompletableFuture<Void> future = new CompletableFuture<>();
+        context.executor().execute(() -> {
+            disconnect = future;
+            if (context.channel().isActive()) {
+                assembler.readAhead(context);
+            } else {
+                future.complete(null);
+            }
+        });
+        return future;
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        if (disconnect != null) {
+            disconnect.complete(null);
+        }
+        context.fireChannelInactive();
     }
 
     private static boolean usesTls(ChannelHandlerContext context) {
@@ -147,9 +173,13 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     private void write(ChannelHandlerContext context, ApiResponse response, Exchange exchange) {
         responsePending = false;
+        disconnect = null;
         if (response.stream != null && !exchange.head) {
             watch(context, response, response.stream, exchange);
             return;
+        }
+        if (response.stream != null) {
+            response.stream.discard();
         }
         exchange.tracing.end(response);
         HttpResponse message = new DefaultFullHttpResponse(
@@ -219,15 +249,17 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         try {
             server.watchers().add(context.channel());
         } catch (ApiException e) {
+            stream.discard();
             write(context, ApiResponse.problem(e.problem()), exchange);
             return;
         }
         exchange.tracing.end(response);
-        HttpResponse message = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
+        HttpResponseStatus status = HttpResponseStatus.valueOf(response.status);
+        HttpResponse message = new DefaultHttpResponse(HttpVersion.HTTP_1_1, status);
         setHeaders(message, response);
         if (exchange.http10) {
             message.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
-        } else {
+        } else if (status.equals(HttpResponseStatus.OK)) {
             HttpUtil.setTransferEncodingChunked(message, true);
         }
         var _ = context.write(message, context.voidPromise());

@@ -3,8 +3,8 @@ package io.murmur.sidecar.api.http;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An error response (RFC 9457). The request changed nothing, unless the kind is {@code copies}, {@code not-saved} or
- * {@code outcome-unknown}.
+ * An error response (RFC 9457). The request changed nothing, unless the kind is {@code copies}, {@code not-saved},
+ * {@code call-failed}, {@code call-timeout} or {@code outcome-unknown}.
  *
  * @param type {@code urn:murmur:problem:} followed by the kind
  * @param title a summary that is the same for all problems of a kind

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param spec the service, with its address filled in; a worker's port is 0
  * @param persistent whether it was registered through the API, so that the agent restores it from this entry after a restart
  * @param defaultAddress whether it is persistent and was registered without an address, so that it moves with its agent
+ * @param callPort the gossip port of its agent if it is a worker, which takes calls; otherwise 0
  * @param health the result of the last check
  * @param version the version of the entry; 0 before it is published
  */
@@ -33,6 +34,7 @@ public record Instance(
         ServiceSpec spec,
         boolean persistent,
         boolean defaultAddress,
+        int callPort,
         CheckResult health,
         long version) {
     private static final String COMMAND = "command";
@@ -55,6 +57,7 @@ public record Instance(
         values.put("port", Integer.toString(spec.port()));
         values.put("kept", Boolean.toString(persistent));
         values.put("defaultAddress", defaultAddress ? "true" : "");
+        values.put("callPort", callPort == 0 ? "" : Integer.toString(callPort));
         values.put("healthy", Boolean.toString(health.healthy()));
         values.put("reason", health.reason());
         values.put("http", check.http());
@@ -94,6 +97,7 @@ public record Instance(
                     spec,
                     fields.value("kept").equals("true"),
                     fields.value("defaultAddress").equals("true"),
+                    Math.clamp(Integer.parseInt("0" + fields.value("callPort")), 0, 0xFFFF),
                     new CheckResult(fields.value("healthy").equals("true"), fields.value("reason")),
                     version);
         } catch (IllegalArgumentException | ArithmeticException e) {

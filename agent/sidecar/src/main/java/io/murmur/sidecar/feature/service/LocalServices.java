@@ -286,6 +286,7 @@ final class LocalServices implements AutoCloseable {
                 registration.spec,
                 registration.origin == Origin.API,
                 registration.defaultAddress,
+                registration.origin == Origin.WORKER ? node.self().address().port() : 0,
                 result,
                 0);
         return publisher.publish(registration.entryName(), instance.encode()).whenComplete(registration::complete);

@@ -60,7 +60,7 @@ public final class Services implements Feature {
     }
 
     /** Looks a service up. In a tree, blocks for the first answer of the index, and for a gather if one is needed. */
-    Found lookUp(String service, Search search, GatherRequest scope) {
+    public Found lookUp(String service, Search search, GatherRequest scope) {
         if (scope.group()) {
             return complete(select(service, search, true), coverageOfGroup());
         }

@@ -35,7 +35,7 @@ class ContractIT {
             call(api, "POST /v1/maxima/{maximum}");
             call(api, "POST /v1/minima/{minimum}");
             for (String request : Contract.requests()) {
-                if (!request.matches(".*/watch|GET /v1/(events|queries/.*)")) { // streams never finish
+                if (!request.matches(".*/watch|GET /v1/(events|queries/.*|calls/.*)")) { // streams never finish
                     api.put("/v1/entries/a/key", "value"); // an earlier request may have deleted it
                     api.put("/v1/services/web", SERVICE);
                     api.put("/v1/sets/blocked/elements/a/b", "");
@@ -87,8 +87,8 @@ class ContractIT {
                         "/v1/(census.*|questions.*|locks.*|voters.*|epoch.*|post-quantum.*|revocations|authority.*|join-tokens|issuers|delegations|ledger.*|sessions)");
         boolean hasNoKeyFile = request.equals("POST /v1/keys");
         int status = response.statusCode() == 204 ? 200 : response.statusCode();
-        int otherwise = request.equals("POST /v1/key-permits") ? 400 : 200; // the body is no permit
-        int missing = path.startsWith("/v1/query-responses/") ? 410 : 404;
+        int otherwise = request.matches("POST /v1/(key-permits|calls|call-channels)") ? 400 : 200; // incomplete
+        int missing = path.matches("/v1/(query|call)-responses/.*") ? 410 : 404;
         assertEquals(
                 isMissing ? missing : hasNoKeyFile ? 409 : otherwise, status, () -> request + ": " + response.body());
     }

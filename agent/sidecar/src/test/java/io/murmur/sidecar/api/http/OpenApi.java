@@ -164,6 +164,8 @@ final class OpenApi {
             case "events/{name}" -> "The name of the event.";
             case "queries/{name}" -> "The name of the query.";
             case "query-responses/{id}" -> "The `id` of the query, from its event.";
+            case "call-responses/{id}" -> "The `id` of the call, from its event.";
+            case "workers/{id}" -> "The `id` of the worker, from the event `ready`.";
             case "members/{id}", "member-keys/{id}" -> "The id of the member, as listed by `GET /v1/members`.";
             case "tree/{id}" -> "The id of a group of any level, or `top`.";
             case "groups/{id}" -> "The id of the lost group, as listed by `GET /v1/swarm`.";

@@ -106,10 +106,15 @@ class TracedRoutesIT {
             "POST /v1/join-tokens",
             "DELETE /v1/join-tokens/{id}",
             "POST /v1/services/{service}/beat",
+            "POST /v1/call-responses/{id}",
+            "DELETE /v1/workers/{id}",
             "POST /v1/query-responses/{id}");
 
     /** Streams that outlast their request, and routes whose messages to other agents carry no context. */
     private static final Set<String> REQUEST_ONLY = Set.of(
+            "POST /v1/calls",
+            "GET /v1/calls/{service}",
+            "POST /v1/call-channels",
             "GET /v1/ledger-watch",
             "GET /v1/locks-watch",
             "GET /v1/aggregates/{aggregate}/watch",

@@ -1,0 +1,237 @@
+package io.murmur.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.client.common.Value;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
+
+@Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("try") // a worker serves without being referred to
+class CallsIT {
+    private final LocalSwarm swarm = LocalSwarm.flat(3);
+    private final SwarmCalls caller = swarm.client(0).calls();
+
+    /** A handler that runs until it is released or interrupted. */
+    private static final class Blocking implements SwarmCalls.Handler {
+        final Semaphore started = new Semaphore(0);
+        final CountDownLatch release = new CountDownLatch(1);
+        final Semaphore interrupted = new Semaphore(0);
+
+        @Override
+        public Value handle(IncomingCall call) throws InterruptedException {
+            started.release();
+            try {
+                release.await();
+                return call.body();
+            } catch (InterruptedException e) {
+                interrupted.release();
+                throw e;
+            }
+        }
+    }
+
+    CallsIT() throws Exception {}
+
+    @AfterAll
+    void stop() {
+        swarm.close();
+    }
+
+    private CallWorker serve(int agent, String service, SwarmCalls.Handler handler) {
+        return listed(service, () -> swarm.client(agent).calls().serve(service, handler));
+    }
+
+    private CallWorker listed(String service, Supplier<CallWorker> start) {
+        int before = instances(swarm.client(0), service);
+        CallWorker worker = start.get();
+        LocalSwarm.await(() -> instances(swarm.client(0), service) > before);
+        return worker;
+    }
+
+    private static int instances(MurmurClient client, String service) {
+        return client.services().find(service).instances().size();
+    }
+
+    private static <T> FutureTask<T> inBackground(Callable<T> task) {
+        FutureTask<T> future = new FutureTask<>(task);
+        Thread.ofVirtual().start(future);
+        return future;
+    }
+
+    private static MurmurException assertFails(String kind, boolean mayHaveRun, Executable call) {
+        MurmurException failure = assertThrows(MurmurException.class, call);
+        assertEquals(kind, failure.kind(), failure::getMessage);
+        assertEquals(mayHaveRun, failure.mayHaveBeenApplied());
+        return failure;
+    }
+
+    @Test
+    void aCallGoesByServiceNameOrIdAndTellsWhoCalls() {
+        String trace = "0af7651916cd43dd8448eb211c80319c";
+        try (CallWorker worker = serve(1, "who", call -> Value.of(call.callerName() + " " + call.traceparent()))) {
+            CallResponse response = caller.call("who", "");
+            assertEquals("agent-0 ", response.body().text());
+            assertEquals("agent-1", response.agentName());
+            assertEquals(response, caller.atAgent("agent-1").call("", ""));
+            assertEquals(response, caller.atAgent(response.agent()).call("who", ""));
+            SwarmCalls traced = swarm.client(1)
+                    .withTraceparent("00-" + trace + "-b7ad6b7169203331-01")
+                    .calls();
+            assertTrue(traced.call("who", "").body().text().startsWith("agent-1 00-" + trace));
+        }
+    }
+
+    @Test
+    void bodiesOfUpToAMebibyteArriveIntactAmongManyCallers() throws Exception {
+        try (CallWorker worker =
+                listed("echo", () -> swarm.client(1).calls().serve("echo", Map.of(), 32, IncomingCall::body))) {
+            List<FutureTask<Boolean>> calls = new ArrayList<>();
+            for (int i = 0; i < 32; i++) {
+                byte[] body = new byte[(1 << 20) >> (i % 22)];
+                new Random(i).nextBytes(body);
+                calls.add(inBackground(() -> caller.call("echo", body).body().equals(Value.of(body))));
+            }
+            for (FutureTask<Boolean> call : calls) {
+                assertTrue(call.get());
+            }
+        }
+    }
+
+    @Test
+    void conditionsChooseAmongTheWorkersOfOneAgent() {
+        SwarmCalls callee = swarm.client(1).calls();
+        try (CallWorker first =
+                        listed("llm", () -> callee.serve("llm", Map.of("size", "small"), 1, call -> Value.of("s")));
+                CallWorker second =
+                        listed("llm", () -> callee.serve("llm", Map.of("size", "large"), 1, call -> Value.of("l")))) {
+            assertEquals("l", caller.where("size=large").call("llm", "").body().text());
+            assertEquals("s", caller.where("size!=large").call("llm", "").body().text());
+            assertFails("no-instance", false, () -> caller.where("size=huge").call("llm", ""));
+        }
+    }
+
+    @Test
+    void eachFailureHasItsOwnKind() {
+        assertFails("unknown-agent", false, () -> caller.atAgent("nobody").call("", ""));
+        assertFails("no-instance", false, () -> caller.call("nothing", ""));
+        assertFails("no-instance", false, () -> caller.atAgent("agent-2").call("nothing", ""));
+        assertFails("body-size", false, () -> caller.call("any", new byte[(1 << 20) + 1]));
+        assertFails(
+                "bad-request",
+                false,
+                () -> caller.withTimeout(Duration.ofHours(2)).call("any", ""));
+        try (CallWorker worker = serve(1, "fails", call -> {
+            throw new IllegalStateException("no " + call.body().text());
+        })) {
+            MurmurException failure = assertFails("call-failed", true, () -> caller.call("fails", "model"));
+            assertTrue(String.valueOf(failure.getMessage()).endsWith("no model"));
+        }
+    }
+
+    @Test
+    void aBusyWorkerIsSkippedAndClosingWaitsForItsCall() throws Exception {
+        Blocking slow = new Blocking();
+        CallWorker busy = serve(1, "one", slow);
+        FutureTask<CallResponse> first = inBackground(() -> caller.call("one", "first"));
+        slow.started.acquire();
+        assertFails("callee-busy", false, () -> swarm.client(1).calls().call("one", ""));
+        try (CallWorker other = serve(2, "one", IncomingCall::body)) {
+            LocalSwarm.await(() -> instances(swarm.client(1), "one") == 2);
+            assertEquals("agent-2", swarm.client(1).calls().call("one", "").agentName());
+        }
+        FutureTask<Boolean> closed = inBackground(() -> {
+            busy.close();
+            return true;
+        });
+        LocalSwarm.await(() -> instances(swarm.client(0), "one") == 0);
+        slow.release.countDown();
+        assertEquals("first", first.get().body().text());
+        assertTrue(closed.get());
+    }
+
+    @Test
+    void aDeadlineAnInterruptAndADisconnectEachCancelTheHandler() throws Exception {
+        Blocking slow = new Blocking();
+        try (CallWorker worker = listed("slow", () -> swarm.client(1).calls().serve("slow", Map.of(), 3, slow));
+                ConnectionRelay relay = new ConnectionRelay(swarm.port(0))) {
+            FutureTask<CallResponse> interrupted = inBackground(() -> caller.call("slow", ""));
+            slow.started.acquire();
+            interrupted.cancel(true);
+            slow.interrupted.acquire();
+
+            FutureTask<MurmurException> cut = inBackground(() -> assertFails(
+                    "outcome-unknown",
+                    true,
+                    () -> relay.client()
+                            .calls()
+                            .withTimeout(Duration.ofHours(1))
+                            .call("slow", "")));
+            slow.started.acquire();
+            relay.cut();
+            slow.interrupted.acquire();
+            assertInstanceOf(OutcomeUnknownException.class, cut.get());
+
+            assertFails(
+                    "call-timeout",
+                    true,
+                    () -> caller.withTimeout(Duration.ofSeconds(1)).call("slow", ""));
+            slow.interrupted.acquire();
+        }
+    }
+
+    @Test
+    void aLostWorkerMakesTheOutcomeUnknownUnlessTheCallIsIdempotentAndThenReturns() throws Exception {
+        Blocking slow = new Blocking();
+        try (ConnectionRelay relay = new ConnectionRelay(swarm.port(0));
+                CallWorker near = listed("job", () -> relay.client().calls().serve("job", slow));
+                CallWorker far = serve(1, "job", IncomingCall::body)) {
+            FutureTask<MurmurException> lost =
+                    inBackground(() -> assertFails("outcome-unknown", true, () -> caller.call("job", "")));
+            slow.started.acquire();
+            relay.cutDuring(() -> LocalSwarm.await(() -> instances(swarm.client(0), "job") == 1));
+            assertTrue(String.valueOf(lost.get().getMessage()).contains("worker disconnected"));
+
+            LocalSwarm.await(() -> instances(swarm.client(0), "job") == 2);
+            FutureTask<CallResponse> repeated =
+                    inBackground(() -> caller.idempotent().call("job", ""));
+            slow.started.acquire();
+            relay.cut();
+            assertEquals("agent-1", repeated.get().agentName());
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aCallCrossesGroupsByServiceAndByName() throws Exception {
+        try (LocalSwarm tree = LocalSwarm.tree(6)) {
+            MurmurClient far = tree.farthest();
+            try (CallWorker worker =
+                    far.calls().serve("echo", Map.of("skills", "search,code"), 1, IncomingCall::body)) {
+                LocalSwarm.await(() -> instances(tree.client(0), "echo") == 1);
+                SwarmCalls calls = tree.client(0).calls();
+                String name = calls.where("skills=code").call("echo", "").agentName();
+                assertEquals(far.version().name(), name);
+                assertEquals("x", calls.atAgent(name).call("", "x").body().text());
+            }
+        }
+    }
+}

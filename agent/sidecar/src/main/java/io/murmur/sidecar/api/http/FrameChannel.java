@@ -1,0 +1,75 @@
+package io.murmur.sidecar.api.http;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
+import io.netty.handler.codec.http.HttpServerCodec;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+
+/** A connection that has switched from HTTP to {@link Frame}s, so that many requests share its system calls. */
+public final class FrameChannel {
+    public static final String PROTOCOL = "murmur-calls/1";
+
+    private static final int FRAME_BYTES_MAX = (1 << 20) + (1 << 16);
+
+    /** A client that leaves more than this unread is disconnected. */
+    private static final long UNREAD_BYTES_MAX = 32 << 20;
+
+    private final Channel channel;
+    private final Queue<Frame> queue = new ConcurrentLinkedQueue<>();
+    private final Runnable writeSoon;
+
+    public FrameChannel(Channel channel) {
+        this.channel = channel;
+        this.writeSoon = new EventStream(channel).coalescing(this::write);
+    }
+
+    /** Replaces the HTTP codec, once the response is written. Frames go to the receiver on the event loop. */
+    public void start(Consumer<Frame> receiver) {
+        channel.flush();
+        channel.pipeline()
+                .replace(
+                        HttpServerCodec.class,
+                        "frames",
+                        new LengthFieldBasedFrameDecoder(FRAME_BYTES_MAX, 0, Integer.BYTES, 0, Integer.BYTES));
+        channel.pipeline().addAfter("frames", null, new SimpleChannelInboundHandler<ByteBuf>() {
+            @Override
+            protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
+                receiver.accept(Frame.read(frame));
+            }
+        });
+    }
+
+    /** Thread-safe. */
+    public void send(Frame frame) {
+        queue.add(frame);
+        writeSoon.run();
+    }
+
+    /** Closes the connection after the frames that have been sent. Thread-safe. */
+    public void end() {
+        channel.eventLoop().execute(() -> {
+            write();
+            var _ = channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+        });
+    }
+
+    private void write() {
+        while (!queue.isEmpty()) {
+            ByteBuf batch = channel.alloc().ioBuffer(4_096);
+            while (!queue.isEmpty() && batch.readableBytes() < 1 << 16) {
+                queue.remove().write(batch);
+            }
+            var _ = channel.writeAndFlush(batch, channel.voidPromise());
+            if (channel.isActive() && channel.bytesBeforeWritable() > UNREAD_BYTES_MAX) {
+                var _ = channel.close();
+            }
+        }
+    }
+}

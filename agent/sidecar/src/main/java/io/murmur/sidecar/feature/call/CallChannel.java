@@ -1,0 +1,142 @@
+package io.murmur.sidecar.feature.call;
+
+import io.murmur.protocol.call.CallEvent.Received;
+import io.murmur.protocol.call.CallOutcome;
+import io.murmur.protocol.call.CallRequest;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.api.http.ApiRequest;
+import io.murmur.sidecar.api.http.ApiResponse;
+import io.murmur.sidecar.api.http.ChangeStream;
+import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.api.http.Frame;
+import io.murmur.sidecar.api.http.FrameChannel;
+import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.feature.call.OpenCalls.Response;
+import io.murmur.sidecar.feature.call.Workers.Attachment;
+import io.netty.channel.Channel;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** One connection that carries many calls as frames: those that its client makes, or those that it serves. */
+final class CallChannel implements ApiResponse.Stream {
+    private static final int CALL = 1;
+    private static final int CANCEL = 2;
+    private static final int RESPONSE = 3;
+    private static final int FAILURE = 4;
+    private static final int READY = 5;
+
+    private final ApiRequest upgrade;
+    private final OpenCalls calls;
+    private final Workers workers;
+    private final @Nullable Attachment attachment;
+    private final long heartbeatNanos;
+    private final Map<Long, CompletableFuture<Response>> open = new ConcurrentHashMap<>();
+
+    CallChannel(
+            ApiRequest upgrade,
+            OpenCalls calls,
+            Workers workers,
+            @Nullable Attachment attachment,
+            long heartbeatNanos) {
+        this.upgrade = upgrade;
+        this.calls = calls;
+        this.workers = workers;
+        this.attachment = attachment;
+        this.heartbeatNanos = heartbeatNanos;
+    }
+
+    @Override
+    public ChangeStream start(Channel channel) {
+        FrameChannel frames = new FrameChannel(channel);
+        frames.start(frame -> receive(frames, frame));
+        Frame ready = new Frame(READY, attachment == null ? 0 : attachment.id());
+        frames.send(ready);
+        if (attachment != null) {
+            attachment.start(new Frames(frames, channel));
+        }
+        var heartbeat = channel.eventLoop()
+                .scheduleAtFixedRate(() -> frames.send(ready), heartbeatNanos, heartbeatNanos, TimeUnit.NANOSECONDS);
+        var _ = channel.closeFuture().addListener(_ -> {
+            heartbeat.cancel(false);
+            discard();
+        });
+        return () -> {};
+    }
+
+    @Override
+    public void discard() {
+        open.values().forEach(call -> call.cancel(false));
+        if (attachment != null) {
+            attachment.close(WorkerStream.DISCONNECTED);
+        }
+    }
+
+    private void receive(FrameChannel frames, Frame frame) {
+        if (frame.kind() == CALL && !open.containsKey(frame.id())) {
+            call(frames, frame);
+        } else if (frame.kind() == CANCEL) {
+            Optional.ofNullable(open.get(frame.id())).ifPresent(call -> call.cancel(false));
+        } else if ((frame.kind() == RESPONSE || frame.kind() == FAILURE)
+                && frame.body().length() <= CallRequest.BODY_BYTES_MAX) {
+            var _ = workers.respond(
+                    frame.id(), frame.kind() == RESPONSE ? CallOutcome.OK : CallOutcome.FAILED, frame.body());
+        } else {
+            frames.end();
+        }
+    }
+
+    private void call(FrameChannel frames, Frame frame) {
+        long id = frame.id();
+        CompletableFuture<Response> result;
+        try {
+            ApiRequest request = upgrade.framed(frame.text(0), CallSpec.PARAMETERS);
+            result = calls.call(CallSpec.of(request, frame.text(1), frame.body()));
+        } catch (ApiException e) {
+            result = CompletableFuture.failedFuture(e);
+        }
+        open.put(id, result);
+        var _ = result.whenComplete((response, failure) -> {
+            open.remove(id);
+            if (failure == null) {
+                List<String> callee = List.of(Encodings.hex(response.agent()), response.agentName());
+                frames.send(new Frame(RESPONSE, id, callee, response.body()));
+            } else if (!(failure instanceof CancellationException)) {
+                frames.send(new Frame(FAILURE, id, List.of(), Bytes.of(Json.bytes(OpenCalls.problem(failure)))));
+            }
+        });
+    }
+
+    private record Frames(FrameChannel frames, Channel channel) implements Worker {
+        @Override
+        public boolean offer(Received call) {
+            boolean reads = channel.bytesBeforeWritable() < WorkerStream.UNREAD_BYTES_MAX;
+            if (reads) {
+                List<String> texts = List.of(
+                        Encodings.hex(call.caller()),
+                        call.callerName(),
+                        Boolean.toString(call.proven()),
+                        Long.toString(call.timeoutNanos() / 1_000_000),
+                        call.traceparent());
+                frames.send(new Frame(CALL, call.id(), texts, call.body()));
+            }
+            return reads;
+        }
+
+        @Override
+        public void cancel(long call) {
+            frames.send(new Frame(CANCEL, call));
+        }
+
+        @Override
+        public void drained() {
+            frames.end();
+        }
+    }
+}

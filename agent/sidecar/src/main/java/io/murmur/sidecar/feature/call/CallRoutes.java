@@ -1,0 +1,211 @@
+package io.murmur.sidecar.feature.call;
+
+import static io.murmur.sidecar.api.http.ProblemKind.BAD_REQUEST;
+import static io.murmur.sidecar.api.http.ProblemKind.CALLEE_BUSY;
+import static io.murmur.sidecar.api.http.ProblemKind.CALLEE_RELEASE;
+import static io.murmur.sidecar.api.http.ProblemKind.CALLEE_UNREACHABLE;
+import static io.murmur.sidecar.api.http.ProblemKind.CALLS;
+import static io.murmur.sidecar.api.http.ProblemKind.CALL_ENDED;
+import static io.murmur.sidecar.api.http.ProblemKind.CALL_FAILED;
+import static io.murmur.sidecar.api.http.ProblemKind.CALL_TIMEOUT;
+import static io.murmur.sidecar.api.http.ProblemKind.NOT_ADMITTED;
+import static io.murmur.sidecar.api.http.ProblemKind.NOT_FOUND;
+import static io.murmur.sidecar.api.http.ProblemKind.NOT_RUNNING;
+import static io.murmur.sidecar.api.http.ProblemKind.NO_INSTANCE;
+import static io.murmur.sidecar.api.http.ProblemKind.OUTCOME_UNKNOWN;
+import static io.murmur.sidecar.api.http.ProblemKind.PARTIAL;
+import static io.murmur.sidecar.api.http.ProblemKind.SERVICES;
+import static io.murmur.sidecar.api.http.ProblemKind.UNKNOWN_AGENT;
+import static io.murmur.sidecar.api.http.ProblemKind.WATCHERS;
+
+import io.murmur.config.Tags;
+import io.murmur.protocol.call.CallOutcome;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.AgentCalls;
+import io.murmur.sidecar.api.Feature;
+import io.murmur.sidecar.api.gather.GatherParameters;
+import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.api.http.ApiRequest;
+import io.murmur.sidecar.api.http.ApiResponse;
+import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.api.http.FrameChannel;
+import io.murmur.sidecar.api.http.Parameter;
+import io.murmur.sidecar.api.http.Problem;
+import io.murmur.sidecar.api.http.Route;
+import io.murmur.sidecar.feature.call.CallDocuments.CancelledCallDocument;
+import io.murmur.sidecar.feature.call.CallDocuments.IncomingCallDocument;
+import io.murmur.sidecar.feature.call.CallDocuments.WorkerDocument;
+import io.murmur.sidecar.feature.call.OpenCalls.Response;
+import io.murmur.sidecar.feature.call.Workers.Attachment;
+import io.murmur.sidecar.feature.service.RegistrationException;
+import io.murmur.sidecar.feature.service.RegistrationException.Reason;
+import io.murmur.sidecar.feature.service.Registrations;
+import io.murmur.sidecar.feature.service.Services;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.trust.access.AccessRole;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** The routes through which applications make calls and serve them. */
+public final class CallRoutes implements Feature {
+    private static final Parameter CONCURRENCY = new Parameter(
+            "concurrency",
+            false,
+            "How many calls the worker takes at once. Further ones go to other instances.",
+            new Parameter.Range(1, Workers.CONCURRENCY_MAX),
+            "1");
+    private static final Parameter TAG =
+            Parameter.query("tag", "A tag of the worker's instance, such as `skills=search,code`. May be repeated.");
+    private static final Parameter SERVE = Parameter.query("serve", "Makes the client a worker of this service.");
+    private static final Parameter FAILED =
+            Parameter.flag("failed", "Whether the call failed. The body is then the message, up to 4 KiB.");
+
+    private final Node node;
+    private final CallCommands commands;
+    private final OpenCalls calls;
+    private final Workers workers;
+
+    private CallRoutes(Node node, OpenCalls calls, Workers workers) {
+        this.node = node;
+        this.commands = new CallCommands(node);
+        this.calls = calls;
+        this.workers = workers;
+    }
+
+    /** Starts the feature. {@code calls} and {@code workers} must have observed the agent since it started. */
+    public static CallRoutes start(
+            Node node, Services services, Registrations registrations, OpenCalls calls, Workers workers) {
+        CallRoutes routes = new CallRoutes(node, calls, workers);
+        calls.start(node, routes.commands, new Callees(node, services));
+        workers.start(routes.commands, registrations);
+        return routes;
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.post("/v1/calls", this::call)
+                        .summary(
+                                "Calls an agent or a service, and returns the response. `Murmur-Agent-Id` and"
+                                        + " `Murmur-Agent-Name` (percent-encoded) tell who responded. A disconnect cancels the call.")
+                        .parameters(CallSpec.PARAMETERS.toArray(Parameter[]::new))
+                        .binaryRequestBody()
+                        .responds(200, "application/octet-stream", null)
+                        .problems(UNKNOWN_AGENT, NO_INSTANCE, CALLEE_BUSY, CALLEE_RELEASE, CALLEE_UNREACHABLE, CALLS)
+                        .problems(CALL_FAILED, CALL_TIMEOUT, OUTCOME_UNKNOWN, PARTIAL, NOT_ADMITTED, NOT_RUNNING),
+                Route.get("/v1/calls/{service}", this::serve)
+                        .role(AccessRole.WRITE)
+                        .summary(
+                                "Serves calls as an instance of a service, until the stream of server-sent events ends.")
+                        .parameters(CONCURRENCY, TAG)
+                        .responds(
+                                new Route.Event("ready", "The worker takes calls.", WorkerDocument.class),
+                                new Route.Event("call", "A call awaits its response.", IncomingCallDocument.class),
+                                new Route.Event(
+                                        "cancel",
+                                        "The call should stop. It counts against `concurrency` until it has a response.",
+                                        CancelledCallDocument.class))
+                        .problems(WATCHERS, SERVICES),
+                Route.post("/v1/call-responses/{id}", this::respond)
+                        .summary("Responds to a received call. The body is the response, up to 1 MiB.")
+                        .parameters(FAILED)
+                        .binaryRequestBody()
+                        .responds(204, "", null)
+                        .problems(CALL_ENDED),
+                Route.delete("/v1/workers/{id}", this::drain)
+                        .summary(
+                                "Gives a worker no more calls, and ends its stream when it has responded to the others.")
+                        .responds(204, "", null)
+                        .problems(NOT_FOUND),
+                Route.post("/v1/call-channels", this::openChannel)
+                        .summary("Upgrades the connection to `" + FrameChannel.PROTOCOL
+                                + "`, which carries many calls at once.")
+                        .parameters(SERVE, CONCURRENCY, TAG)
+                        .responds(101, "", null)
+                        .problems(WATCHERS, SERVICES));
+    }
+
+    private ApiResponse call(ApiRequest request) throws ApiException {
+        CallSpec spec = CallSpec.of(request, request.header("traceparent"), Bytes.of(request.body()));
+        CompletableFuture<Response> result = calls.call(spec);
+        var _ = request.disconnected().thenRun(() -> result.cancel(false));
+        try {
+            Response response = result.get(spec.timeout().toSeconds() + AgentCalls.TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            String name = URLEncoder.encode(response.agentName(), StandardCharsets.UTF_8);
+            return ApiResponse.bytes(response.body().toArray())
+                    .withHeader("Murmur-Agent-Id", Encodings.hex(response.agent()))
+                    .withHeader("Murmur-Agent-Name", name.replace("+", "%20"));
+        } catch (ExecutionException e) {
+            throw new ApiException(OpenCalls.problem(Objects.requireNonNull(e.getCause())));
+        } catch (CancellationException | TimeoutException | InterruptedException e) {
+            result.cancel(false);
+            throw new ApiException(Problem.of(OUTCOME_UNKNOWN, "the call is cancelled, and may have run"));
+        }
+    }
+
+    private ApiResponse serve(ApiRequest request) throws ApiException {
+        return ApiResponse.stream(new WorkerStream(attach(request, key(request)), heartbeatNanos()));
+    }
+
+    private ApiResponse openChannel(ApiRequest request) throws ApiException {
+        if (!FrameChannel.PROTOCOL.equals(request.header("Upgrade"))) {
+            throw new ApiException(Problem.badRequest("send the header Upgrade: " + FrameChannel.PROTOCOL));
+        }
+        String service = request.text(SERVE);
+        Attachment attachment = service == null ? null : attach(request, service);
+        return ApiResponse.upgrade(new CallChannel(request, calls, workers, attachment, heartbeatNanos()));
+    }
+
+    private Attachment attach(ApiRequest request, String service) throws ApiException {
+        try {
+            Tags tags = Tags.parse(String.join(",", request.all(TAG)));
+            return workers.attach(service, tags.values(), request.number(CONCURRENCY));
+        } catch (RegistrationException | IllegalArgumentException e) {
+            boolean full = e instanceof RegistrationException refused && refused.reason() == Reason.LIMIT;
+            throw new ApiException(Problem.of(full ? SERVICES : BAD_REQUEST, String.valueOf(e.getMessage())));
+        }
+    }
+
+    private ApiResponse respond(ApiRequest request) throws ApiException {
+        CallSpec.requireSize(request.body().length);
+        CallOutcome outcome = request.choice(FAILED).equals("true") ? CallOutcome.FAILED : CallOutcome.OK;
+        if (!workers.respond(id(request), outcome, Bytes.of(request.body()))) {
+            throw new ApiException(Problem.of(CALL_ENDED, "respond once, while the worker's stream is open"));
+        }
+        return ApiResponse.noContent();
+    }
+
+    private ApiResponse drain(ApiRequest request) throws ApiException {
+        Attachment worker = workers.find(id(request));
+        if (worker == null) {
+            throw new ApiException(Problem.notFound("no worker has the id " + key(request)));
+        }
+        worker.drain();
+        return ApiResponse.noContent();
+    }
+
+    private static long id(ApiRequest request) throws ApiException {
+        return GatherParameters.id(key(request)).orElse(0);
+    }
+
+    private static String key(ApiRequest request) throws ApiException {
+        return new String(request.key(), StandardCharsets.UTF_8);
+    }
+
+    private long heartbeatNanos() {
+        return node.config().api().heartbeat().nanos();
+    }
+
+    @Override
+    public void leave() {
+        workers.closeAll();
+        calls.cancelAll(commands);
+    }
+}

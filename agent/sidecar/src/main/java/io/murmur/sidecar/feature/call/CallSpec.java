@@ -1,0 +1,86 @@
+package io.murmur.sidecar.feature.call;
+
+import io.murmur.hierarchical.query.facts.Where;
+import io.murmur.hierarchical.query.index.ServiceIndex;
+import io.murmur.protocol.call.CallRequest;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.api.http.ApiRequest;
+import io.murmur.sidecar.api.http.Parameter;
+import io.murmur.sidecar.api.http.Problem;
+import io.murmur.sidecar.api.http.ProblemKind;
+import io.murmur.sidecar.feature.service.TagRoutes;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call as an application requests it.
+ *
+ * @param service empty for the only one that the agent serves
+ * @param agent a name or id; empty for any instance of the service
+ * @param traceparent empty if the call has no trace context
+ */
+record CallSpec(
+        String service,
+        String agent,
+        List<Where> where,
+        Duration timeout,
+        boolean idempotent,
+        String traceparent,
+        Bytes body) {
+    private static final Parameter SERVICE =
+            Parameter.query("service", "The service to call. Optional with `agent`, if that serves only one.");
+    private static final Parameter AGENT = Parameter.query("agent", "Calls only the agent with this name or id.");
+    private static final Parameter TIMEOUT = Parameter.duration(
+            "timeout",
+            "The time after which the call is cancelled. At most `1h`.",
+            Duration.ofMillis(1),
+            Duration.ofNanos(CallRequest.TIMEOUT_NANOS_MAX),
+            "1m");
+    private static final Parameter IDEMPOTENT =
+            Parameter.flag("idempotent", "Whether the call may go to another instance although it may have run.");
+
+    static final List<Parameter> PARAMETERS = List.of(SERVICE, AGENT, TagRoutes.WHERE, TIMEOUT, IDEMPOTENT);
+
+    private static final Pattern TRACEPARENT = Pattern.compile("00-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}");
+
+    static CallSpec of(ApiRequest request, @Nullable String traceparent, Bytes body) throws ApiException {
+        String service = Objects.requireNonNullElse(request.text(SERVICE), "");
+        String agent = Objects.requireNonNullElse(request.text(AGENT), "");
+        List<Where> where = TagRoutes.where(request);
+        if (service.isEmpty() ? agent.isEmpty() : !ServiceIndex.isName(service)) {
+            throw new ApiException(Problem.badRequest(
+                    "a call needs an agent, or a service of up to 63 lower-case letters, digits and dashes"));
+        }
+        if (!agent.isEmpty() && !where.isEmpty()) {
+            throw new ApiException(Problem.badRequest("where selects among agents, so it cannot go with agent"));
+        }
+        requireSize(body.length());
+        return new CallSpec(
+                service,
+                agent,
+                where,
+                request.duration(TIMEOUT),
+                request.choice(IDEMPOTENT).equals("true"),
+                validOrEmpty(traceparent),
+                body);
+    }
+
+    static String validOrEmpty(@Nullable String traceparent) {
+        return traceparent != null
+                        && !traceparent.isEmpty()
+                        && TRACEPARENT.matcher(traceparent).matches()
+                ? traceparent
+                : "";
+    }
+
+    static void requireSize(int bytes) throws ApiException {
+        if (bytes > CallRequest.BODY_BYTES_MAX) {
+            throw new ApiException(Problem.of(
+                    ProblemKind.BODY_SIZE, "the limit for a call is " + CallRequest.BODY_BYTES_MAX + " bytes"));
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package io.murmur.sidecar.feature.call;
+
+import io.murmur.hierarchical.query.facts.Where;
+import io.murmur.protocol.call.Callee;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Zone;
+import io.murmur.sidecar.api.gather.Covered;
+import io.murmur.sidecar.api.gather.GatherParameters;
+import io.murmur.sidecar.api.gather.GatherRequest;
+import io.murmur.sidecar.api.gather.MemberFinder;
+import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.api.http.Problem;
+import io.murmur.sidecar.api.http.ProblemKind;
+import io.murmur.sidecar.feature.service.Found;
+import io.murmur.sidecar.feature.service.Instance;
+import io.murmur.sidecar.feature.service.Services;
+import io.murmur.sidecar.feature.service.Services.Search;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.os.transport.Addresses;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the agents that a call may go to. Thread-safe. */
+final class Callees {
+    /** As many as the service index has. */
+    private static final int INSTANCES_MAX = 128;
+
+    private static final int AGENTS_MAX = 4_096;
+
+    private final Node node;
+    private final Services services;
+    private final MemberFinder finder;
+
+    /** In a tree, finding an agent asks every group. So a result is kept for as long as that agent responds. */
+    private final Map<String, Member> agents = new ConcurrentHashMap<>();
+
+    /** @param names of the callees, by id */
+    record Candidates(List<Callee> callees, Map<Long, String> names) {}
+
+    Callees(Node node, Services services) {
+        this.node = node;
+        this.services = services;
+        this.finder = new MemberFinder(node);
+    }
+
+    /** Returns the candidates if the agent knows some, and otherwise null. Does not block. */
+    @Nullable
+    Candidates known(CallSpec call) {
+        if (call.agent().isEmpty()) {
+            return workers(services.peek(call.service(), search(call)));
+        }
+        Member cached = agents.get(call.agent());
+        Member listed = cached == null ? null : node.view().roster().find(cached.id());
+        Member member = listed == null ? cached : listed;
+        return member == null || !member.status().live() ? null : only(member);
+    }
+
+    /** Returns at least one candidate. May block to ask other groups. */
+    Candidates find(CallSpec call) throws ApiException {
+        if (!call.agent().isEmpty()) {
+            agents.remove(call.agent());
+            Member member = member(call.agent());
+            if (agents.size() >= AGENTS_MAX) {
+                agents.clear();
+            }
+            agents.put(call.agent(), member);
+            return only(member);
+        }
+        Found found = services.lookUp(call.service(), search(call), GatherRequest.SWARM);
+        Candidates workers = workers(found);
+        if (workers != null) {
+            return workers;
+        }
+        String conditions = call.where().isEmpty()
+                ? ""
+                : call.where().stream().map(Where::toString).collect(Collectors.joining(",", " with ", ""));
+        String scope =
+                found.conclusive() && node.hasJoined() ? "" : " in the part of the swarm that this agent reaches";
+        throw new ApiException(
+                Problem.of(ProblemKind.NO_INSTANCE, "no worker serves " + call.service() + conditions + scope));
+    }
+
+    private static Search search(CallSpec call) {
+        return new Search(call.where(), false, true, INSTANCES_MAX);
+    }
+
+    /** Agents of one zone count as equally near, so that the load spreads among them. */
+    private @Nullable Candidates workers(Found found) {
+        Zone here = node.self().zone();
+        List<Callee> callees = new ArrayList<>();
+        Map<Long, String> names = new HashMap<>();
+        for (Instance instance : found.instances(new Search(List.of(), false, true, Integer.MAX_VALUE))) {
+            if (instance.callPort() != 0 && callees.size() < INSTANCES_MAX) {
+                Address address = Addresses.of(new InetSocketAddress(instance.address(), instance.callPort()));
+                callees.add(
+                        new Callee(instance.owner(), address, instance.spec().id(), -here.shared(instance.zone())));
+                names.put(instance.owner(), instance.agent());
+            }
+        }
+        return callees.isEmpty() ? null : new Candidates(callees, names);
+    }
+
+    private static Candidates only(Member member) {
+        return new Candidates(List.of(new Callee(member.id(), member.address())), Map.of(member.id(), member.name()));
+    }
+
+    private Member member(String agent) throws ApiException {
+        long id = GatherParameters.id(agent).orElse(0);
+        Member withId = id == 0 ? null : finder.byId(List.of(id)).get(id);
+        if (withId != null && withId.status().live()) {
+            return withId;
+        }
+        Covered<List<Member>> named = finder.byName(agent);
+        List<Member> live =
+                named.answer().stream().filter(member -> member.status().live()).toList();
+        if (live.size() == 1) {
+            return live.getFirst();
+        }
+        if (!live.isEmpty()) {
+            String ids =
+                    live.stream().limit(3).map(each -> Encodings.hex(each.id())).collect(Collectors.joining(", "));
+            throw new ApiException(
+                    Problem.badRequest(live.size() + " agents are named " + agent + "; use an id, such as " + ids));
+        }
+        if (named.coverage().partial()) {
+            throw new ApiException(Problem.of(ProblemKind.PARTIAL, "no group that responded has an agent " + agent));
+        }
+        boolean gone = withId != null || !named.answer().isEmpty();
+        throw new ApiException(Problem.of(
+                ProblemKind.UNKNOWN_AGENT,
+                gone ? agent + " is dead or has left" : "no agent has the name or id " + agent));
+    }
+}

@@ -1,0 +1,15 @@
+package io.murmur.sidecar.feature.call;
+
+import io.murmur.protocol.call.CallEvent.Received;
+
+/** Runs calls. Its methods are called under a lock or on the agent's event loop, so they must not block. */
+public interface Worker {
+    /** Takes a call, to which it must {@linkplain Workers#respond respond}. Returns false if it did not start it. */
+    boolean offer(Received call);
+
+    /** Asks it to stop a call. The call counts against its concurrency until it responds. */
+    void cancel(long call);
+
+    /** Tells a worker that is draining that its last call has a response. */
+    void drained();
+}

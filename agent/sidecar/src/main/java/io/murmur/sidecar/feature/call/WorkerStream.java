@@ -1,0 +1,64 @@
+package io.murmur.sidecar.feature.call;
+
+import io.murmur.protocol.call.CallEvent.Received;
+import io.murmur.sidecar.api.http.ApiResponse;
+import io.murmur.sidecar.api.http.ChangeStream;
+import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.api.http.EventStream;
+import io.murmur.sidecar.feature.call.CallDocuments.CancelledCallDocument;
+import io.murmur.sidecar.feature.call.CallDocuments.IncomingCallDocument;
+import io.murmur.sidecar.feature.call.CallDocuments.WorkerDocument;
+import io.murmur.sidecar.feature.call.Workers.Attachment;
+import io.netty.channel.Channel;
+import java.util.function.Supplier;
+
+/** Delivers a worker's calls as server-sent events. */
+record WorkerStream(Attachment attachment, long heartbeatNanos) implements ApiResponse.Stream {
+    /** A worker that leaves more than this unread counts as busy. */
+    static final long UNREAD_BYTES_MAX = 8 << 20;
+
+    static final String DISCONNECTED = "its worker disconnected";
+
+    @Override
+    public ChangeStream start(Channel channel) {
+        EventStream stream = new EventStream(channel);
+        attachment.start(new Events(stream));
+        stream.start(heartbeatNanos, this::discard);
+        stream.send("ready", new WorkerDocument(Encodings.hex(attachment.id())));
+        stream.flush();
+        return () -> {};
+    }
+
+    @Override
+    public void discard() {
+        attachment.close(DISCONNECTED);
+    }
+
+    private record Events(EventStream stream) implements Worker {
+        @Override
+        public boolean offer(Received call) {
+            boolean reads = stream.channel().bytesBeforeWritable() < UNREAD_BYTES_MAX;
+            if (reads) {
+                send("call", () -> IncomingCallDocument.of(call));
+            }
+            return reads;
+        }
+
+        @Override
+        public void cancel(long call) {
+            send("cancel", () -> new CancelledCallDocument(Encodings.hex(call)));
+        }
+
+        @Override
+        public void drained() {
+            stream.channel().eventLoop().execute(stream::end);
+        }
+
+        private void send(String event, Supplier<Object> document) {
+            stream.channel().eventLoop().execute(() -> {
+                stream.send(event, document.get());
+                stream.flush();
+            });
+        }
+    }
+}
