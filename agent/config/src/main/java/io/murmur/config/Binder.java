@@ -159,14 +159,23 @@ final class Binder {
 
     private Tags tags(Mapping mapping, String path) {
         Map<String, String> values = new TreeMap<>();
-        mapping.fields().forEach((name, field) -> {
-            if (field.value() instanceof Null || field.value() instanceof Scalar) {
-                values.put(name, field.value() instanceof Scalar scalar ? scalar.text() : "");
-            } else {
-                reject("", field.at(), childPath(path, name), "expected text");
-            }
-        });
         try {
+            mapping.fields().forEach((name, field) -> {
+                if (field.value() instanceof Null || field.value() instanceof Scalar) {
+                    values.put(name, field.value() instanceof Scalar scalar ? scalar.text() : "");
+                } else if (field.value() instanceof Sequence list
+                        && list.items().stream().allMatch(Scalar.class::isInstance)) {
+                    values.put(
+                            name,
+                            Tags.list(
+                                    name,
+                                    list.items().stream()
+                                            .map(item -> ((Scalar) item).text())
+                                            .toList()));
+                } else {
+                    reject("", field.at(), childPath(path, name), "expected text, or a list of texts");
+                }
+            });
             return new Tags(values);
         } catch (IllegalArgumentException e) {
             return reject(Tags.NONE, mapping.at(), path, String.valueOf(e.getMessage()));

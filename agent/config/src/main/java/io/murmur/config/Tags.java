@@ -1,8 +1,8 @@
 package io.murmur.config;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Metadata of an agent or a service, such as {@code role=worker,rack=r7}.
+ * Metadata of an agent or a service, such as {@code role=worker,skills=search,code}. A value with commas is a list.
  *
  * @param values keyed by name; at most {@value #BYTES_MAX} bytes in total
  */
@@ -24,6 +24,8 @@ public record Tags(SortedMap<String, String> values) {
     public static final Tags NONE = new Tags(Map.of());
 
     public Tags {
+        values = new TreeMap<>(values);
+        values.replaceAll((name, value) -> value.contains(",") ? list(name, List.of(value.split(",", -1))) : value);
         int bytes = 0;
         for (Map.Entry<String, String> tag : values.entrySet()) {
             Check.that(
@@ -31,16 +33,33 @@ public record Tags(SortedMap<String, String> values) {
                     "the name of a tag must be 1 to 63 letters, digits, dots, dashes, slashes and underscores: \""
                             + tag.getKey() + "\"");
             Check.that(
-                    tag.getValue().indexOf(',') < 0 && tag.getValue().chars().noneMatch(Character::isISOControl),
-                    "the value of a tag cannot contain commas or control characters: " + tag.getKey());
+                    tag.getValue().chars().noneMatch(Character::isISOControl),
+                    "the value of a tag cannot contain control characters: " + tag.getKey());
             bytes += 2 + (tag.getKey() + tag.getValue()).getBytes(StandardCharsets.UTF_8).length;
         }
         Check.that(bytes <= BYTES_MAX, "tags can have at most " + BYTES_MAX + " bytes in total, not " + bytes);
-        values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
+        values = Collections.unmodifiableSortedMap(values);
     }
 
     public Tags(Map<String, String> values) {
         this(new TreeMap<>(values));
+    }
+
+    /**
+     * Returns the value of a tag that is a list.
+     *
+     * @throws IllegalArgumentException if an item is empty, or would make the format of {@link #toString} ambiguous
+     */
+    public static String list(String name, List<String> items) {
+        Check.that(
+                items.stream().noneMatch(item -> item.isBlank() || item.contains(",") || item.contains("=")),
+                "an item of the list " + name + " cannot be empty, or contain a comma or an equals sign");
+        return items.stream().map(String::strip).collect(Collectors.joining(","));
+    }
+
+    /** Joins repeated options for {@link #parse}. Two commas end a list, so a malformed option cannot extend one. */
+    public static String join(List<String> options) {
+        return String.join(",,", options);
     }
 
     /**
@@ -50,13 +69,21 @@ public record Tags(SortedMap<String, String> values) {
      */
     public static Tags parse(String text) {
         SortedMap<String, String> values = new TreeMap<>();
-        Arrays.stream(text.split(",", -1)).filter(tag -> !tag.isBlank()).forEach(tag -> {
-            int equals = tag.indexOf('=');
-            Check.that(equals > 0, "a tag must have the form name=value: \"" + tag + "\"");
-            String name = tag.substring(0, equals).strip();
-            Check.that(
-                    values.put(name, tag.substring(equals + 1).strip()) == null, "the tag " + name + " appears twice");
-        });
+        String name = "";
+        for (String part : text.split(",", -1)) {
+            int equals = part.indexOf('=');
+            if (part.isBlank()) {
+                name = "";
+            } else if (equals < 0 && !name.isEmpty()) {
+                values.merge(name, "," + part, String::concat);
+            } else {
+                Check.that(equals > 0, "a tag must have the form name=value: \"" + part + "\"");
+                name = part.substring(0, equals).strip();
+                Check.that(
+                        values.put(name, part.substring(equals + 1).strip()) == null,
+                        "the tag " + name + " appears twice");
+            }
+        }
         return new Tags(values);
     }
 

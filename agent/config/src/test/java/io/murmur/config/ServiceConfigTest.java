@@ -49,6 +49,19 @@ class ServiceConfigTest {
     }
 
     @Test
+    void aListSurvivesItsTextButNoOptionExtendsAnother() throws ConfigException {
+        Tags tags = read("agent: {tags: {skills: [search, code], zone: a}}", Map.of())
+                .agent()
+                .tags();
+
+        assertEquals(Map.of("skills", "search,code", "zone", "a"), tags.values());
+        assertEquals(tags, Tags.parse(tags.toString()));
+        assertEquals(tags, Tags.parse(Tags.join(List.of("skills=search, code", "zone=a"))));
+        assertThrows(IllegalArgumentException.class, () -> Tags.parse(Tags.join(List.of("role=db", "primary"))));
+        assertTrue(problem("agent: {tags: {skills: ['a,b', c]}}", Map.of()).contains("an item of the list skills"));
+    }
+
+    @Test
     void rejectsOversizedOrMalformedTags() {
         assertTrue(problem("agent: {tags: {note: " + "x".repeat(1_100) + "}}", Map.of())
                 .contains("1024 bytes"));

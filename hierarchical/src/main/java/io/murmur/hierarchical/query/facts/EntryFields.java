@@ -7,11 +7,13 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The value of a service or tags entry: a JSON object of scalar fields and tags. Unknown structures are skipped, so
- * later releases can add them.
+ * later releases can add them. A tag with commas is encoded as an array, which release 0.3 skips: it would discard all
+ * tags, or the instance, for a comma.
  */
 public record EntryFields(Map<String, String> values, Map<String, String> tags) {
     static final String TAGS = "tags";
@@ -27,17 +29,21 @@ public record EntryFields(Map<String, String> values, Map<String, String> tags) 
 
     /** Encodes the fields in the order of their names. */
     public Bytes encode() {
-        StringJoiner json = object(values);
+        StringJoiner json = object(values, EntryFields::quote);
         if (!tags.isEmpty()) {
-            json.add(quote(TAGS) + ":" + object(tags));
+            json.add(quote(TAGS) + ":" + object(tags, EntryFields::tag));
         }
         return Bytes.of(json.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    private static StringJoiner object(Map<String, String> fields) {
+    private static StringJoiner object(Map<String, String> fields, UnaryOperator<String> encode) {
         StringJoiner json = new StringJoiner(",", "{", "}");
-        fields.forEach((name, value) -> json.add(quote(name) + ":" + quote(value)));
+        fields.forEach((name, value) -> json.add(quote(name) + ":" + encode.apply(value)));
         return json;
+    }
+
+    private static String tag(String value) {
+        return value.contains(",") ? "[" + quote(value).replace(",", "\",\"") + "]" : quote(value);
     }
 
     private static String quote(String text) {

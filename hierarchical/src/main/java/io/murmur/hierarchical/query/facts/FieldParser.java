@@ -3,6 +3,7 @@ package io.murmur.hierarchical.query.facts;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.StringJoiner;
 
 /** Parses the JSON of {@link EntryFields}; a kernel has no JSON library. Throws {@link IllegalArgumentException}. */
 final class FieldParser {
@@ -40,11 +41,32 @@ final class FieldParser {
                         skipStructure();
                     }
                 }
-                case '[' -> skipStructure();
+                case '[' -> {
+                    if (outermost) {
+                        skipStructure();
+                    } else {
+                        list(name);
+                    }
+                }
                 default -> scalars.put(name, literal());
             }
         } while (accept(','));
         expect('}');
+    }
+
+    /** Reads a tag that is an array of strings, and skips any other array. */
+    private void list(String name) {
+        int start = at++;
+        StringJoiner items = new StringJoiner(",");
+        for (boolean more = true; more && peek() == '"'; more = accept(',')) {
+            items.add(string());
+        }
+        if (accept(']')) {
+            tags.put(name, items.toString());
+        } else {
+            at = start;
+            skipStructure();
+        }
     }
 
     /** Counts brackets rather than recursing, so that deep nesting cannot overflow the stack. */

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A tag condition, such as {@code role=worker} or {@code role!=worker}.
+ * A tag condition, such as {@code role=worker} or {@code role!=worker}. A tag with commas is a list, which
+ * equals each of its items.
  *
  * @param equal true for {@code =}, false for {@code !=}
  */
@@ -27,7 +28,7 @@ public record Where(String name, boolean equal, String value) {
         return new Where(name, !not, text.substring(equals + 1).strip());
     }
 
-    /** Parses comma-separated conditions. Tag values cannot contain commas. */
+    /** Parses comma-separated conditions. Each names one item of a list. */
     public static List<Where> parseAll(String text) {
         return Arrays.stream(text.split(",", -1)).map(Where::parse).toList();
     }
@@ -41,10 +42,14 @@ public record Where(String name, boolean equal, String value) {
     public static boolean all(List<Where> conditions, Map<String, String> tags, Map<String, String> agentTags) {
         for (Where condition : conditions) {
             String found = tags.getOrDefault(condition.name, agentTags.get(condition.name));
-            if (condition.value.equals(found) != condition.equal) {
+            if ((found != null && condition.isIn(found)) != condition.equal) {
                 return false;
             }
         }
         return true;
+    }
+
+    private boolean isIn(String tag) {
+        return tag.indexOf(',') < 0 ? tag.equals(value) : ("," + tag + ",").contains("," + value + ",");
     }
 }

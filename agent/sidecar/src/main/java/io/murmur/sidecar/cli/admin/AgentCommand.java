@@ -4,6 +4,7 @@ import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.ConfigTemplate;
 import io.murmur.config.Setting;
+import io.murmur.config.Tags;
 import io.murmur.config.text.ConfigException;
 import io.murmur.config.text.TextFile;
 import io.murmur.sidecar.cli.base.Failure;
@@ -118,7 +119,7 @@ public final class AgentCommand implements Callable<Integer> {
     @Option(
             names = "--tag",
             paramLabel = "NAME=VALUE",
-            description = "A tag by which others can select this agent. Repeatable (agent.tags).")
+            description = "A tag by which others can select this agent; commas make a list. Repeatable (agent.tags).")
     private List<String> tags = new ArrayList<>();
 
     @Option(
@@ -204,7 +205,7 @@ public final class AgentCommand implements Callable<Integer> {
         set(options, "--data-dir", dataDir);
         set(options, "--topology", topology);
         set(options, "--log", log);
-        set(options, "--tag", tags.isEmpty() ? null : String.join(",", tags));
+        set(options, "--tag", tags.isEmpty() ? null : Tags.join(tags));
         set(options, "--join", join.isEmpty() ? null : String.join(",", join));
         return options;
     }

@@ -84,7 +84,7 @@ public final class ServiceCommand extends ApiCommand {
     }
 
     private static String endpoint(InstanceDocument instance) {
-        return new HostPort(instance.address(), instance.port()).toString();
+        return instance.port() == 0 ? instance.address() : new HostPort(instance.address(), instance.port()).toString();
     }
 
     /** The arguments that identify one of this agent's service instances. */
@@ -157,7 +157,10 @@ public final class ServiceCommand extends ApiCommand {
         @Option(names = "--address", paramLabel = "IP", description = "The service's address (default: the agent's).")
         private @Nullable String address;
 
-        @Option(names = "--tag", paramLabel = "NAME=VALUE", description = "A tag for the instance. Repeatable.")
+        @Option(
+                names = "--tag",
+                paramLabel = "NAME=VALUE",
+                description = "A tag for the instance; commas make a list. Repeatable.")
         private List<String> tags = new ArrayList<>();
 
         @Option(
@@ -203,7 +206,7 @@ public final class ServiceCommand extends ApiCommand {
                     ? null
                     : new CheckDocument(tcp == null ? check : null, tcp, ttl, every, within);
             try {
-                Map<String, String> parsed = Tags.parse(String.join(",", tags)).values();
+                Map<String, String> parsed = Tags.parse(Tags.join(tags)).values();
                 return new RegistrationDocument(port, service.id, address, parsed, healthCheck);
             } catch (IllegalArgumentException e) {
                 throw new Failure(Failure.MISUSE, String.valueOf(e.getMessage()));

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
             "Other commands select agents by tag with --where. A change lasts until the agent restarts, or reloads different tags from its configuration."
         },
         footerHeading = "%nExamples:%n",
-        footer = {"  murmur tag role=worker rack=r7", "  murmur tag --remove rack"})
+        footer = {"  murmur tag role=worker skills=search,code", "  murmur tag --remove rack"})
 public final class TagCommand extends ApiCommand {
     @Parameters(paramLabel = "NAME=VALUE", description = "A tag to set. Repeatable.")
     private List<String> tags = new ArrayList<>();

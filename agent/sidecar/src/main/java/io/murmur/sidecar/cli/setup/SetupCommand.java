@@ -4,6 +4,7 @@ import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.HostPort;
 import io.murmur.config.Setting;
+import io.murmur.config.Tags;
 import io.murmur.config.text.ConfigException;
 import io.murmur.sidecar.cli.admin.AgentCommand;
 import io.murmur.sidecar.cli.admin.MachineCheck;
@@ -183,7 +184,7 @@ abstract class SetupCommand implements Callable<Integer> {
         };
         set.accept("--name", name);
         set.accept("--zone", zone);
-        set.accept("--tag", tags.isEmpty() ? null : String.join(",", tags));
+        set.accept("--tag", tags.isEmpty() ? null : Tags.join(tags));
         set.accept("--bind", bind);
         set.accept("--advertise", advertise);
         set.accept("--api", api);

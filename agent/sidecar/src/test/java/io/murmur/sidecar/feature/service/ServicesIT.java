@@ -139,7 +139,7 @@ class ServicesIT extends InBothTopologies {
                 "{\"tags\":{\"role\":\"web\"}}", ada.put("/v1/tags/role", "web").body());
         assertFalse(ada.get("/v1/members?where=role=db").body().contains("agent-0"));
         assertProblem(400, ada.get("/v1/members?where=role"));
-        assertProblem(400, ada.put("/v1/tags/role", "a,b"));
+        assertProblem(400, ada.put("/v1/tags/role", "a,,b"));
         assertEquals("{\"tags\":{}}", ada.delete("/v1/tags/role").body());
     }
 
