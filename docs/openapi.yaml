@@ -11,6 +11,31 @@ servers:
   - url: http://127.0.0.1:7947
     description: The default of `api.bind`.
 paths:
+  /v1/application:
+    get:
+      operationId: getApplication
+      summary: "Starts an application: writes with its id last until this stream of server-sent events closes."
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            text/event-stream:
+              schema:
+                type: string
+              x-events:
+                - event: ready
+                  description: The application has started.
+                  data:
+                    $ref: "#/components/schemas/Application"
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`watchers`: Too many watches."
+        default:
+          $ref: "#/components/responses/Problem"
   /v1/entries:
     get:
       operationId: getEntries
@@ -301,6 +326,12 @@ paths:
               - owner
               - unlimited
             default: unlimited
+        - name: application
+          in: query
+          required: false
+          description: The id from `GET /v1/application`. The write is undone when that stream closes.
+          schema:
+            type: string
         - name: copies
           in: query
           required: false
@@ -355,7 +386,7 @@ paths:
           description: "`key-owner`: The key belongs to another agent. `reserved`: The name is reserved."
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: Not found."
+          description: "`not-found`: Not found. `no-application`: The application has ended."
         "412":
           $ref: "#/components/responses/Problem"
           description: "`precondition`: Precondition failed."
@@ -2197,7 +2228,7 @@ paths:
         - name: where
           in: query
           required: false
-          description: "Filters by tag: `role=worker` or `role!=worker`. May be repeated."
+          description: "Filters by tag: `role=worker` or `role!=worker`. A list equals each of its items. May be repeated."
           schema:
             type: string
         - name: name
@@ -4547,7 +4578,7 @@ paths:
         - name: where
           in: query
           required: false
-          description: "Filters by tag: `role=worker` or `role!=worker`. May be repeated."
+          description: "Filters by tag: `role=worker` or `role!=worker`. A list equals each of its items. May be repeated."
           schema:
             type: string
       requestBody:
@@ -4611,7 +4642,7 @@ paths:
         - name: where
           in: query
           required: false
-          description: "Filters by tag: `role=worker` or `role!=worker`. May be repeated."
+          description: "Filters by tag: `role=worker` or `role!=worker`. A list equals each of its items. May be repeated."
           schema:
             type: string
         - name: within
@@ -5304,6 +5335,12 @@ paths:
               - "true"
               - "false"
             default: "false"
+        - name: application
+          in: query
+          required: false
+          description: The id from `GET /v1/application`. The write is undone when that stream closes.
+          schema:
+            type: string
       requestBody:
         required: true
         content:
@@ -5325,6 +5362,9 @@ paths:
         "400":
           $ref: "#/components/responses/Problem"
           description: "`key-size`: Invalid key length."
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-application`: The application has ended."
         "409":
           $ref: "#/components/responses/Problem"
           description: "`aggregate-kind`: Wrong kind of value."
@@ -5437,7 +5477,7 @@ paths:
         - name: where
           in: query
           required: false
-          description: "Filters by tag: `role=worker` or `role!=worker`. May be repeated."
+          description: "Filters by tag: `role=worker` or `role!=worker`. A list equals each of its items. May be repeated."
           schema:
             type: string
         - name: group
@@ -5545,7 +5585,7 @@ paths:
         - name: where
           in: query
           required: false
-          description: "Filters by tag: `role=worker` or `role!=worker`. May be repeated."
+          description: "Filters by tag: `role=worker` or `role!=worker`. A list equals each of its items. May be repeated."
           schema:
             type: string
         - name: health
@@ -5631,6 +5671,12 @@ paths:
           description: The name of the service.
           schema:
             type: string
+        - name: application
+          in: query
+          required: false
+          description: The id from `GET /v1/application`. The write is undone when that stream closes.
+          schema:
+            type: string
       requestBody:
         required: true
         content:
@@ -5654,6 +5700,9 @@ paths:
         "403":
           $ref: "#/components/responses/Problem"
           description: "`reach`: Health check not allowed."
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-application`: The application has ended."
         "409":
           $ref: "#/components/responses/Problem"
           description: "`file`: Defined in the configuration file."
@@ -5743,7 +5792,7 @@ paths:
         - name: where
           in: query
           required: false
-          description: "Filters by tag: `role=worker` or `role!=worker`. May be repeated."
+          description: "Filters by tag: `role=worker` or `role!=worker`. A list equals each of its items. May be repeated."
           schema:
             type: string
         - name: health
@@ -5810,7 +5859,7 @@ paths:
         - name: where
           in: query
           required: false
-          description: "Filters by tag: `role=worker` or `role!=worker`. May be repeated."
+          description: "Filters by tag: `role=worker` or `role!=worker`. A list equals each of its items. May be repeated."
           schema:
             type: string
         - name: group
@@ -5897,12 +5946,18 @@ paths:
   /v1/tags/{tag}:
     put:
       operationId: putTagsByTag
-      summary: "Sets a tag to the request body, until the agent restarts or a reload changes `agent.tags`."
+      summary: "Sets a tag to the request body, until the agent restarts or a reload changes `agent.tags`. A list is comma-separated, or a JSON array."
       parameters:
         - name: tag
           in: path
           required: true
           description: The name of the tag.
+          schema:
+            type: string
+        - name: application
+          in: query
+          required: false
+          description: The id from `GET /v1/application`. The write is undone when that stream closes.
           schema:
             type: string
       requestBody:
@@ -5926,6 +5981,9 @@ paths:
         "400":
           $ref: "#/components/responses/Problem"
           description: "`key-size`: Invalid key length."
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-application`: The application has ended."
         "412":
           $ref: "#/components/responses/Problem"
           description: "`precondition`: Precondition failed."
@@ -6692,6 +6750,15 @@ components:
         choice:
           type: string
           description: "its name, or its number from 1"
+    Application:
+      description: "An application, which lasts until its stream closes."
+      type: object
+      required:
+        - id
+      properties:
+        id:
+          type: string
+          description: the value of the parameter `application`
     Ask:
       description: A question to ask.
       type: object
@@ -7832,7 +7899,7 @@ components:
         port:
           type: integer
           format: int32
-          description: the port that it listens on
+          description: "the port that it listens on; 0 for a worker, which serves only calls"
         healthy:
           type: boolean
           description: whether its last check passed
@@ -7858,7 +7925,7 @@ components:
           type: object
           additionalProperties:
             type: string
-          description: its tags; absent if it has none
+          description: "its tags, with lists as comma-separated text; absent if it has none"
     Instances:
       description: The instances of a service.
       type: object
@@ -8737,7 +8804,7 @@ components:
           type: object
           additionalProperties:
             type: string
-          description: its tags
+          description: "its tags; a list is comma-separated text, or an array of strings"
         check:
           $ref: "#/components/schemas/Check"
           description: "its health check; without one, the service is healthy while its agent is alive"

@@ -78,7 +78,9 @@ final class BatchWriter {
                                 expiries.expiryMillis(entry) - Version.millis(entry.version()),
                                 Lifetime.MILLIS_MIN,
                                 Lifetime.MILLIS_MAX);
-                ahead.put(entry.key(), new Lifetime(ttlMillis, expiries.expiresWithOwner(entry)));
+                ahead.put(
+                        entry.key(),
+                        new Lifetime(ttlMillis, expiries.expiresWithOwner(entry), expiries.endsWithApplication(entry)));
             }
         });
         return ahead;
@@ -102,13 +104,17 @@ final class BatchWriter {
                 EntryDraft.Content content = entry.kind() == Kind.REFERENCE
                         ? new EntryDraft.LargeValue(entry.reference(), entry.referenceBytes())
                         : new EntryDraft.Value(Bytes.of(entry.value()));
-                write(new EntryDraft(Bytes.of(entry.keyBytes()), content, entry.scope(), new Lifetime(0, true)));
+                write(new EntryDraft(Bytes.of(entry.keyBytes()), content, entry.scope(), ephemeral(entry)));
             }
             case ExpiryWrite.Reserved(Bytes name, Bytes value, Lifetime lifetime) -> {
                 EntryDraft.Content content = value == null ? new EntryDraft.Deletion() : new EntryDraft.Value(value);
                 write(new EntryDraft(records.ownKey(name), content, Scope.SWARM, lifetime));
             }
         }
+    }
+
+    private Lifetime ephemeral(Entry entry) {
+        return new Lifetime(0, true, writes.expiries().endsWithApplication(entry));
     }
 
     private void write(EntryDraft draft) {
@@ -119,7 +125,7 @@ final class BatchWriter {
         Entry about = update.entry();
         Entry written = about == null
                 ? records.tombstone(update.expiryRecord())
-                : records.expiryRecord(about, new Lifetime(0, true));
+                : records.expiryRecord(about, ephemeral(about));
         applyIfFits(written);
     }
 

@@ -64,7 +64,8 @@ final class ExpiryRecordBuilder {
                         .supersedes(entry);
         long deletion =
                 reusesVersion ? 0 : Version.of(expiry == 0 ? local.nowMillis() + retentionMillis / 2 : expiry, 0);
-        return expiryRecord(entry, new Fields(entry.version(), lifetime.withOwner(), expiry, deletion));
+        return expiryRecord(
+                entry, new Fields(entry.version(), lifetime.withOwner(), lifetime.withApplication(), expiry, deletion));
     }
 
     /** Returns the tombstone for an obsolete expiry record. */

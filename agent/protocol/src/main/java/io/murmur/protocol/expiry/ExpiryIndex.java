@@ -3,7 +3,9 @@ package io.murmur.protocol.expiry;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Trie;
 import io.murmur.protocol.state.Entry;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,23 @@ public final class ExpiryIndex {
     public boolean expiresWithOwner(Entry entry) {
         KeyExpiry expiry = of(entry);
         return expiry != null && expiry.withOwner();
+    }
+
+    /** Returns whether an entry ends with an application. */
+    public boolean endsWithApplication(Entry entry) {
+        KeyExpiry expiry = of(entry);
+        return expiry != null && expiry.withApplication();
+    }
+
+    /** Returns the trie positions of an agent's keys that end with an application. Visits all expiries. */
+    public Set<Hash> ofApplications(long owner) {
+        Set<Hash> positions = new HashSet<>();
+        expiries.forEach(expiry -> {
+            if (expiry.withApplication() && expiry.owner() == owner) {
+                positions.add(expiry.position());
+            }
+        });
+        return positions;
     }
 
     /** Returns the record that makes an entry expire, or null. */

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *  0  format      1 byte   1
- *  1  flags       1 byte   1: the key expires with its owner
+ *  1  flags       1 byte   1: the key expires with its owner; 2: its owner deletes it when an application ends
  *  2  version     8 bytes  of the expiring entry
  * 10  expiry      8 bytes  Unix milliseconds; 0 if there is no TTL
  * 18  deletion    8 bytes  the version of both tombstones; 0 if each reuses the version of the entry it deletes
@@ -42,6 +42,7 @@ public final class ExpiryRecord {
     private static final int POSITION_AT = KEY_BYTES - Hash.BYTES;
     private static final byte FORMAT = 1;
     private static final byte WITH_OWNER = 1;
+    private static final byte WITH_APPLICATION = 2;
     private static final int SALT_AT = 26;
     private static final int HEADER_BYTES = 27;
     private static final int SALTS = 256;
@@ -49,7 +50,7 @@ public final class ExpiryRecord {
     private ExpiryRecord() {}
 
     /** The fields of a record, without its seals. */
-    public record Fields(long version, boolean withOwner, long expiryMillis, long deletion) {}
+    public record Fields(long version, boolean withOwner, boolean withApplication, long expiryMillis, long deletion) {}
 
     /** Returns the key of an owner's record for the entry at a trie position. */
     public static byte[] key(Writer owner, Hash position) {
@@ -87,8 +88,9 @@ public final class ExpiryRecord {
         if (in.remaining() < HEADER_BYTES || in.get() != FORMAT) {
             return null;
         }
-        boolean withOwner = (in.get() & WITH_OWNER) != 0;
-        Fields fields = new Fields(in.getLong(), withOwner, in.getLong(), in.getLong());
+        byte flags = in.get();
+        Fields fields = new Fields(
+                in.getLong(), (flags & WITH_OWNER) != 0, (flags & WITH_APPLICATION) != 0, in.getLong(), in.getLong());
         return isValid(fields) && seals(entry) != null ? new KeyExpiry(entry, position(entry), fields) : null;
     }
 
@@ -143,7 +145,7 @@ public final class ExpiryRecord {
     private static byte[] value(Fields fields, byte[] ofKey, byte[] ofRecord) {
         return ByteBuffer.allocate(HEADER_BYTES + 2 + ofKey.length + ofRecord.length)
                 .put(FORMAT)
-                .put(fields.withOwner ? WITH_OWNER : 0)
+                .put((byte) ((fields.withOwner ? WITH_OWNER : 0) | (fields.withApplication ? WITH_APPLICATION : 0)))
                 .putLong(fields.version)
                 .putLong(fields.expiryMillis)
                 .putLong(fields.deletion)

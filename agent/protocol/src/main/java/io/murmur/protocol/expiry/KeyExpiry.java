@@ -98,6 +98,10 @@ final class KeyExpiry implements Trie.Leaf {
         return fields.withOwner();
     }
 
+    boolean withApplication() {
+        return fields.withApplication();
+    }
+
     /** Returns the expiry time in Unix milliseconds, or 0 if there is no TTL. */
     long expiryMillis() {
         return fields.expiryMillis();

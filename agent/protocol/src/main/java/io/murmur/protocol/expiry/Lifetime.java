@@ -5,8 +5,9 @@ package io.murmur.protocol.expiry;
  *
  * @param millis the TTL in milliseconds, or 0 for none
  * @param withOwner whether the entry is visible only while its writer is a live member
+ * @param withApplication whether its writer's host deletes it once an application has ended; the kernel only keeps the mark
  */
-public record Lifetime(long millis, boolean withOwner) {
+public record Lifetime(long millis, boolean withOwner, boolean withApplication) {
     /** The lifetime of an ordinary entry, which lives until it is deleted. */
     public static final Lifetime FOREVER = new Lifetime(0, false);
 
@@ -20,6 +21,10 @@ public record Lifetime(long millis, boolean withOwner) {
         if (millis != 0 && (millis < MILLIS_MIN || millis > MILLIS_MAX)) {
             throw new IllegalArgumentException("TTL out of range: " + millis + " ms");
         }
+    }
+
+    public Lifetime(long millis, boolean withOwner) {
+        this(millis, withOwner, false);
     }
 
     /** Returns whether the entry can expire. */

@@ -16,6 +16,8 @@ import io.murmur.sidecar.feature.admission.RevocationEntries;
 import io.murmur.sidecar.feature.aggregate.AggregateRoutes;
 import io.murmur.sidecar.feature.aggregate.OwnReadings;
 import io.murmur.sidecar.feature.aggregate.ReportRoutes;
+import io.murmur.sidecar.feature.application.ApplicationKeys;
+import io.murmur.sidecar.feature.application.Applications;
 import io.murmur.sidecar.feature.authority.AuthorityEntries;
 import io.murmur.sidecar.feature.authority.AuthorityFollower;
 import io.murmur.sidecar.feature.authority.AuthorityRoutes;
@@ -174,7 +176,8 @@ final class Features {
         Counts counts = new Counts(node, entries);
         Operations operations = operations(node, keyring, source);
 
-        Registrations registrations = add(new Registrations(node, catalogue, signals));
+        Applications applications = add(new Applications(node));
+        Registrations registrations = add(new Registrations(node, catalogue, applications, signals));
         if (node.config().hierarchical()) {
             add(new SwarmCopies(node, catalogue, remoteAgents));
         }
@@ -182,7 +185,7 @@ final class Features {
         Services services = add(new Services(node, catalogue));
         TagMatcher tags = new TagMatcher(services);
         DnsServer dns = node.config().dns().bind().isEmpty() ? null : add(new DnsServer(node, services, signals));
-        add(new EntryRoutes(node, entries, keys));
+        add(new EntryRoutes(node, entries, keys, add(new ApplicationKeys(node, applications))));
         add(collection);
         Watches watches = add(new Watches(node, feed.tracedBy(signals), keys));
         startMerging(new MergingRequests(node, entries, signals), watches);
@@ -196,7 +199,7 @@ final class Features {
         add(new ResponderRoutes(node, handlers.programs()));
         add(CallRoutes.start(node, services, registrations, openCalls, workers));
         add(new AggregateRoutes(node, entries, signals));
-        ReportRoutes reports = add(new ReportRoutes(node, entries, signals));
+        ReportRoutes reports = add(new ReportRoutes(node, entries, applications, signals));
         add(new ChoiceRoutes(node, tags));
         add(new ServiceRoutes(node, services));
         add(new RegistrationRoutes(registrations, entries));

@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.murmur.crdt.MergingValues;
 import io.murmur.crdt.counter.Counter;
 import io.murmur.crdt.part.ValueKind;
+import io.murmur.sidecar.api.http.Events;
+import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.cli.CommandRun;
+import io.murmur.sidecar.feature.application.ApplicationDocuments.ApplicationDocument;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;
 import java.nio.file.Path;
@@ -52,6 +55,44 @@ class EarlierReleaseIT {
             agents.awaitServices();
             agents.kill(3);
             agents.awaitServices();
+        }
+    }
+
+    @Test
+    void anOldAgentSkipsOnlyListsAndWorkers(@TempDir Path folder) throws Exception {
+        try (MixedAgents agents = new MixedAgents(folder)) {
+            agents.startOld(0, TREE, 0);
+            agents.start(1, TREE, 0);
+            Requests api = agents.api(1);
+            var _ = Objects.requireNonNull(agents.current().get(1))
+                    .registrations()
+                    .hold("web", Map.of());
+            api.put("/v1/tags/skills", "search,code");
+            api.put("/v1/tags/last", "1");
+            api.put("/v1/services/db", "{\"port\": 1, \"tags\": {\"speaks\": \"en,de\", \"v\": \"2\"}}");
+            try (Events stream = api.events("/v1/application", null)) {
+                api.put(
+                        "/v1/entries/key?application="
+                                + stream.next("ready", ApplicationDocument.class)
+                                        .id(),
+                        "1");
+                agents.awaitEntry("key", 200);
+                Eventually.until(() -> agents.get(0, "/v1/services/db?where=last=1,v=2")
+                                .path("instances")
+                                .size()
+                        == 1);
+                assertEquals(
+                        2, agents.get(0, "/v1/services/web").path("instances").size());
+                assertEquals(
+                        0,
+                        agents.get(0, "/v1/members?where=skills=code")
+                                .path("members")
+                                .size());
+                assertEquals(
+                        "owner",
+                        agents.get(0, "/v1/entries/key").path("lifetime").asText());
+            }
+            agents.awaitEntry("key", 404);
         }
     }
 

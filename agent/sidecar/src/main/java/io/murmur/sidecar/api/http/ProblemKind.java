@@ -40,6 +40,8 @@ public enum ProblemKind {
     NO_LEDGER(404, "This agent has no ledger", "`ledger.bind` is not set."),
     NO_SESSION(
             404, "The session has ended", "The session was closed or revoked, or has expired. Its holder must stop."),
+    NO_APPLICATION(
+            404, "The application has ended", "No stream of `/v1/application` with this id is open at this agent."),
     METHOD(405, "Method not allowed", "`Allow` lists the methods that the path supports."),
     WRONG_KIND(
             409,

@@ -4,6 +4,7 @@ import io.murmur.config.text.TextFile;
 import io.murmur.hierarchical.query.aggregate.Definition;
 import io.murmur.hierarchical.query.summary.Reading;
 import io.murmur.hierarchical.query.summary.Shape;
+import io.murmur.protocol.agent.Outcome;
 import io.murmur.schema.MurmurAttributes.AggregateOperation;
 import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.Feature;
@@ -16,11 +17,14 @@ import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.aggregate.AggregateDocuments.ReportedValueDocument;
 import io.murmur.sidecar.feature.aggregate.AggregateDocuments.ReportedValuesDocument;
+import io.murmur.sidecar.feature.application.Applications;
 import io.murmur.sidecar.feature.kv.Entries;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.telemetry.FeatureSignals;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** The routes for the values that this agent reports. A value needs no definition, so it can precede one. */
 public final class ReportRoutes implements Feature {
@@ -32,10 +36,12 @@ public final class ReportRoutes implements Feature {
 
     private final AggregateRequests requests;
     private final OwnReadings own;
+    private final Applications applications;
     private long ticks;
 
-    public ReportRoutes(Node node, Entries entries, FeatureSignals signals) {
+    public ReportRoutes(Node node, Entries entries, Applications applications, FeatureSignals signals) {
         this.requests = new AggregateRequests(node, entries, signals);
+        this.applications = applications;
         this.own = new OwnReadings(node);
         var _ = own.publish(); // at once, because the store may have the values of an earlier run
     }
@@ -53,11 +59,11 @@ public final class ReportRoutes implements Feature {
                 Route.put(AggregateRequests.PATH + "/value", requests.measured(AggregateOperation.REPORT, this::report))
                         .summary(
                                 "Reports the decimal number in the body as this agent's value, until it is withdrawn or the agent stops.")
-                        .parameters(TEXT)
+                        .parameters(TEXT, Applications.APPLICATION)
                         .binaryRequestBody()
                         .responds(ReportedValuesDocument.class)
                         .writesEntries()
-                        .problems(ProblemKind.AGGREGATE_KIND, ProblemKind.AGGREGATES),
+                        .problems(ProblemKind.AGGREGATE_KIND, ProblemKind.AGGREGATES, ProblemKind.NO_APPLICATION),
                 Route.delete(
                                 AggregateRequests.PATH + "/value",
                                 requests.measured(AggregateOperation.WITHDRAW, this::withdraw))
@@ -79,13 +85,25 @@ public final class ReportRoutes implements Feature {
         }
         Reading reading = AggregateRequests.parse(() -> text ? Reading.ofText(body) : Reading.parse(body));
         AgentCalls.requireAdmitted(requests.node());
-        requests.entries().awaitWrite(own.report(name, reading));
-        return document();
+        return set(request, name, reading);
     }
 
     private ApiResponse withdraw(ApiRequest request) throws ApiException {
-        requests.entries().awaitWrite(own.withdraw(AggregateRequests.name(request)));
+        return set(request, AggregateRequests.name(request), null);
+    }
+
+    private ApiResponse set(ApiRequest request, String name, @Nullable Reading reading) throws ApiException {
+        requests.entries()
+                .awaitWrite(applications.write(
+                        request.text(Applications.APPLICATION),
+                        "the report " + name,
+                        () -> setting(name, own.current().byName().get(name)),
+                        setting(name, reading)));
         return document();
+    }
+
+    private Applications.Write<CompletableFuture<@Nullable Outcome>> setting(String name, @Nullable Reading reading) {
+        return () -> reading == null ? own.withdraw(name) : own.report(name, reading);
     }
 
     private ApiResponse document() {

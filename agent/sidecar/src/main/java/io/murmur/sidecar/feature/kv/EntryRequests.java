@@ -1,6 +1,7 @@
 package io.murmur.sidecar.feature.kv;
 
 import io.murmur.protocol.agent.Outcome;
+import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.api.http.ApiException;
@@ -10,13 +11,16 @@ import io.murmur.sidecar.api.http.Parameter;
 import io.murmur.sidecar.api.http.PendingResponse;
 import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.Route;
+import io.murmur.sidecar.feature.application.ApplicationKeys;
+import io.murmur.sidecar.feature.application.Applications;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
+import io.murmur.sidecar.host.write.Condition;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Handles reads, writes and deletes of a single key, including conditional ones. */
-record EntryRequests(Entries entries, RequestKeys keys) {
+record EntryRequests(Entries entries, RequestKeys keys, ApplicationKeys owned) {
 
     ApiResponse read(ApiRequest request) throws ApiException {
         Entry entry = entries.get(keys.forRead(request), request.scope());
@@ -52,12 +56,15 @@ record EntryRequests(Entries entries, RequestKeys keys) {
     }
 
     private CompletableFuture<Outcome> startPut(ApiRequest request) throws ApiException {
-        return entries.startPut(
-                keys.forWrite(request),
-                request.body(),
-                request.scope(),
-                Lifetimes.of(request),
-                Preconditions.of(request).asCondition());
+        byte[] key = keys.forWrite(request);
+        Scope scope = request.scope();
+        Lifetime lifetime = Lifetimes.of(request);
+        Condition condition = Preconditions.of(request).asCondition();
+        return owned.write(
+                request.text(Applications.APPLICATION),
+                key,
+                scope,
+                () -> entries.startPut(key, request.body(), scope, lifetime, condition));
     }
 
     private ApiResponse response(Entry written) {

@@ -27,7 +27,10 @@ import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.Problem;
+import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
+import io.murmur.sidecar.feature.application.ApplicationKeys;
+import io.murmur.sidecar.feature.application.Applications;
 import io.murmur.sidecar.feature.kv.EntryDocuments.ConvergenceDocument;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntriesDocument;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
@@ -39,7 +42,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The routes that read, write, list and prove entries. */
-public record EntryRoutes(Node node, Entries entries, RequestKeys keys) implements Feature {
+public record EntryRoutes(Node node, Entries entries, RequestKeys keys, ApplicationKeys owned) implements Feature {
     @Override
     public List<Route> routes() {
         return Stream.of(entryRoutes(), new BatchRequests(node, entries, keys).routes(), proofRoutes())
@@ -48,7 +51,7 @@ public record EntryRoutes(Node node, Entries entries, RequestKeys keys) implemen
     }
 
     private List<Route> entryRoutes() {
-        EntryRequests keyed = new EntryRequests(entries, keys);
+        EntryRequests keyed = new EntryRequests(entries, keys, owned);
         return List.of(
                 Route.get("/v1/entries", this::list)
                         .summary(
@@ -66,10 +69,19 @@ public record EntryRoutes(Node node, Entries entries, RequestKeys keys) implemen
                 Route.put("/v1/entries/{key}", keyed.put())
                         .summary("Writes the body as the value of a key.")
                         .binaryRequestBody()
-                        .parameters(SCOPE, WRITERS, TTL, LIFETIME, COPIES, WITHIN, IF_MATCH, IF_NONE_MATCH)
+                        .parameters(
+                                SCOPE,
+                                WRITERS,
+                                TTL,
+                                LIFETIME,
+                                Applications.APPLICATION,
+                                COPIES,
+                                WITHIN,
+                                IF_MATCH,
+                                IF_NONE_MATCH)
                         .responds(EntryDocument.class)
                         .writesEntries()
-                        .problems(NOT_FOUND, KEY_OWNER, RESERVED),
+                        .problems(NOT_FOUND, KEY_OWNER, RESERVED, ProblemKind.NO_APPLICATION),
                 Route.delete("/v1/entries/{key}", keyed::delete)
                         .summary("Deletes an entry.")
                         .parameters(SCOPE, WRITERS, COPIES, WITHIN, IF_MATCH, IF_NONE_MATCH)

@@ -6,6 +6,7 @@ import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.Parameter;
 import io.murmur.sidecar.api.http.Problem;
+import io.murmur.sidecar.feature.application.Applications;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the expiry settings of a write. */
@@ -13,7 +14,14 @@ final class Lifetimes {
     private Lifetimes() {}
 
     static Lifetime of(ApiRequest request) throws ApiException {
-        return of(request.sent(Parameter.TTL), request.choice(Parameter.LIFETIME), request.scope());
+        Lifetime stated = of(request.sent(Parameter.TTL), request.choice(Parameter.LIFETIME), request.scope());
+        if (request.text(Applications.APPLICATION) == null) {
+            return stated;
+        }
+        if (stated.millis() > 0 || request.scope() == Scope.AGENT) {
+            throw new ApiException(Problem.badRequest("a key of an application cannot have a ttl, or scope agent"));
+        }
+        return new Lifetime(0, true, true);
     }
 
     /**

@@ -5,6 +5,7 @@ import io.murmur.config.ServiceSpec;
 import io.murmur.hierarchical.query.facts.FactNames;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.schema.MurmurAttributes.ServiceHealth;
+import io.murmur.sidecar.feature.application.Applications;
 import io.murmur.sidecar.feature.service.RegistrationException.Reason;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.publish.FactPublisher;
@@ -54,6 +55,8 @@ final class LocalServices implements AutoCloseable {
         FILE,
         /** The API; the service survives a restart. */
         API,
+        /** The API, until an application ends. */
+        APPLICATION,
         /** A worker, until it ends. */
         WORKER
     }
@@ -125,14 +128,28 @@ final class LocalServices implements AutoCloseable {
     }
 
     private synchronized void rollBack(Registration rejected, @Nullable Registration before) {
-        if (services.get(rejected.spec.label()) != rejected) {
-            return;
+        if (services.get(rejected.spec.label()) == rejected) {
+            var _ = revert(rejected.spec.label(), before);
+        }
+    }
+
+    /** Returns a write that restores a service's present registration, or its absence. */
+    synchronized Applications.Write<?> undo(String label) {
+        Registration before = services.get(label);
+        return () -> revert(label, before);
+    }
+
+    /** Returns false if the configuration or a worker has taken the label since. */
+    private synchronized boolean revert(String label, @Nullable Registration before) {
+        if (origin(label) == Origin.FILE || origin(label) == Origin.WORKER) {
+            return false;
         }
         if (before == null) {
-            var _ = deregister(rejected.spec.label());
+            var _ = deregister(label);
         } else {
             var _ = add(before.defaultAddress ? at("", before.spec) : before.spec, before.origin, false);
         }
+        return true;
     }
 
     synchronized boolean hasCapacity() {
@@ -314,8 +331,11 @@ final class LocalServices implements AutoCloseable {
         return publisher.withdraw(registration.entryName());
     }
 
-    /** Deletes the entries of a service from an earlier run. */
+    /** Deletes the entries of a service from an earlier run, unless it has been registered again. */
     synchronized void discard(Instance last) {
+        if (services.containsKey(last.spec().label())) {
+            return;
+        }
         deadlines.remove(last.spec().label());
         var _ = publisher.withdraw(
                 FactNames.service(last.spec().name(), last.spec().effectiveId()));

@@ -19,7 +19,9 @@ import io.murmur.sidecar.api.http.Parameter.Text;
 import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
+import io.murmur.sidecar.feature.application.Applications;
 import io.murmur.sidecar.feature.kv.Entries;
+import io.murmur.sidecar.feature.service.LocalServices.Origin;
 import io.murmur.sidecar.feature.service.ServiceDocuments.InstanceDocument;
 import io.murmur.sidecar.feature.service.ServiceDocuments.RegistrationDocument;
 import java.nio.charset.StandardCharsets;
@@ -37,10 +39,11 @@ public record RegistrationRoutes(Registrations registrations, Entries entries) i
         return List.of(
                 Route.put("/v1/services/{service}", this::register)
                         .summary("Registers or replaces a service at this agent.")
+                        .parameters(Applications.APPLICATION)
                         .requestBody(RegistrationDocument.class)
                         .responds(InstanceDocument.class)
                         .writesEntries()
-                        .problems(REACH, FILE, SERVICES),
+                        .problems(REACH, FILE, SERVICES, ProblemKind.NO_APPLICATION),
                 Route.delete("/v1/services/{service}", this::deregister)
                         .summary("Deregisters a service.")
                         .parameters(ID)
@@ -66,11 +69,14 @@ public record RegistrationRoutes(Registrations registrations, Entries entries) i
 
     private ApiResponse register(ApiRequest request) throws ApiException {
         ServiceSpec service = read(request);
-        try {
-            entries.awaitWrite(registrations.register(service));
-        } catch (RegistrationException e) {
-            throw toApiException(e);
-        }
+        String application = request.text(Applications.APPLICATION);
+        entries.awaitWrite(registrations.change(application, service.label(), () -> {
+            try {
+                return registrations.register(service, application == null ? Origin.API : Origin.APPLICATION);
+            } catch (RegistrationException e) {
+                throw toApiException(e);
+            }
+        }));
         for (Instance instance : registrations.localInstances()) {
             if (instance.spec().label().equals(service.label())) {
                 return ApiResponse.json(200, InstanceDocument.of(instance));
@@ -90,16 +96,19 @@ public record RegistrationRoutes(Registrations registrations, Entries entries) i
     }
 
     private ApiResponse deregister(ApiRequest request) throws ApiException {
-        try {
-            CompletableFuture<@Nullable Outcome> deletion = registrations.deregister(label(request));
-            if (deletion == null) {
-                throw new ApiException(Problem.notFound("this agent has no service " + label(request)));
+        String label = label(request);
+        entries.awaitWrite(registrations.change(null, label, () -> {
+            try {
+                CompletableFuture<@Nullable Outcome> deletion = registrations.deregister(label);
+                if (deletion == null) {
+                    throw new ApiException(Problem.notFound("this agent has no service " + label));
+                }
+                return deletion;
+            } catch (RegistrationException e) {
+                throw toApiException(e);
             }
-            entries.awaitWrite(deletion);
-            return ApiResponse.noContent();
-        } catch (RegistrationException e) {
-            throw toApiException(e);
-        }
+        }));
+        return ApiResponse.noContent();
     }
 
     private ApiResponse beat(ApiRequest request) throws ApiException {

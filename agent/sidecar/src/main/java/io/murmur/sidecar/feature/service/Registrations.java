@@ -8,14 +8,19 @@ import io.murmur.config.ServiceSpec;
 import io.murmur.config.Tags;
 import io.murmur.hierarchical.query.facts.EntryFields;
 import io.murmur.hierarchical.query.facts.FactNames;
+import io.murmur.hierarchical.query.facts.MemberFacts;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.schema.MurmurAttributes.ServiceHealth;
 import io.murmur.sidecar.api.Feature;
+import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.feature.application.Applications;
 import io.murmur.sidecar.feature.service.LocalServices.Origin;
 import io.murmur.sidecar.feature.service.RegistrationException.Reason;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.publish.FactPublisher;
 import io.murmur.telemetry.FeatureSignals;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,12 +31,17 @@ import org.jspecify.annotations.Nullable;
 
 /** This agent's own services and tags, from its configuration and from applications. Thread-safe. */
 public final class Registrations implements Feature {
+    private static final Logger LOG = System.getLogger(Registrations.class.getName());
+    private static final String TAG = "the tag ";
+
     private final Node node;
     private final Catalogue catalogue;
     private final FactPublisher publisher;
     private final LocalServices local;
+    private final Applications applications;
 
     private @Nullable Config applied;
+    private MemberFacts checked = MemberFacts.NONE;
     private Tags tags = Tags.NONE;
 
     /**
@@ -39,9 +49,10 @@ public final class Registrations implements Feature {
      *
      * @param catalogue must have observed the agent since it started
      */
-    public Registrations(Node node, Catalogue catalogue, FeatureSignals signals) {
+    public Registrations(Node node, Catalogue catalogue, Applications applications, FeatureSignals signals) {
         this.node = node;
         this.catalogue = catalogue;
+        this.applications = applications;
         this.publisher = new FactPublisher(node);
         this.local = new LocalServices(node, publisher, signals);
 
@@ -54,12 +65,21 @@ public final class Registrations implements Feature {
      * @return the outcome of the write; null if the entry is already up to date
      */
     public CompletableFuture<@Nullable Outcome> register(ServiceSpec service) throws RegistrationException {
+        return register(service, Origin.API);
+    }
+
+    CompletableFuture<@Nullable Outcome> register(ServiceSpec service, Origin origin) throws RegistrationException {
         String rejection = CheckAllowlist.of(node.config().services().reach()).rejection(service.check());
         if (rejection != null) {
             throw new RegistrationException(Reason.REACH, rejection);
         }
         requireChangeable(service.label());
-        return local.register(service, Origin.API);
+        return local.register(service, origin);
+    }
+
+    /** Changes a service for good, or until an application ends. */
+    <T> T change(@Nullable String application, String label, Applications.Write<T> write) throws ApiException {
+        return applications.write(application, "the service " + label, () -> local.undo(label), write);
     }
 
     /** A worker's instance of a service, which is published until it is closed. */
@@ -151,6 +171,41 @@ public final class Registrations implements Feature {
                 : publisher.publish(FactNames.TAGS, new EntryFields(Map.of(), next.values()).encode());
     }
 
+    /** Changes one tag, until an application ends if there is one. */
+    CompletableFuture<@Nullable Outcome> updateTag(
+            @Nullable String application, String name, UnaryOperator<Tags> change) throws ApiException {
+        return applications.write(application, TAG + name, () -> resetTag(name, localTags()), () -> updateTags(change));
+    }
+
+    /** Returns a write that gives a tag the value that it has in {@code source}. */
+    private Applications.Write<?> resetTag(String name, Tags source) {
+        String value = source.values().get(name);
+        return () -> updateTags(now -> value == null ? now.without(name) : withIfRoom(now.without(name), name, value));
+    }
+
+    private static Tags withIfRoom(Tags others, String name, String value) {
+        try {
+            return others.with(name, value);
+        } catch (IllegalArgumentException e) {
+            LOG.log(Level.WARNING, "the tag {0} is dropped: {1}", name, e.getMessage());
+            return others;
+        }
+    }
+
+    /** Replaces all tags, except that those of applications stay on top. */
+    private void configureTags(Tags configured) {
+        synchronized (applications) {
+            Tags next = configured;
+            for (Map.Entry<String, String> tag : localTags().values().entrySet()) {
+                if (applications.underlay(TAG + tag.getKey(), resetTag(tag.getKey(), configured))) {
+                    next = withIfRoom(next, tag.getKey(), tag.getValue());
+                }
+            }
+            Tags all = next;
+            var _ = updateTags(_ -> all);
+        }
+    }
+
     /** Returns this agent's current tags. */
     public synchronized Tags localTags() {
         return tags;
@@ -166,6 +221,17 @@ public final class Registrations implements Feature {
         }
         publisher.reconcile();
         catalogue.tick();
+        discardLeftovers();
+    }
+
+    /** Gossip may bring back what an earlier run wrote but did not save. */
+    private void discardLeftovers() {
+        MemberFacts own = catalogue.facts().get(node.self().id());
+        if (!own.equals(checked)) {
+            checked = own;
+            localInstances().stream().filter(last -> !last.persistent()).forEach(local::discard);
+            var _ = updateTags(UnaryOperator.identity());
+        }
     }
 
     private void applyConfig(@Nullable Config before, Config now) {
@@ -174,7 +240,7 @@ public final class Registrations implements Feature {
         }
         local.applyConfig(configured(now), before == null);
         if (before == null || !before.agent().tags().equals(now.agent().tags())) {
-            var _ = updateTags(_ -> now.agent().tags());
+            configureTags(now.agent().tags());
         }
     }
 

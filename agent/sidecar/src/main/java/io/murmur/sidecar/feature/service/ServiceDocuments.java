@@ -59,7 +59,7 @@ public final class ServiceDocuments {
      *
      * @param id distinguishes instances of one service at the same agent
      * @param address its IP address
-     * @param port the port that it listens on
+     * @param port the port that it listens on; 0 for a worker, which serves only calls
      * @param healthy whether its last check passed
      * @param reason why it is unhealthy; absent if it is healthy
      * @param agent its agent's id
@@ -67,7 +67,7 @@ public final class ServiceDocuments {
      * @param agentName its agent's name
      * @param zone its agent's zone; empty if that has none
      * @param check its health check; absent if it has none
-     * @param tags its tags; absent if it has none
+     * @param tags its tags, with lists as comma-separated text; absent if it has none
      */
     public record InstanceDocument(
             String id,
@@ -107,7 +107,7 @@ public final class ServiceDocuments {
      * @param port the port that it listens on
      * @param id distinguishes instances of one service at the same agent; defaults to the service's name
      * @param address its IP address; defaults to the agent's
-     * @param tags its tags
+     * @param tags its tags; a list is comma-separated text, or an array of strings
      * @param check its health check; without one, the service is healthy while its agent is alive
      */
     public record RegistrationDocument(

@@ -9,14 +9,18 @@ import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.Parameter;
 import io.murmur.sidecar.api.http.Problem;
+import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
+import io.murmur.sidecar.feature.application.Applications;
 import io.murmur.sidecar.feature.kv.Entries;
 import io.murmur.sidecar.feature.service.ServiceDocuments.TagsDocument;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The routes for this agent's tags, and the parameters that select agents by zone and tag. */
 public record TagRoutes(Registrations registrations, Entries entries) implements Feature {
@@ -25,7 +29,7 @@ public record TagRoutes(Registrations registrations, Entries entries) implements
     public static final Parameter WHERE = new Parameter(
             "where",
             false,
-            "Filters by tag: `role=worker` or `role!=worker`. May be repeated.",
+            "Filters by tag: `role=worker` or `role!=worker`. A list equals each of its items. May be repeated.",
             Parameter.Text.ANY,
             null);
 
@@ -37,18 +41,18 @@ public record TagRoutes(Registrations registrations, Entries entries) implements
                         .responds(TagsDocument.class),
                 Route.put("/v1/tags/{tag}", request -> {
                             String name = text(request.key());
-                            String value =
-                                    TextFile.withoutMark(text(request.body())).strip();
-                            return change(tags -> tags.with(name, value));
+                            return change(request, name, tags -> tags.with(name, value(name, request)));
                         })
                         .summary(
-                                "Sets a tag to the request body, until the agent restarts or a reload changes `agent.tags`.")
+                                "Sets a tag to the request body, until the agent restarts or a reload changes `agent.tags`. A list is comma-separated, or a JSON array.")
+                        .parameters(Applications.APPLICATION)
+                        .problems(ProblemKind.NO_APPLICATION)
                         .binaryRequestBody()
                         .responds(TagsDocument.class)
                         .writesEntries(),
                 Route.delete("/v1/tags/{tag}", request -> {
                             String name = text(request.key());
-                            return change(tags -> tags.without(name));
+                            return change(request, name, tags -> tags.without(name));
                         })
                         .summary("Removes a tag from this agent.")
                         .responds(TagsDocument.class)
@@ -85,9 +89,23 @@ public record TagRoutes(Registrations registrations, Entries entries) implements
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    private ApiResponse change(UnaryOperator<Tags> change) throws ApiException {
+    /** An array with one item is also a valid text, so only its content type makes it a list. */
+    private static String value(String name, ApiRequest request) {
+        String body = TextFile.withoutMark(text(request.body())).strip();
+        boolean json = String.valueOf(request.header("Content-Type")).startsWith("application/json");
+        if (!body.startsWith("[") || !(json || body.contains("\","))) {
+            return body;
+        }
+        return Tags.list(
+                name,
+                Stream.of(Json.read(body, String[].class))
+                        .map(item -> item == null ? "" : item)
+                        .toList());
+    }
+
+    private ApiResponse change(ApiRequest request, String name, UnaryOperator<Tags> change) throws ApiException {
         try {
-            entries.awaitWrite(registrations.updateTags(change));
+            entries.awaitWrite(registrations.updateTag(request.text(Applications.APPLICATION), name, change));
             return document();
         } catch (IllegalArgumentException e) {
             throw new ApiException(Problem.badRequest(String.valueOf(e.getMessage())));

@@ -90,6 +90,7 @@ class TracedRoutesIT {
             "/v1/events",
             "/v1/aggregates",
             "/v1/reports",
+            "/v1/application",
             "/v1/tags",
             "/v1/version",
             "/v1/access",
