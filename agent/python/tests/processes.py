@@ -27,6 +27,9 @@ class Process:
     def crash_and_restart(self) -> None:
         self.check()
         self.close()
+        self.restart()
+
+    def restart(self) -> None:
         self._process = self._start()
 
     def close(self) -> None:

@@ -1,6 +1,7 @@
 """A client for the Murmur swarm agent: `Client` blocks, and `AsyncClient` is the same for asyncio."""
 
 from ._async.aggregates import AsyncAggregates
+from ._async.application import AsyncApplication
 from ._async.client import AsyncClient
 from ._async.discovery import AsyncMembers, AsyncServices, AsyncTags
 from ._async.entries import AsyncEntries
@@ -12,6 +13,7 @@ from ._async.pages import AsyncPages
 from ._async.voting import AsyncQuestions
 from ._async.watch import AsyncWatch
 from ._blocking.aggregates import Aggregates
+from ._blocking.application import Application
 from ._blocking.client import Client
 from ._blocking.discovery import Members, Services, Tags
 from ._blocking.entries import Entries
@@ -57,7 +59,9 @@ __all__ = [
     "Access",
     "Aggregate",
     "Aggregates",
+    "Application",
     "AsyncAggregates",
+    "AsyncApplication",
     "AsyncClient",
     "AsyncCounter",
     "AsyncEntries",

@@ -12,8 +12,11 @@ from . import errors
 
 Document: TypeAlias = dict[str, Any]
 Value: TypeAlias = str | bytes
-Where: TypeAlias = Mapping[str, str] | Sequence[str] | None
-"""Tags that must match: `{"role": "db"}`, or conditions such as `["role=db", "disk!=full"]`."""
+Where: TypeAlias = Mapping[str, str | Sequence[str]] | Sequence[str] | None
+"""Tags that must match: `{"role": "db"}`, or conditions such as `["role=db", "disk!=full"]`.
+
+`{"skills": ["search", "code"]}` requires both items.
+"""
 
 _PROBLEM = "urn:murmur:problem:"
 _ERRORS_BY_KIND: dict[str, type[errors.MurmurError]] = {
@@ -69,7 +72,8 @@ def duration(seconds: float | None) -> str | None:
 
 def conditions(where: Where) -> list[str]:
     if isinstance(where, Mapping):
-        return [f"{tag}={value}" for tag, value in where.items()]
+        lists = {tag: value if isinstance(value, list | tuple) else [value] for tag, value in where.items()}
+        return [f"{tag}={item}" for tag, items in lists.items() for item in items]
     return [where] if isinstance(where, str) else list(where or ())
 
 

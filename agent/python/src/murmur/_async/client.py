@@ -11,6 +11,7 @@ from .._wire import Where, conditions, query, read_document
 from ..errors import OutcomeUnknown, Unavailable
 from ..swarm import Access, Chosen, Health, Leader, Version
 from .aggregates import AsyncAggregates
+from .application import AsyncApplication
 from .connection import AsyncConnection
 from .discovery import AsyncMembers, AsyncServices, AsyncTags
 from .entries import AsyncEntries
@@ -62,6 +63,10 @@ class AsyncClient:
 
     async def close(self) -> None:
         await finish(self._connection.close)
+
+    def application(self) -> AsyncApplication:
+        """Returns a context manager for services, tags, reports and keys that end with it, or with the process."""
+        return AsyncApplication(self._connection)
 
     def counter(self, name: str) -> AsyncCounter:
         return AsyncCounter(self._connection, name)

@@ -1,6 +1,6 @@
 """Members, their tags, and their services."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Literal
 
 from .._wire import Document, Where, conditions, duration, escape, present, query, to_json
@@ -45,8 +45,9 @@ class AsyncTags:
     async def get(self) -> dict[str, str]:
         return dict((await self._connection.get("tags"))["tags"])
 
-    async def set(self, name: str, value: str) -> None:
-        await self._connection.send("PUT", f"tags/{escape(name)}", "idempotent", value.encode())
+    async def set(self, name: str, value: str | Sequence[str]) -> None:
+        """Sets a text or a list. Responses show a list as comma-separated text."""
+        await self._connection.send("PUT", f"tags/{escape(name)}", "idempotent", _tag(value).encode())
 
     async def remove(self, name: str) -> None:
         await self._connection.find(f"tags/{escape(name)}", "DELETE")
@@ -65,7 +66,7 @@ class AsyncServices:
         *,
         id: str | None = None,
         address: str | None = None,
-        tags: Mapping[str, str] | None = None,
+        tags: Mapping[str, str | Sequence[str]] | None = None,
         ttl: float | None = None,
         http: str | None = None,
         tcp: str | None = None,
@@ -101,6 +102,14 @@ class AsyncServices:
     def watch(self, name: str, most: int = 100, *, where: Where = None, healthy: bool = True) -> AsyncWatch[Nearest]:
         target = f"services/{escape(name)}/watch" + _selection(where, healthy, most)
         return AsyncWatch(self._connection, AsyncFeed(target, "service", Nearest._read))
+
+
+def _tag(value: str | Sequence[str]) -> str:
+    if isinstance(value, str):
+        return value
+    if any("," in item for item in value):
+        raise ValueError(f"an item of a list cannot contain a comma: {value!r}")
+    return ",".join(value)
 
 
 def _selection(where: Where, healthy: bool, most: int | None) -> str:

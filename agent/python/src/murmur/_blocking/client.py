@@ -12,6 +12,7 @@ from .._wire import Where, conditions, query, read_document
 from ..errors import OutcomeUnknown, Unavailable
 from ..swarm import Access, Chosen, Health, Leader, Version
 from .aggregates import Aggregates
+from .application import Application
 from .connection import Connection
 from .discovery import Members, Services, Tags
 from .entries import Entries
@@ -63,6 +64,10 @@ class Client:
 
     def close(self) -> None:
         finish(self._connection.close)
+
+    def application(self) -> Application:
+        """Returns a context manager for services, tags, reports and keys that end with it, or with the process."""
+        return Application(self._connection)
 
     def counter(self, name: str) -> Counter:
         return Counter(self._connection, name)

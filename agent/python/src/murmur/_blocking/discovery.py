@@ -1,7 +1,7 @@
 # Generated from _async/discovery.py by tools/generate.py. Do not edit.
 """Members, their tags, and their services."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Literal
 
 from .._wire import Document, Where, conditions, duration, escape, present, query, to_json
@@ -46,8 +46,9 @@ class Tags:
     def get(self) -> dict[str, str]:
         return dict((self._connection.get("tags"))["tags"])
 
-    def set(self, name: str, value: str) -> None:
-        self._connection.send("PUT", f"tags/{escape(name)}", "idempotent", value.encode())
+    def set(self, name: str, value: str | Sequence[str]) -> None:
+        """Sets a text or a list. Responses show a list as comma-separated text."""
+        self._connection.send("PUT", f"tags/{escape(name)}", "idempotent", _tag(value).encode())
 
     def remove(self, name: str) -> None:
         self._connection.find(f"tags/{escape(name)}", "DELETE")
@@ -66,7 +67,7 @@ class Services:
         *,
         id: str | None = None,
         address: str | None = None,
-        tags: Mapping[str, str] | None = None,
+        tags: Mapping[str, str | Sequence[str]] | None = None,
         ttl: float | None = None,
         http: str | None = None,
         tcp: str | None = None,
@@ -102,6 +103,14 @@ class Services:
     def watch(self, name: str, most: int = 100, *, where: Where = None, healthy: bool = True) -> Watch[Nearest]:
         target = f"services/{escape(name)}/watch" + _selection(where, healthy, most)
         return Watch(self._connection, Feed(target, "service", Nearest._read))
+
+
+def _tag(value: str | Sequence[str]) -> str:
+    if isinstance(value, str):
+        return value
+    if any("," in item for item in value):
+        raise ValueError(f"an item of a list cannot contain a comma: {value!r}")
+    return ",".join(value)
 
 
 def _selection(where: Where, healthy: bool, most: int | None) -> str:

@@ -166,6 +166,11 @@ final class AgentRequests implements Connection {
     }
 
     @Override
+    public boolean isTemporary(RuntimeException failure) {
+        return failure instanceof MurmurException known && known.isTemporary();
+    }
+
+    @Override
     public RuntimeException partial(Coverage coverage) {
         return MurmurException.partial(coverage.agents(), coverage.reason());
     }

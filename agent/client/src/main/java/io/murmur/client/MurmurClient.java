@@ -8,6 +8,7 @@ import io.murmur.client.ledger.Ledger;
 import io.murmur.client.lock.Locks;
 import io.murmur.client.merging.MergingValues;
 import io.murmur.client.service.AgentChoice;
+import io.murmur.client.service.Application;
 import io.murmur.client.service.Services;
 import io.murmur.client.service.Tags;
 import io.murmur.client.vote.Votes;
@@ -142,6 +143,11 @@ public final class MurmurClient {
     /** Returns the swarm's services. */
     public Services services() {
         return new Services(requests);
+    }
+
+    /** Starts an application, whose services, tags, reports and keys end when it is closed or the process dies. */
+    public Application application() {
+        return Application.open(requests);
     }
 
     /** Returns this agent's tags. */

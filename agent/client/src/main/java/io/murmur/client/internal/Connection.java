@@ -71,6 +71,9 @@ public interface Connection {
         return page;
     }
 
+    /** Returns whether a later attempt may succeed. */
+    boolean isTemporary(RuntimeException failure);
+
     /** Returns the exception for a partial answer. */
     RuntimeException partial(Coverage coverage);
 

@@ -3,6 +3,7 @@ package io.murmur.client.service;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.murmur.client.internal.Json;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** A service instance to register, with its optional id, address, tags and health check. Immutable. */
@@ -37,6 +38,11 @@ public final class Registration {
     /** Adds a tag. */
     public Registration withTag(String tag, String value) {
         return with(next -> next.withObjectProperty("tags").put(tag, value));
+    }
+
+    /** Adds a tag that is a list. */
+    public Registration withTag(String tag, List<String> items) {
+        return withTag(tag, Tags.list(items));
     }
 
     /** Makes the instance healthy for this long after each {@link Services#heartbeat}. */
