@@ -1820,6 +1820,12 @@ paths:
           schema:
             type: string
             default: 5s
+        - name: age
+          in: query
+          required: false
+          description: "For a retry with an `id`: the time since the first attempt. The agent refuses it if it may have lost that id."
+          schema:
+            type: string
       requestBody:
         required: true
         content:
@@ -1857,7 +1863,7 @@ paths:
           description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
-          description: "`copies`: Fewer copies than requested."
+          description: "`outcome-unknown`: The outcome is unknown. `copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
           description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."

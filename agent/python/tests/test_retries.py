@@ -19,6 +19,7 @@ def test_a_retried_addition_counts_once(relayed: Client, relay: Relay, name: str
     relay.lose_response(b"POST")
     assert relayed.counter(name).add(7) == 7
     assert relay.count(b"POST") == 2
+    assert relay.count(f"POST /v1/counters/{name}?age=".encode()) == 1
 
 
 @pytest.mark.parametrize(

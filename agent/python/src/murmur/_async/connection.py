@@ -14,17 +14,17 @@ from .._wire import Document, duration, extend, read_document, read_problem
 from ..errors import MurmurError, NotFound, OutcomeUnknown, Unavailable
 from .runtime import Loop, Semaphore, sleep
 
-Effect: TypeAlias = Literal["none", "idempotent", "once"]
+Effect: TypeAlias = Literal["none", "idempotent", "counted", "once"]
 """What a request changes, and so whether it may be repeated after a lost response.
 
 `none` also covers changes that expire unused, such as a session. A plain write is `once`: repeating it could undo
-what another client wrote in between.
+what another client wrote in between. A `counted` one has an id, and counts once if each retry states its age.
 """
 
 Headers: TypeAlias = Sequence[tuple[bytes, bytes]]
 
 _CONCURRENT_REQUESTS = 32
-_NOT_RETRIED = ("timeout", "internal", "not-saved")
+_NOT_RETRIED = ("timeout", "refused", "internal", "not-saved")
 # A waiter for a lock loses its place in the queue when its poll ends.
 _POLL_SECONDS = 600
 # An idle watch has a heartbeat at least every 30 s, unless `api.heartbeat` is raised.
@@ -104,6 +104,7 @@ class AsyncConnection:
         retries: Deadline | None = None
         pauses = backoff()
         maybe_applied = False
+        first = now()
         while True:
             started = now()
             try:
@@ -114,6 +115,8 @@ class AsyncConnection:
                 if timeout is not None:
                     return await self.attempt(method, target, body, headers, limit)
                 async with self._slots:
+                    if maybe_applied and effect == "counted":
+                        return await self._recount(method, extend(target, age=duration(now() - first)), body, limit)
                     return await self.attempt(method, target, body, headers, limit)
             except (Unavailable, OutcomeUnknown) as error:
                 maybe_applied |= isinstance(error, OutcomeUnknown) and effect != "none"
@@ -126,6 +129,15 @@ class AsyncConnection:
                         raise OutcomeUnknown(message, error.kind, error.status) from error.__cause__
                     raise Unavailable(str(error), error.kind, error.status) from error.__cause__
             await sleep(retries.left(next(pauses)))
+
+    async def _recount(self, method: str, target: str, body: bytes, timeout: float) -> bytes:
+        """A refusal, as by an agent before 0.4, says nothing about the first attempt."""
+        try:
+            return await self.attempt(method, target, body, (), timeout)
+        except (Unavailable, OutcomeUnknown):
+            raise
+        except MurmurError as error:
+            raise OutcomeUnknown(f"its retry was refused: {error}", "refused", error.status) from error
 
     async def attempt(self, method: str, target: str, body: bytes, headers: Headers, timeout: float) -> bytes:
         """Sends a request once."""

@@ -20,7 +20,7 @@ class AsyncCounter:
     async def add(self, amount: int = 1, *, id: str | None = None) -> int:
         """Returns the new value at this agent, which counts additions with the same `id` once."""
         body = to_json(amount=amount, id=secrets.token_urlsafe(12) if id is None else id)
-        return _number(await self._connection.call("POST", self._target, "idempotent", body))
+        return _number(await self._connection.call("POST", self._target, "counted", body))
 
     async def get(self) -> int:
         return _number(await self._connection.get(self._target))

@@ -15,17 +15,17 @@ from .._wire import Document, duration, extend, read_document, read_problem
 from ..errors import MurmurError, NotFound, OutcomeUnknown, Unavailable
 from .runtime import Loop, Semaphore, sleep
 
-Effect: TypeAlias = Literal["none", "idempotent", "once"]
+Effect: TypeAlias = Literal["none", "idempotent", "counted", "once"]
 """What a request changes, and so whether it may be repeated after a lost response.
 
 `none` also covers changes that expire unused, such as a session. A plain write is `once`: repeating it could undo
-what another client wrote in between.
+what another client wrote in between. A `counted` one has an id, and counts once if each retry states its age.
 """
 
 Headers: TypeAlias = Sequence[tuple[bytes, bytes]]
 
 _CONCURRENT_REQUESTS = 32
-_NOT_RETRIED = ("timeout", "internal", "not-saved")
+_NOT_RETRIED = ("timeout", "refused", "internal", "not-saved")
 # A waiter for a lock loses its place in the queue when its poll ends.
 _POLL_SECONDS = 600
 # An idle watch has a heartbeat at least every 30 s, unless `api.heartbeat` is raised.
@@ -105,6 +105,7 @@ class Connection:
         retries: Deadline | None = None
         pauses = backoff()
         maybe_applied = False
+        first = now()
         while True:
             started = now()
             try:
@@ -115,6 +116,8 @@ class Connection:
                 if timeout is not None:
                     return self.attempt(method, target, body, headers, limit)
                 with self._slots:
+                    if maybe_applied and effect == "counted":
+                        return self._recount(method, extend(target, age=duration(now() - first)), body, limit)
                     return self.attempt(method, target, body, headers, limit)
             except (Unavailable, OutcomeUnknown) as error:
                 maybe_applied |= isinstance(error, OutcomeUnknown) and effect != "none"
@@ -127,6 +130,15 @@ class Connection:
                         raise OutcomeUnknown(message, error.kind, error.status) from error.__cause__
                     raise Unavailable(str(error), error.kind, error.status) from error.__cause__
             sleep(retries.left(next(pauses)))
+
+    def _recount(self, method: str, target: str, body: bytes, timeout: float) -> bytes:
+        """A refusal, as by an agent before 0.4, says nothing about the first attempt."""
+        try:
+            return self.attempt(method, target, body, (), timeout)
+        except (Unavailable, OutcomeUnknown):
+            raise
+        except MurmurError as error:
+            raise OutcomeUnknown(f"its retry was refused: {error}", "refused", error.status) from error
 
     def attempt(self, method: str, target: str, body: bytes, headers: Headers, timeout: float) -> bytes:
         """Sends a request once."""

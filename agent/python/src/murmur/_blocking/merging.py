@@ -21,7 +21,7 @@ class Counter:
     def add(self, amount: int = 1, *, id: str | None = None) -> int:
         """Returns the new value at this agent, which counts additions with the same `id` once."""
         body = to_json(amount=amount, id=secrets.token_urlsafe(12) if id is None else id)
-        return _number(self._connection.call("POST", self._target, "idempotent", body))
+        return _number(self._connection.call("POST", self._target, "counted", body))
 
     def get(self) -> int:
         return _number(self._connection.get(self._target))

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.murmur.client.common.Coverage;
 import io.murmur.client.common.Watch;
+import io.murmur.client.internal.Background;
 import io.murmur.client.internal.Connection;
 import io.murmur.client.internal.Request;
 import io.murmur.client.internal.TraceHeaders;
@@ -25,8 +26,8 @@ import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -85,7 +86,7 @@ final class AgentRequests implements Connection {
         return HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(TIMEOUT)
-                .executor(task -> Thread.ofVirtual().name("murmur-client").start(task));
+                .executor(Background.THREADS);
     }
 
     AgentRequests with(SSLContext trust) {
@@ -119,7 +120,7 @@ final class AgentRequests implements Connection {
     /** Retries an action that has no effect if it fails. */
     <T> T retrying(Duration timeout, Supplier<T> action) {
         Duration limit = timeout.compareTo(TIMEOUT) < 0 ? timeout : TIMEOUT;
-        return retries.run(Request.Effect.NONE, limit, action);
+        return retries.run(Request.get(), limit, unused -> action.get());
     }
 
     Map<String, String> trace() {
@@ -142,7 +143,7 @@ final class AgentRequests implements Connection {
 
     @Override
     public JsonNode send(Request request) {
-        return retries.run(request.effect(), TIMEOUT.plus(request.delay()), () -> attempt(request));
+        return retries.run(request, TIMEOUT.plus(request.delay()), this::attempt);
     }
 
     private JsonNode attempt(Request request) {
@@ -198,9 +199,9 @@ final class AgentRequests implements Connection {
 
     /** Sends a request and returns the JSON response. Writes of entries report an unknown outcome by its cause. */
     JsonNode document(HttpRequest.Builder request, Duration timeout) {
-        Request.Effect effect = request.build().method().equals("GET") ? Request.Effect.NONE : Request.Effect.ONCE;
+        Request kind = request.build().method().equals("GET") ? Request.get() : Request.post();
         try {
-            return retries.run(effect, timeout, () -> document(send(request, timeout)));
+            return retries.run(kind, timeout, unused -> document(send(request, timeout)));
         } catch (OutcomeUnknownException e) {
             throw e.getCause() instanceof MurmurException cause ? cause : e;
         }
@@ -244,8 +245,9 @@ final class AgentRequests implements Connection {
 
     /** Opens a streaming response. The caller must close it. */
     InputStream stream(HttpRequest.Builder request) {
-        CompletableFuture<HttpResponse<InputStream>> pending =
-                http.sendAsync(request.build(), BodyHandlers.ofInputStream());
+        // sendAsync would complete in the common pool
+        Future<HttpResponse<InputStream>> pending =
+                Background.THREADS.submit(() -> http.send(request.build(), BodyHandlers.ofInputStream()));
         try {
             HttpResponse<InputStream> response = pending.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             if (response.statusCode() == 200) {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class EventReader implements AutoCloseable {
     private final InputStream connection;
     private final InputStream buffered;
+    private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
 
     /** An event whose data is not parsed yet. */
     record Frame(String name, String id, String data) {}
@@ -86,8 +87,15 @@ final class EventReader implements AutoCloseable {
         return null;
     }
 
+    /** Returns a future that completes when this is closed. Cancelling it closes this. */
+    CompletableFuture<?> closed() {
+        var unused = closed.whenComplete((result, cancellation) -> close());
+        return closed;
+    }
+
     @Override
     public void close() {
+        closed.complete(true);
         try {
             connection.close();
         } catch (IOException e) {

@@ -3,6 +3,7 @@ package io.murmur.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.murmur.client.internal.ServerEvent;
 import io.murmur.client.internal.WatchDecoder;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -12,37 +13,61 @@ import org.jspecify.annotations.Nullable;
  * as a loss of leadership.
  */
 final class LeaderStates<T> implements WatchDecoder<T> {
-    private final String path;
+    private final AgentRequests requests;
+    private final String query;
     private final Function<JsonNode, T> parse;
     private final UnaryOperator<T> unknown;
     private final UnaryOperator<T> withoutLease;
     private @Nullable T last;
+    private CompletableFuture<?> connection = new CompletableFuture<>();
+    private @Nullable LeaseGuard guard;
 
     private LeaderStates(
-            String path, Function<JsonNode, T> parse, UnaryOperator<T> unknown, UnaryOperator<T> withoutLease) {
-        this.path = path;
+            AgentRequests requests,
+            String query,
+            Function<JsonNode, T> parse,
+            UnaryOperator<T> unknown,
+            UnaryOperator<T> withoutLease) {
+        this.requests = requests;
+        this.query = query;
         this.parse = parse;
         this.unknown = unknown;
         this.withoutLease = withoutLease;
     }
 
-    static LeaderStates<GroupLeader> ofGroup() {
-        return new LeaderStates<>("/v1/leader/watch", GroupLeader::of, GroupLeader::unknown, GroupLeader::withoutLease);
+    static LeaderStates<GroupLeader> ofGroup(AgentRequests requests) {
+        return new LeaderStates<>(requests, "", GroupLeader::of, GroupLeader::unknown, GroupLeader::withoutLease);
     }
 
-    static LeaderStates<SwarmLeader> ofSwarm() {
+    static LeaderStates<SwarmLeader> ofSwarm(AgentRequests requests) {
         return new LeaderStates<>(
-                "/v1/leader/watch?level=top", SwarmLeader::of, SwarmLeader::unknown, SwarmLeader::withoutLease);
+                requests, "?level=top", SwarmLeader::of, SwarmLeader::unknown, SwarmLeader::withoutLease);
     }
 
     @Override
     public String path() {
-        return path;
+        return "/v1/leader/watch" + query;
+    }
+
+    @Override
+    public void attach(CompletableFuture<?> connection) {
+        this.connection = connection;
     }
 
     @Override
     public @Nullable T decode(ServerEvent event) {
-        return event.name().equals("leader") ? ifChanged(parse.apply(event.data())) : null;
+        if (!event.name().equals("leader")) {
+            return null;
+        }
+        JsonNode leader = event.data();
+        if (guard != null) {
+            guard.stop();
+        }
+        if (leader.path("acts").asBoolean()) {
+            guard = new LeaseGuard(requests, "/v1/leader" + query, connection, leader);
+            guard.start();
+        }
+        return ifChanged(parse.apply(leader));
     }
 
     @Override

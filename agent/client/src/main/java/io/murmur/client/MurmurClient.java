@@ -82,8 +82,8 @@ public final class MurmurClient {
     }
 
     /**
-     * Returns a client that retries a failed request up to this many times, 3 by default. It retries only where that is
-     * safe, and not once the request's timeout has elapsed.
+     * Returns a client that retries a failed request at most this many times. By default only the request's timeout
+     * ends the retries. A client retries only where that is safe.
      */
     public MurmurClient withRetries(int retries) {
         return new MurmurClient(requests.with(new Retries(retries)));
@@ -202,10 +202,11 @@ public final class MurmurClient {
 
     /**
      * Watches the leader. Delivers the current state, then every change of leader, term or {@link GroupLeader#acts}.
-     * While the agent is unreachable, the watch reports that no leader is known and that this agent may not act.
+     * While the agent is unreachable, the watch reports that no leader is known and that this agent may not act. If
+     * the agent hangs, it does so when the lease ends.
      */
     public SwarmWatch<GroupLeader> watchLeader() {
-        return SwarmWatch.open(requests.withIdleTimeout(Duration.ZERO), LeaderStates.ofGroup());
+        return SwarmWatch.open(requests.withIdleTimeout(Duration.ZERO), LeaderStates.ofGroup(requests));
     }
 
     /**
@@ -220,7 +221,7 @@ public final class MurmurClient {
 
     /** Watches the leader of the swarm and its lost groups, as {@link #watchLeader} does for the agent's group. */
     public SwarmWatch<SwarmLeader> watchSwarmLeader() {
-        return SwarmWatch.open(requests.withIdleTimeout(Duration.ZERO), LeaderStates.ofSwarm());
+        return SwarmWatch.open(requests.withIdleTimeout(Duration.ZERO), LeaderStates.ofSwarm(requests));
     }
 
     /**

@@ -1,12 +1,14 @@
 package io.murmur.client;
 
+import io.murmur.client.internal.Deadline;
 import io.murmur.client.internal.Request;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param max the number of attempts after the first
  */
 record Retries(int max) {
-    static final Retries DEFAULT = new Retries(3);
+    static final Retries DEFAULT = new Retries(Integer.MAX_VALUE);
 
     /** The problems that usually pass within seconds. */
     private static final Set<String> TRANSIENT = Set.of(
@@ -25,6 +27,7 @@ record Retries(int max) {
             "events",
             "contended",
             "joining",
+            "leaving",
             "no-quorum",
             "not-running",
             "outcome-unknown");
@@ -41,26 +44,38 @@ record Retries(int max) {
     }
 
     /** @throws OutcomeUnknownException if a write fails after any attempt that may have been applied */
-    <T> T run(Request.Effect effect, Duration timeout, Supplier<T> attempt) {
-        long startNanos = System.nanoTime();
+    <T> T run(Request request, Duration timeout, Function<Request, T> attempt) {
+        Request.Effect effect = request.effect();
+        Deadline deadline = Deadline.after(timeout);
         MurmurException unknown = null;
         for (int retries = 0; ; retries++) {
             try {
-                return attempt.get();
+                Duration age = Duration.ofNanos(System.nanoTime() - deadline.startNanos());
+                boolean statesAge = unknown != null && effect == Request.Effect.COUNTED;
+                return attempt.apply(statesAge ? request.with("age", age.toMillis() + "ms") : request);
             } catch (TooFewCopiesException e) {
                 throw e; // applied for certain
             } catch (MurmurException e) {
                 if (effect != Request.Effect.NONE && e.mayHaveBeenApplied()) {
                     unknown = e;
                 }
-                boolean isSafe = unknown == null || effect == Request.Effect.IDEMPOTENT;
-                boolean mayRetry = retries < max && System.nanoTime() - startNanos < timeout.toNanos();
-                if (!(isSafe && mayRetry && TRANSIENT.contains(e.kind()))) {
+                boolean isSafe = unknown == null || effect != Request.Effect.ONCE;
+                boolean mayRetry = retries < max && request.mayRetry(retries, deadline);
+                if (!(isSafe && mayRetry && isTransient(e))) {
                     throw unknown == null ? e : new OutcomeUnknownException(unknown);
                 }
                 backOff(e.isThrottled() ? BACKOFF_MILLIS_MAX : BACKOFF_MILLIS_MIN << Math.min(retries, 3), unknown);
             }
         }
+    }
+
+    private static boolean isTransient(MurmurException e) {
+        for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+            if (cause instanceof CertificateException) {
+                return false;
+            }
+        }
+        return TRANSIENT.contains(e.kind());
     }
 
     private static void backOff(long millis, @Nullable MurmurException unknown) {

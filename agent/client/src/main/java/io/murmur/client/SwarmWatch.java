@@ -179,7 +179,9 @@ public final class SwarmWatch<T> implements Watch<T> {
         if (!lastId.isEmpty()) {
             request.header("Last-Event-ID", lastId);
         }
-        events.set(new EventReader(requests.stream(request), requests.idleTimeout()));
+        EventReader open = new EventReader(requests.stream(request), requests.idleTimeout());
+        events.set(open);
+        decoder.attach(open.closed());
         decoder.onConnect();
         if (isClosed()) {
             disconnect(); // close() ran while there was no connection to close

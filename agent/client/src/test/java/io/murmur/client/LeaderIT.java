@@ -44,6 +44,25 @@ class LeaderIT {
     }
 
     @Test
+    @Tag("slow")
+    void aWatchStopsActingWhenItsAgentHangs() throws Exception {
+        try (LocalSwarm swarm = LocalSwarm.withLeader(1)) {
+            LocalSwarm.await(() -> swarm.client(0).swarmLeader().acts());
+            try (ConnectionRelay relay = new ConnectionRelay(swarm.port(0));
+                    SwarmWatch<GroupLeader> group = relay.client().watchLeader();
+                    SwarmWatch<SwarmLeader> top = relay.client().watchSwarmLeader()) {
+                assertTrue(group.iterator().next().acts());
+                assertTrue(top.iterator().next().acts());
+                relay.setSilent(true);
+                assertFalse(group.iterator().next().acts());
+                assertFalse(top.iterator().next().acts());
+                relay.setSilent(false);
+                next(group, GroupLeader::acts);
+            }
+        }
+    }
+
+    @Test
     void theLeaderOfTheOnlyGroupLeadsTheSwarm() throws Exception {
         try (LocalSwarm swarm = LocalSwarm.withLeader(AGENTS)) {
             MurmurClient client = swarm.client(acting(swarm));

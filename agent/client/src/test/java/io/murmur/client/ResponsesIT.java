@@ -201,7 +201,7 @@ class ResponsesIT {
             port = free.getLocalPort();
         }
         MurmurClient client = MurmurClient.at("127.0.0.1:" + port);
-        AgentUnreachableException error = assertThrows(AgentUnreachableException.class, client::members);
+        AgentUnreachableException error = assertThrows(AgentUnreachableException.class, client.withRetries(1)::members);
         assertTrue(String.valueOf(error.getMessage()).contains("nothing was sent"), error.getMessage());
         assertThrows(AgentUnreachableException.class, client::watchMembers);
         assertThrows(AgentUnreachableException.class, () -> client.awaitReady(Duration.ofMillis(300)));

@@ -11,6 +11,7 @@ import io.murmur.client.common.Change;
 import io.murmur.client.common.Value;
 import io.murmur.client.common.Watch;
 import io.murmur.client.ledger.LedgerKey;
+import io.murmur.client.lock.HeldLock;
 import io.murmur.client.service.Instance;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -21,6 +22,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -47,7 +49,10 @@ class RetriesIT {
 
     private void respond(HttpExchange exchange) throws IOException {
         requests.add(exchange.getRequestURI().toString());
-        String response = responses.removeFirst();
+        send(exchange, responses.removeFirst());
+    }
+
+    private static void send(HttpExchange exchange, String response) throws IOException {
         byte[] body = response.substring(4).getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(Integer.parseInt(response.substring(0, 3)), body.length);
         exchange.getResponseBody().write(body);
@@ -95,11 +100,70 @@ class RetriesIT {
 
     @Test
     void aRefusedRetryDoesNotHideThatTheFirstAttemptMayHaveCounted() {
-        script(problem(503, "not-running"), problem(503, "leaving"));
+        script(problem(503, "not-running"), problem(400, "bad-request"));
         assertThrows(
                 OutcomeUnknownException.class,
                 () -> client.values().counter("c").add(1));
         assertEquals(2, requests.size());
+    }
+
+    @Test
+    void onlyTheRetryOfAnAdditionThatMayHaveCountedStatesItsAge() {
+        script(problem(503, "joining"), problem(503, "not-running"), "200 {\"value\":1}");
+        assertEquals(1, client.values().counter("c").add(1));
+        assertEquals("/v1/counters/c", requests.get(1));
+        assertTrue(requests.get(2).matches("/v1/counters/c\\?age=\\d+ms"), requests.get(2));
+    }
+
+    @Test
+    void anAdditionToASetIsNotRepeatedBecauseItCouldUndoARemoval() {
+        script(problem(503, "not-running"), VERSION);
+        assertThrows(
+                OutcomeUnknownException.class, () -> client.values().set("s").add("a"));
+    }
+
+    @Test
+    @Tag("slow")
+    void aWaiterOpensAnotherSessionAfterItsAgentHasRestarted() {
+        String leaving = problem(503, "leaving");
+        String ended = problem(404, "no-session");
+        // Sessions are renewed in the background, at any point of the script.
+        server.createContext("/v1/sessions/", exchange -> {
+            boolean isOld = exchange.getRequestURI().getPath().endsWith("old");
+            send(exchange, isOld && exchange.getRequestMethod().equals("PUT") ? ended : "200 {}");
+        });
+        script(
+                "200 {\"session\":\"old\"}",
+                leaving,
+                leaving,
+                leaving,
+                leaving,
+                ended,
+                "200 {\"session\":\"new\"}",
+                "200 {\"token\":9}");
+        try (HeldLock lock = client.locks().acquire("primary")) {
+            assertEquals("new", lock.session());
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aLeaderWatchActsForAsLongAsTheLeaseIsRenewed() {
+        String acts = "{\"acts\":true,\"term\":1,\"leaseLeftMillis\":800}";
+        server.createContext("/v1/leader/watch", exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody()
+                    .write(("event: leader\ndata: " + acts + "\n\n").getBytes(StandardCharsets.UTF_8));
+            exchange.getResponseBody().flush();
+        });
+        server.createContext(
+                "/v1/leader", exchange -> send(exchange, responses.isEmpty() ? "200 {}" : responses.removeFirst()));
+        script("200 " + acts.replace("800", "1600"), "200 " + acts);
+        try (SwarmWatch<GroupLeader> watch = client.watchLeader()) {
+            assertTrue(watch.iterator().next().acts());
+            assertFalse(watch.iterator().next().acts());
+            assertEquals(List.of(), responses);
+        }
     }
 
     @Test

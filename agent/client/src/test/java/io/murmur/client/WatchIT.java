@@ -23,6 +23,23 @@ class WatchIT {
 
     @Test
     @Tag("slow")
+    void anAgentServes256WatchesByDefault() throws Exception {
+        List<SwarmWatch<MemberChange>> watches = new ArrayList<>();
+        try (LocalSwarm alone = LocalSwarm.flat(1)) {
+            MurmurClient watcher = alone.client(0);
+            for (int i = 0; i < 256; i++) {
+                watches.add(watcher.watchMembers());
+            }
+            assertEquals(
+                    "watchers",
+                    assertThrows(MurmurException.class, watcher::watchMembers).kind());
+        } finally {
+            watches.forEach(SwarmWatch::close);
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void aWatchDeliversEachChangeOnceAcrossReconnects() throws Exception {
         try (LocalSwarm swarm = LocalSwarm.flat(1);
                 ConnectionRelay relay = new ConnectionRelay(swarm.port(0));

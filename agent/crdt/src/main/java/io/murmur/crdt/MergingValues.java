@@ -56,11 +56,17 @@ public final class MergingValues {
 
     /** Adds to a counter, as {@link CounterWriter#add} describes. */
     public AddOutcome add(Agent agent, long nowNanos, String counter, long amount, @Nullable String id) {
+        return add(agent, nowNanos, counter, amount, id, Long.MAX_VALUE);
+    }
+
+    /** Adds to a counter, unless an attempt since {@code firstNanos} may have counted. */
+    public AddOutcome add(
+            Agent agent, long nowNanos, String counter, long amount, @Nullable String id, long firstNanos) {
         local.now(nowNanos);
         if (counters == null) {
             counters = new CounterWriter(local, parts());
         }
-        return counters.add(agent, parts(), counter, amount, id);
+        return counters.add(agent, parts(), counter, amount, id, firstNanos);
     }
 
     /**

@@ -51,7 +51,7 @@ public final class Queries {
 
     /**
      * Answers the queries with a name in the background, until the responder is closed. The handler runs on up to 64
-     * virtual threads at once. If it throws, the failure is logged and the query gets no response from this agent.
+     * threads at once. If it throws, the failure is logged and the query gets no response from this agent.
      */
     public Responder serve(String name, Function<Query, String> handler) {
         return Responder.start(agent, listen(name), query -> respond(query, handler.apply(query)));

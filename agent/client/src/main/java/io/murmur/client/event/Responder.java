@@ -1,6 +1,7 @@
 package io.murmur.client.event;
 
 import io.murmur.client.common.Watch;
+import io.murmur.client.internal.Background;
 import io.murmur.client.internal.Connection;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.CountDownLatch;
@@ -26,7 +27,7 @@ public final class Responder implements AutoCloseable {
 
     static Responder start(Connection agent, Watch<Query> queries, Consumer<Query> answer) {
         Responder responder = new Responder(agent, queries);
-        Thread.ofVirtual().name("murmur-responder").start(() -> responder.run(answer));
+        Background.THREADS.execute(() -> responder.run(answer));
         return responder;
     }
 
@@ -34,7 +35,7 @@ public final class Responder implements AutoCloseable {
         try (queries) {
             for (Query query : queries) {
                 handlers.acquireUninterruptibly();
-                Thread.ofVirtual().name("murmur-query").start(() -> handle(query, answer));
+                Background.THREADS.execute(() -> handle(query, answer));
             }
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, "stopped answering queries", e);

@@ -22,6 +22,8 @@ public final class Request {
         NONE,
         /** Applying it twice is like applying it once. */
         IDEMPOTENT,
+        /** It has an id, and the agent counts it once if each retry states its {@code age}. */
+        COUNTED,
         /** It must be applied at most once. */
         ONCE
     }
@@ -34,6 +36,8 @@ public final class Request {
     private List<String> tolerated = List.of();
     private Duration within = Duration.ZERO;
     private @Nullable Deadline wait;
+    private @Nullable Deadline outage;
+    private int retriesMax = Integer.MAX_VALUE;
 
     private Request(String method, String target) {
         this.method = method;
@@ -88,6 +92,8 @@ public final class Request {
         copy.tolerated = tolerated;
         copy.within = within;
         copy.wait = wait;
+        copy.outage = outage;
+        copy.retriesMax = retriesMax;
         change.accept(copy);
         return copy;
     }
@@ -117,7 +123,22 @@ public final class Request {
 
     /** Adds the parameter {@code wait}. Each attempt waits for the time that is left, up to an hour. */
     public Request waitingUntil(Deadline deadline) {
-        return copy(next -> next.wait = deadline);
+        return retryingUntil(deadline).copy(next -> next.wait = deadline);
+    }
+
+    /** Extends the retries beyond the request's timeout, until a deadline. */
+    public Request retryingUntil(Deadline deadline) {
+        return copy(next -> next.outage = deadline);
+    }
+
+    /** Limits the retries to about a second, for a request that is sent again anyway or that a TTL replaces. */
+    public Request retryingBriefly() {
+        return copy(next -> next.retriesMax = 3);
+    }
+
+    /** Returns whether another attempt may follow this number of retries. */
+    public boolean mayRetry(int retries, Deadline timeout) {
+        return retries < retriesMax && !(timeout.hasPassed() && (outage == null || outage.hasPassed()));
     }
 
     /** Sets the request's one header. */

@@ -1,5 +1,6 @@
 package io.murmur.client.internal;
 
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,9 @@ public interface WatchDecoder<T> {
     default boolean awaitsReady() {
         return false;
     }
+
+    /** Is called with a future that completes when the new connection is closed. Cancelling it closes the connection. */
+    default void attach(CompletableFuture<?> connection) {}
 
     /** Is called before the first event of each connection. */
     default void onConnect() {}

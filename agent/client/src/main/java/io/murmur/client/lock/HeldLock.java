@@ -1,5 +1,6 @@
 package io.murmur.client.lock;
 
+import io.murmur.client.internal.Background;
 import io.murmur.client.internal.Connection;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -57,9 +58,9 @@ public final class HeldLock implements AutoCloseable {
         }
     }
 
-    /** Runs an action with the reason, on a new virtual thread, once the lock is lost. Closing it is not a loss. */
+    /** Runs an action with the reason, on a thread of its own, once the lock is lost. Closing it is not a loss. */
     public void onLoss(Consumer<String> action) {
-        var unused = session.lost().thenAccept(reason -> Thread.startVirtualThread(() -> action.accept(reason)));
+        var unused = session.lost().thenAccept(reason -> Background.THREADS.execute(() -> action.accept(reason)));
     }
 
     /**

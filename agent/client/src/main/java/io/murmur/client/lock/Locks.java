@@ -48,7 +48,7 @@ public final class Locks {
         return new Locks(agent, ttl, permits, value);
     }
 
-    /** Acquires a lock, and waits as long as others hold it. */
+    /** Acquires a lock, and waits as long as others hold it, also while the agent restarts. */
     public HeldLock acquire(String name) {
         return tryAcquire(name, ChronoUnit.FOREVER.getDuration()).orElseThrow();
     }
@@ -64,19 +64,26 @@ public final class Locks {
                 .waitingUntil(deadline)
                 .withBody(value)
                 .withEffect(Request.Effect.NONE) // a session that asks again gets the same permit
-                .tolerating("held");
-        Session session = Session.open(agent, ttl);
+                .tolerating("held", "no-session");
+        // An agent that has never responded may have a wrong address, so the first request does not wait for it.
+        Session session = Session.open(agent, ttl, Deadline.after(Duration.ZERO));
         HeldLock lock = null;
         try {
-            JsonNode permit;
-            do {
-                permit = agent.send(request.with("session", session.id()));
-            } while (permit.isMissingNode() && !deadline.hasPassed());
-            if (!permit.isMissingNode()) {
-                session.startLease();
-                lock = new HeldLock(agent, session, name, permit.path("token").asLong());
+            while (true) {
+                JsonNode permit = agent.send(request.with("session", session.id()));
+                if (!permit.isMissingNode() && session.startLease(deadline)) {
+                    lock = new HeldLock(
+                            agent, session, name, permit.path("token").asLong());
+                    return Optional.of(lock);
+                }
+                if (deadline.hasPassed()) {
+                    return Optional.empty();
+                }
+                if (!session.confirm(deadline)) { // a waiter has done no work under its session, so another will do
+                    session.close();
+                    session = Session.open(agent, ttl, deadline);
+                }
             }
-            return Optional.ofNullable(lock);
         } finally {
             if (lock == null) {
                 session.close();

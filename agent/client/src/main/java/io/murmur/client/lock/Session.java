@@ -1,14 +1,15 @@
 package io.murmur.client.lock;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.murmur.client.internal.Background;
 import io.murmur.client.internal.Connection;
+import io.murmur.client.internal.Deadline;
 import io.murmur.client.internal.Json;
 import io.murmur.client.internal.Request;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** A ledger session that is renewed in the background until it is lost or closed. */
@@ -21,8 +22,8 @@ final class Session {
     private final Connection agent;
     private final String id;
     private final Lease lease;
-    private final CountDownLatch closed = new CountDownLatch(1);
     private final CompletableFuture<String> lost = new CompletableFuture<>();
+    private volatile boolean isClosed;
 
     private Session(Connection agent, String id, Lease lease) {
         this.agent = agent;
@@ -30,16 +31,17 @@ final class Session {
         this.lease = lease;
     }
 
-    static Session open(Connection agent, Duration ttl) {
+    /** @param outage until when to wait for an unavailable agent */
+    static Session open(Connection agent, Duration ttl, Deadline outage) {
         long sentNanos = System.nanoTime();
         // With the lock delay, a revoked holder has the rest of its TTL to stop.
         JsonNode opened = agent.send(Request.post("sessions")
                 .with("ttl", Json.text(ttl))
                 .with("lockDelay", "true")
+                .retryingUntil(outage)
                 .withEffect(Request.Effect.NONE)); // a session whose id is lost holds nothing, and expires
         Session session = new Session(agent, opened.path("session").asText(), new Lease(ttl, sentNanos));
-        long intervalNanos = Math.min(ttl.toNanos() / 6, INTERVAL_NANOS_MAX);
-        Thread.ofVirtual().name("murmur-session").start(() -> session.heartbeat(intervalNanos));
+        session.scheduleHeartbeat(Math.min(ttl.toNanos() / 6, INTERVAL_NANOS_MAX));
         return session;
     }
 
@@ -47,25 +49,44 @@ final class Session {
         return id;
     }
 
-    /** Starts the lease. Waiting for the lock may have outlasted an election, and with it the last renewal. */
-    void startLease() {
-        if (lease.leftNanos(System.nanoTime()) < INTERVAL_NANOS_MAX) {
-            long sentNanos = System.nanoTime();
-            agent.send(renewal());
-            lease.renewed(sentNanos, System.nanoTime());
+    /**
+     * Starts the lease, or returns false if the session has ended. Waiting for the lock may have outlasted an election,
+     * and with it the last renewal.
+     */
+    boolean startLease(Deadline outage) {
+        // A renewal counts from its first attempt, so one that waited through an outage is not enough.
+        for (int i = 0; i < 2 && lease.leftNanos(System.nanoTime()) < INTERVAL_NANOS_MAX; i++) {
+            if (!confirm(outage)) {
+                return false;
+            }
         }
         lease.start();
+        return true;
     }
 
-    private void heartbeat(long intervalNanos) {
-        try {
-            while (!closed.await(pauseNanos(intervalNanos), TimeUnit.NANOSECONDS) && loss().isEmpty()) {
-                // A hanging renewal must delay neither the next one nor the loss. Their timeout bounds their number.
-                Thread.startVirtualThread(this::renew);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    /** Renews the session, or returns false if it has ended. */
+    boolean confirm(Deadline outage) {
+        return renew(agent, renewal().retryingUntil(outage));
+    }
+
+    private boolean renew(Connection connection, Request renewal) {
+        long sentNanos = System.nanoTime();
+        if (connection.send(renewal).isMissingNode()) {
+            lease.revoked();
+            return false;
         }
+        lease.renewed(sentNanos, System.nanoTime());
+        return true;
+    }
+
+    private void scheduleHeartbeat(long intervalNanos) {
+        Background.after(pauseNanos(intervalNanos), () -> {
+            if (!isClosed && loss().isEmpty()) {
+                // A hanging renewal must delay neither the next one nor the loss. Their timeout bounds their number.
+                scheduleHeartbeat(intervalNanos);
+                heartbeat();
+            }
+        });
     }
 
     private long pauseNanos(long intervalNanos) {
@@ -73,14 +94,9 @@ final class Session {
         return leftNanos > 0 ? Math.min(leftNanos, intervalNanos) : intervalNanos;
     }
 
-    private void renew() {
-        long sentNanos = System.nanoTime();
+    private void heartbeat() {
         try {
-            if (agent.untraced().send(renewal().tolerating("no-session")).isMissingNode()) {
-                lease.revoked();
-            } else {
-                lease.renewed(sentNanos, System.nanoTime());
-            }
+            renew(agent.untraced(), renewal().retryingBriefly());
         } catch (RuntimeException e) {
             lease.failed(String.valueOf(e.getMessage()));
         }
@@ -88,7 +104,7 @@ final class Session {
     }
 
     private Request renewal() {
-        return Request.put("sessions", id).withEffect(Request.Effect.NONE);
+        return Request.put("sessions", id).tolerating("no-session").withEffect(Request.Effect.NONE);
     }
 
     /** Returns why the lock is lost, or empty. The first caller that sees a loss completes {@link #lost}. */
@@ -105,10 +121,13 @@ final class Session {
     /** Releases the session's lock immediately, even on an interrupted thread. */
     void close() {
         lease.stop(System.nanoTime());
-        closed.countDown();
+        isClosed = true;
         boolean interrupted = Thread.interrupted();
         try {
-            agent.send(Request.delete("sessions", id).with("force", "true").withEffect(Request.Effect.NONE));
+            agent.send(Request.delete("sessions", id)
+                    .with("force", "true")
+                    .retryingBriefly()
+                    .withEffect(Request.Effect.NONE));
         } catch (RuntimeException e) {
             LOG.log(Level.WARNING, "session " + id + " may stay open until its TTL expires: " + e.getMessage());
         } finally {

@@ -20,7 +20,11 @@ public final class SwarmCounter {
         this.name = name;
     }
 
-    /** Adds an amount, and returns the value at this agent. The addition has a random id, so retries count once. */
+    /**
+     * Adds an amount, and returns the value at this agent. The addition has a random id, so retries count once.
+     *
+     * @throws io.murmur.client.OutcomeUnknownException if a response was lost, and the agent cannot tell whether it counted
+     */
     public long add(long amount) {
         return add(amount, UUID.randomUUID().toString());
     }
@@ -33,7 +37,7 @@ public final class SwarmCounter {
     public long add(long amount, String id) {
         String body = Json.object().put("amount", amount).put("id", id).toString();
         return nearest(
-                values.write(Request.post("counters", name).withBody(body).idempotent()));
+                values.write(Request.post("counters", name).withBody(body).withEffect(Request.Effect.COUNTED)));
     }
 
     /** Returns the value at this agent. */

@@ -18,7 +18,7 @@ public final class SwarmSet {
 
     /** Adds an element. */
     public void add(String element) {
-        values.write(Request.put("sets", name, "elements", element).idempotent());
+        values.write(Request.put("sets", name, "elements", element));
     }
 
     /** Removes an element, if this agent has it. A retry could remove a later addition, so it is applied at most once. */

@@ -14,6 +14,9 @@ public sealed interface AddOutcome {
     /** The agent has counted an addition with this id, but with another amount. */
     record IdReused(long amount) implements AddOutcome {}
 
+    /** The first attempt of this retry may have counted, under an id that the agent has lost since. */
+    record Unknown() implements AddOutcome {}
+
     /** The name belongs to a value of another kind. */
     record WrongKind(ValueKind kind) implements AddOutcome {}
 

@@ -41,12 +41,13 @@ public final class CounterWriter {
     private final AgentContext local;
     private final Map<String, OwnShare> shares = new HashMap<>();
     private final Map<String, OwnShare> unwritten = new LinkedHashMap<>();
-    private final Receipts receipts = new Receipts();
+    private final Receipts receipts;
     private boolean timerSet;
 
     /** Creates the writer, which recovers the receipts of earlier runs from their shares. */
     public CounterWriter(AgentContext local, Parts parts) {
         this.local = local;
+        this.receipts = new Receipts(local::nowNanos);
         for (String name : parts.names(ValueKind.COUNTER, null, Integer.MAX_VALUE)) {
             parts.all(ValueKind.COUNTER, name).forEach(part -> receipts.recover(part, local.id()));
         }
@@ -65,8 +66,9 @@ public final class CounterWriter {
      *
      * @param parts the index of the agent's state
      * @param id null, or a text under which this addition counts only once at this agent
+     * @param firstNanos for a retry, a time before its first attempt; otherwise {@link Long#MAX_VALUE}
      */
-    public AddOutcome add(Agent agent, Parts parts, String name, long amount, @Nullable String id) {
+    public AddOutcome add(Agent agent, Parts parts, String name, long amount, @Nullable String id, long firstNanos) {
         ValueKind other = parts.otherKind(ValueKind.COUNTER, name);
         if (other != null) {
             return new AddOutcome.WrongKind(other);
@@ -81,6 +83,9 @@ public final class CounterWriter {
         Long counted = receipt == null ? null : receipts.amountOf(receipt);
         if (counted != null) {
             return counted == amount ? new AddOutcome.Repeated(own.total()) : new AddOutcome.IdReused(counted);
+        }
+        if (!receipts.isCompleteSince(firstNanos)) {
+            return new AddOutcome.Unknown();
         }
         if (overflows(own.total().sum(), amount)) {
             return new AddOutcome.Exceeded(AddOutcome.Limit.RANGE);

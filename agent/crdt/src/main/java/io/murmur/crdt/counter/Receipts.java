@@ -2,25 +2,44 @@ package io.murmur.crdt.counter;
 
 import io.murmur.crdt.part.Part;
 import java.util.LinkedHashMap;
+import java.util.Objects;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The receipts of an agent's latest additions with an id. */
 final class Receipts {
     static final int CAPACITY = 10_000;
 
-    /** Amounts by fingerprint, oldest first. */
-    private final LinkedHashMap<Long, Long> amounts = new LinkedHashMap<>();
+    private record Kept(long amount, long sinceNanos) {}
+
+    /** By fingerprint, oldest first. */
+    private final LinkedHashMap<Long, Kept> kept = new LinkedHashMap<>();
+
+    private final LongSupplier nowNanos;
+    private long completeAfterNanos;
+
+    Receipts(LongSupplier nowNanos) {
+        this.nowNanos = nowNanos;
+        this.completeAfterNanos = nowNanos.getAsLong();
+    }
+
+    /** Returns whether every addition since this time has its receipt here. */
+    boolean isCompleteSince(long nanos) {
+        return nanos > completeAfterNanos;
+    }
 
     /** Returns the amount that was added under a receipt's id, or null if the id is unknown. */
     @Nullable
     Long amountOf(Receipt receipt) {
-        return amounts.get(receipt.fingerprint());
+        Kept known = kept.get(receipt.fingerprint());
+        return known == null ? null : known.amount();
     }
 
     void add(Receipt receipt) {
-        amounts.putIfAbsent(receipt.fingerprint(), receipt.amount());
-        if (amounts.size() > CAPACITY) {
-            amounts.pollFirstEntry();
+        kept.putIfAbsent(receipt.fingerprint(), new Kept(receipt.amount(), nowNanos.getAsLong()));
+        if (kept.size() > CAPACITY) {
+            completeAfterNanos =
+                    Objects.requireNonNull(kept.pollFirstEntry()).getValue().sinceNanos();
         }
     }
 

@@ -163,6 +163,30 @@ class CounterWriterTest {
     }
 
     @Test
+    void aRetryNeverCountsIfItsFirstAttemptMayHaveCountedBeforeARestart() {
+        long firstNanos = swarm.nowNanos();
+        counting.add(0, "jobs", 1, "j1");
+        swarm.run(2 * SECOND);
+        counting.restart(0, 1, swarm.emptyState(), 1);
+        assertEquals(new AddOutcome.Unknown(), counting.retry(0, "j1", firstNanos));
+        swarm.run(10 * SECOND);
+        assertInstanceOf(AddOutcome.Repeated.class, counting.retry(0, "j1", firstNanos));
+        counting.assertValue(1);
+    }
+
+    @Test
+    void aRetryCountsOnlyIfNoIdSinceItsFirstAttemptIsForgotten() {
+        counting.add(0, 1);
+        swarm.run(SECOND);
+        long firstNanos = swarm.nowNanos();
+        assertInstanceOf(AddOutcome.Added.class, counting.retry(0, "never arrived", firstNanos));
+        for (int i = 0; i <= Receipts.CAPACITY; i++) {
+            counting.add(0, "jobs", 1, "j" + i);
+        }
+        assertEquals(new AddOutcome.Unknown(), counting.retry(0, "j0", firstNanos));
+    }
+
+    @Test
     void onlyTheLatestIdsAreRemembered() {
         for (int i = 0; i <= Receipts.CAPACITY; i++) {
             counting.add(0, "jobs", 1, "j" + i);

@@ -47,6 +47,14 @@ final class CountingSwarm {
         return outcome[0];
     }
 
+    AddOutcome retry(int index, String id, long firstNanos) {
+        AddOutcome[] outcome = new AddOutcome[1];
+        swarm.act(
+                index,
+                agent -> outcome[0] = MergingValues.of(agent).add(agent, swarm.nowNanos(), "jobs", 1, id, firstNanos));
+        return outcome[0];
+    }
+
     /** Returns the state that a host saves. */
     State save(int index) {
         swarm.act(index, agent -> MergingValues.of(agent).flush(agent, swarm.nowNanos()));

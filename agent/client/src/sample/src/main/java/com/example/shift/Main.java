@@ -27,7 +27,7 @@ public final class Main {
         Main main = new Main();
         main.murmur.awaitReady(Duration.ofMinutes(1));
         main.initialise();
-        Thread.startVirtualThread(main::watchLeader);
+        Thread.ofPlatform().daemon().start(main::watchLeader);
         main.watchShift();
     }
 

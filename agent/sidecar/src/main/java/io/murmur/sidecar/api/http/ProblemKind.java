@@ -163,7 +163,7 @@ public enum ProblemKind {
     OUTCOME_UNKNOWN(
             504,
             "The outcome is unknown",
-            "The ledger may have applied the write, or may still apply it. Or a call's callee is gone, and it may have run."),
+            "The ledger may have applied the write, or may still apply it. Or a call's callee is gone, and it may have run. Or an addition's first attempt may have counted."),
     COPIES(504, "Fewer copies than requested", "The write stays in effect and keeps spreading."),
     VERSION(505, "HTTP version not supported", "The request is not HTTP/1.0 or HTTP/1.1."),
     FULL(507, "Out of capacity", "The agent has reached its configured limits or its memory limit."),

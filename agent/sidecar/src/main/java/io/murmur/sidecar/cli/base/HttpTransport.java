@@ -61,8 +61,8 @@ final class HttpTransport implements ApiTransport {
         connection.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
         connection.setReadTimeout((int) request.timeout().toMillis());
         request.headers().forEach(connection::setRequestProperty);
-        if (request.body() != null) {
-            byte[] body = request.body().toArray();
+        if (!request.method().equals("GET")) {
+            byte[] body = request.body() == null ? new byte[0] : request.body().toArray();
             connection.setDoOutput(true);
             connection.setFixedLengthStreamingMode(body.length); // streaming mode prevents automatic retries
             try (OutputStream out = connection.getOutputStream()) {

@@ -3,6 +3,7 @@ package io.murmur.sidecar.cli.merging;
 import io.murmur.crdt.counter.Counter;
 import io.murmur.crdt.part.ValueKind;
 import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.kv.CopiesOptions;
 import io.murmur.sidecar.feature.merging.CounterDocuments.AddedDocument;
@@ -50,13 +51,21 @@ public final class CounterCommand extends ValueCommand {
                 description = "Identifies the addition, so that a retry at the same agent counts once.")
         private @Nullable String id;
 
+        @Option(
+                names = "--age",
+                paramLabel = "TIME",
+                description =
+                        "For a retry: the time since the first attempt. Exits with 3 if the agent may have lost its id.")
+        private @Nullable String age;
+
         @Mixin
         private CopiesOptions copies = new CopiesOptions();
 
         @Override
         public Integer call() {
-            String response =
-                    client().post(path() + "?" + copies.parameter(), Json.bytes(new AdditionDocument(amount, id)));
+            String retry = age == null ? "" : "&age=" + Client.escaped(age);
+            String response = client().post(
+                            path() + "?" + copies.parameter() + retry, Json.bytes(new AdditionDocument(amount, id)));
             show(response, AddedDocument.class, (added, out) -> out.println(added.value()));
             return 0;
         }

@@ -46,6 +46,16 @@ public final class CounterRoutes implements Feature {
     private static final int PROOFS_MAX = 1_000;
     private static final long CLOSE_SECONDS = 5;
 
+    /** How long a retry may have been under way, which its age omits. Clients give up after this time. */
+    private static final Duration TRANSIT_MAX = Duration.ofSeconds(10);
+
+    private static final Parameter AGE = Parameter.duration(
+            "age",
+            "For a retry with an `id`: the time since the first attempt. The agent refuses it if it may have lost that id.",
+            Duration.ZERO,
+            Duration.ofDays(365),
+            null);
+
     private final MergingRequests requests;
     private final Watches watches;
     private final Node node;
@@ -72,7 +82,7 @@ public final class CounterRoutes implements Feature {
                         .problems(ProblemKind.WRONG_KIND, ProblemKind.NOT_RUNNING),
                 Route.post(PATH, this::add)
                         .summary("Adds a positive or negative amount to a counter.")
-                        .parameters(Parameter.COPIES, Parameter.WITHIN)
+                        .parameters(Parameter.COPIES, Parameter.WITHIN, AGE)
                         .requestBody(AdditionDocument.class)
                         .responds(AddedDocument.class)
                         .writesEntries()
@@ -80,6 +90,7 @@ public final class CounterRoutes implements Feature {
                                 ProblemKind.WRONG_KIND,
                                 ProblemKind.OVERFLOW,
                                 ProblemKind.ID_REUSED,
+                                ProblemKind.OUTCOME_UNKNOWN,
                                 ProblemKind.COUNTERS),
                 Route.delete(PATH, this::delete)
                         .summary("Deletes the additions to a counter that this agent has, and frees its name.")
@@ -152,7 +163,7 @@ public final class CounterRoutes implements Feature {
         AdditionDocument addition = addition(request.body());
         int copies = request.number(Parameter.COPIES);
         Duration within = request.duration(Parameter.WITHIN);
-        AddedDocument added = add(name, addition.amount(), addition.id());
+        AddedDocument added = add(name, addition.amount(), addition.id(), firstNanos(request, addition));
         try {
             if (node.config().store().sync() == Config.Sync.ALWAYS) {
                 AgentCalls.await(node.flush());
@@ -166,6 +177,17 @@ public final class CounterRoutes implements Feature {
         } catch (ApiException e) {
             return ApiResponse.problem(e.problem()).wrote(List.of(name));
         }
+    }
+
+    /** Returns a time before the first attempt of a retry, or the end of time for a first attempt. */
+    private long firstNanos(ApiRequest request, AdditionDocument addition) throws ApiException {
+        if (request.text(AGE) == null) {
+            return Long.MAX_VALUE;
+        }
+        if (addition.id() == null) {
+            throw new ApiException(Problem.badRequest("a retry with an age needs the id of its first attempt"));
+        }
+        return node.nowNanos() - request.duration(AGE).plus(TRANSIT_MAX).toNanos();
     }
 
     private static AdditionDocument addition(byte[] body) throws ApiException {
@@ -184,14 +206,14 @@ public final class CounterRoutes implements Feature {
         }
     }
 
-    private AddedDocument add(String name, long amount, @Nullable String id) throws ApiException {
+    private AddedDocument add(String name, long amount, @Nullable String id, long firstNanos) throws ApiException {
         MergingOutcome result = MergingOutcome.REFUSED;
         try {
             AgentCalls.requireAdmitted(node);
             AddedDocument added = document(
                     name,
-                    AgentCalls.await(
-                            node.write((agent, now) -> MergingValues.of(agent).add(agent, now, name, amount, id))));
+                    AgentCalls.await(node.write(
+                            (agent, now) -> MergingValues.of(agent).add(agent, now, name, amount, id, firstNanos))));
             result = MergingOutcome.APPLIED;
             return added;
         } finally {
@@ -207,6 +229,11 @@ public final class CounterRoutes implements Feature {
             case AddOutcome.IdReused(long amount) ->
                 throw new ApiException(
                         Problem.of(ProblemKind.ID_REUSED, "this id has already added " + amount + " to " + name));
+            case AddOutcome.Unknown _ ->
+                throw new ApiException(Problem.of(
+                        ProblemKind.OUTCOME_UNKNOWN,
+                        "this retry added nothing to " + name
+                                + ", because the agent no longer knows whether the first attempt counted"));
             case AddOutcome.WrongKind(ValueKind actual) ->
                 throw MergingRequests.wrongKind(ValueKind.COUNTER, name, actual);
             case AddOutcome.Exceeded(AddOutcome.Limit limit) -> throw new ApiException(exceeded(name, limit));

@@ -63,6 +63,18 @@ class CounterRoutesIT {
     }
 
     @Test
+    void aRetryFromBeforeTheAgentStartedAddsNothing() throws Exception {
+        Sidecar agent = swarm.start();
+        String body = "{\"amount\": 1, \"id\": \"a\"}";
+        assertTrue(add(agent, "jobs?age=1s", body).body().contains("outcome-unknown"));
+        assertEquals(400, add(agent, "jobs?age=1s", ONE).statusCode());
+        assertEquals(0, value(agent));
+
+        add(agent, "jobs", body);
+        assertTrue(add(agent, "jobs?age=1h", body).body().contains("\"repeated\":true"));
+    }
+
+    @Test
     void aDeletionReturnsTheLastValueAndFreesTheName() throws Exception {
         Sidecar agent = swarm.start();
         Requests api = Requests.to(agent);
