@@ -78,7 +78,7 @@ public record Config(
                     Size.parse("1MiB"),
                     ConfigDuration.parse("1s"),
                     4_096,
-                    64,
+                    256,
                     ConfigDuration.parse("15s"),
                     List.of(),
                     "",
