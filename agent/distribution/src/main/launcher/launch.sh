@@ -15,14 +15,20 @@ die() {
     exit 1
 }
 
+# Exits as every command does for invalid arguments.
+misused() {
+    echo "murmur: $*" >&2
+    exit 2
+}
+
 # Exits unless $1 is a command. This runs on every start, so it uses no other process for one that is.
 require_command() {
     for name in $commands --version -V; do
         [ "$name" != "$1" ] || return 0
     done
     similar=$(typed=$1 awk -v commands="$commands" -f "$launcher/similar.awk" 2>/dev/null || true)
-    [ -z "$similar" ] || die "there is no command '$1'; did you mean '$similar'?"
-    die "there is no command '$1'; 'murmur --help' lists them"
+    [ -z "$similar" ] || misused "there is no command '$1'; did you mean '$similar'?"
+    misused "there is no command '$1'; 'murmur --help' lists them"
 }
 
 # Lowers $megabytes to the limit in file $3 of cgroup $2 and of its ancestors. $1 is the cgroup mount point.

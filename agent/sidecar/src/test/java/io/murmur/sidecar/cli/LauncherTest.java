@@ -59,7 +59,7 @@ class LauncherTest {
         for (String unknown : List.of("nonsense", "run", "'*'", "'put get'", "Voting")) {
             String printed = output(root, "murmur", unknown + " 2>&1; echo status=$?", Map.of());
 
-            assertTrue(printed.matches("murmur: there is no command .*\nstatus=1\n"), printed);
+            assertTrue(printed.matches("murmur: there is no command .*\nstatus=2\n"), printed);
         }
     }
 
