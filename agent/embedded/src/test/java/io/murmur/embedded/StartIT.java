@@ -10,7 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +66,27 @@ class StartIT {
         String loaded = Files.readString(classes).replaceAll("source: .*", "");
         assertTrue(loaded.contains(ProgramThread.class.getName()));
         assertEquals(List.of(), UNUSED.stream().filter(loaded::contains).toList());
+    }
+
+    @Test
+    @Tag("slow")
+    void anAgentServesWhileTheApplicationOccupiesAllCarriers() throws Exception {
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-Djdk.virtualThreadScheduler.maxPoolSize=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        BusyApplication.class.getName())
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("output").toFile())
+                .start();
+        try {
+            assertTrue(process.waitFor(1, TimeUnit.MINUTES), "the request hangs");
+            assertEquals(0, process.exitValue(), Files.readString(directory.resolve("output")));
+        } finally {
+            process.destroyForcibly();
+        }
     }
 
     @Test

@@ -5,6 +5,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -49,6 +50,17 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.murmur.voting..");
+
+    /** An application that embeds the agent may occupy all carriers. Commands and their demo have their own JVM. */
+    @ArchTest
+    static final ArchRule onlyWorkersStartsAnAgentsVirtualThreads = noClasses()
+            .that()
+            .resideOutsideOfPackages(SIDECAR + ".cli..", "io.murmur.ledger.exchange")
+            .and()
+            .doNotHaveSimpleName("Workers")
+            .should()
+            .accessTargetWhere(DescribedPredicate.describe(
+                    "a virtual thread starts", access -> access.getName().matches("ofVirtual|.*VirtualThread.*")));
 
     @ArchTest
     static void eachLayerUsesOnlyThoseBelowIt(JavaClasses classes) {

@@ -1,6 +1,7 @@
 package io.murmur.ledger.backup;
 
 import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.api.LedgerThreads;
 import io.murmur.ledger.link.AdminReply;
 import io.murmur.ledger.link.AdminRequest;
 import io.murmur.ledger.link.PeerReply;
@@ -53,7 +54,7 @@ public record AdminLinks(Charter charter, ShardCalls calls, ShardRoutes routes, 
     /** Runs an action on all items concurrently. Waits for all of them, even if one fails. */
     static <I, T> List<T> inParallel(Collection<I> items, Function<I, T> action) {
         List<CompletableFuture<T>> results = items.stream()
-                .map(item -> CompletableFuture.supplyAsync(() -> action.apply(item), Thread::startVirtualThread))
+                .map(item -> CompletableFuture.supplyAsync(() -> action.apply(item), LedgerThreads.POOL))
                 .toList();
         await(CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new)));
         return results.stream().map(CompletableFuture::join).toList();

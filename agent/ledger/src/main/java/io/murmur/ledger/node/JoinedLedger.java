@@ -1,6 +1,7 @@
 package io.murmur.ledger.node;
 
 import io.murmur.ledger.api.LedgerStatus;
+import io.murmur.ledger.api.LedgerThreads;
 import io.murmur.ledger.api.LedgerTrouble;
 import io.murmur.ledger.backup.LedgerAdmin;
 import io.murmur.ledger.link.PeerReply;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -74,7 +74,7 @@ final class JoinedLedger {
         slots.forEach(slot ->
                 slot.replica().ifPresent(replica -> peers.addAll(replica.group().members())));
         peers.remove(node.self());
-        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService executor = LedgerThreads.scope()) {
             peers.forEach(peer -> executor.execute(() -> {
                 if (!host.probe(peer)
                         && node.call(peer, 0, new PeerRequest.ShowCharter()) instanceof PeerReply.Chartered
@@ -138,7 +138,7 @@ final class JoinedLedger {
     /** Returns the status after querying the replicas of all shards. */
     LedgerStatus inspect() {
         List<CompletableFuture<ShardInspector.Finding>> pending = inspectors.stream()
-                .map(inspector -> CompletableFuture.supplyAsync(inspector::inspect, Thread::startVirtualThread))
+                .map(inspector -> CompletableFuture.supplyAsync(inspector::inspect, LedgerThreads.POOL))
                 .toList();
         List<ShardInspector.Finding> findings =
                 pending.stream().map(CompletableFuture::join).toList();
@@ -175,7 +175,7 @@ final class JoinedLedger {
     void close() {
         lanes.close();
         // The results are ignored: a failed leadership transfer only costs an election.
-        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService executor = LedgerThreads.scope()) {
             for (ReplicaSlot slot : slots) {
                 var _ = executor.submit(() -> {
                     slot.close();

@@ -2,6 +2,7 @@ package io.murmur.ledger.node;
 
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerProof;
+import io.murmur.ledger.api.LedgerThreads;
 import io.murmur.ledger.backup.ReplicaAdmin;
 import io.murmur.ledger.link.AdminRequest;
 import io.murmur.ledger.link.PeerReply;
@@ -128,7 +129,7 @@ final class PeerRequestHandler {
                         permits.release();
                     }
                 },
-                Thread::startVirtualThread);
+                LedgerThreads.POOL);
     }
 
     private static CompletableFuture<PeerReply> decline(String why) {

@@ -1,6 +1,7 @@
 package io.murmur.ledger.node;
 
 import io.murmur.ledger.api.LedgerStatus;
+import io.murmur.ledger.api.LedgerThreads;
 import io.murmur.ledger.api.LedgerTrouble;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.PeerRequest;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -153,7 +153,7 @@ final class ShardInspector {
 
     private Map<LedgerPeer, PeerReply> queryAll(Collection<LedgerPeer> peers) {
         Map<LedgerPeer, PeerReply> replies = new ConcurrentHashMap<>();
-        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService executor = LedgerThreads.scope()) {
             peers.forEach(peer -> executor.execute(() -> replies.put(peer, explain(peer, ask(peer)))));
         }
         return replies;

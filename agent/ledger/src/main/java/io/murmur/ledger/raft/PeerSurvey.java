@@ -1,5 +1,6 @@
 package io.murmur.ledger.raft;
 
+import io.murmur.ledger.api.LedgerThreads;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -68,7 +69,7 @@ final class PeerSurvey {
                 if (!peer.getId().equals(division.getId())) {
                     pending.put(
                             peer.getId(),
-                            CompletableFuture.supplyAsync(() -> query(division, peer), Thread::startVirtualThread));
+                            CompletableFuture.supplyAsync(() -> query(division, peer), LedgerThreads.POOL));
                 }
             }
             Map<RaftPeerId, Optional<TermIndex>> responses = new HashMap<>();

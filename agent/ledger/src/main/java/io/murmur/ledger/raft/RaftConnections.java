@@ -1,5 +1,6 @@
 package io.murmur.ledger.raft;
 
+import io.murmur.ledger.api.LedgerThreads;
 import io.murmur.ledger.placement.LedgerPeer;
 import java.io.Closeable;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.apache.ratis.protocol.RaftPeer;
@@ -63,7 +63,7 @@ public final class RaftConnections {
     }
 
     private void close(Predicate<LedgerPeer> which) {
-        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService executor = LedgerThreads.scope()) {
             for (LedgerPeer peer : List.copyOf(connected.values())) {
                 if (which.test(peer)) {
                     connected.remove(peer.id());

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerMachine;
 import io.murmur.ledger.api.LedgerSettings;
+import io.murmur.ledger.api.LedgerThreads;
 import io.murmur.ledger.link.RemovedKeyGuard;
 import io.murmur.ledger.link.SwarmTls;
 import io.murmur.ledger.placement.Charter;
@@ -111,7 +112,7 @@ public final class RaftHost implements AutoCloseable {
             require(server.groupManagement(
                     GroupManagementRequest.newAdd(ClientId.randomId(), server.getId(), 0, group, false)));
             RaftServer.Division division = server.getDivision(id);
-            Thread.startVirtualThread(() -> guard.survey().run(division));
+            LedgerThreads.POOL.execute(() -> guard.survey().run(division));
             return new ShardReplica(division, machine, charter, events);
         } catch (IOException | RuntimeException e) {
             machines.remove(id);

@@ -1,6 +1,7 @@
 package io.murmur.ledger.request;
 
 import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.api.LedgerThreads;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.PeerRequest;
 import io.murmur.ledger.state.CommandBatch;
@@ -268,6 +269,6 @@ final class ShardLane {
     }
 
     static Executor later(int millis) {
-        return CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
+        return CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, LedgerThreads.POOL);
     }
 }

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.api.http;
 
 import io.murmur.sidecar.api.http.LatestValueStream.Snapshot;
+import io.murmur.sidecar.os.process.Workers;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ public final class PolledWatches {
     private final BooleanSupplier isRunning;
     private final Map<Object, Poll> polls = new HashMap<>();
 
-    /** Reads a value on a virtual thread. Calls may block, and never overlap. */
+    /** Reads a value on a worker thread. Calls may block, and never overlap. */
     @FunctionalInterface
     public interface Source {
         Snapshot read() throws ApiException;
@@ -53,7 +54,7 @@ public final class PolledWatches {
         Poll poll = polls.computeIfAbsent(subject, _ -> new Poll(source));
         poll.listeners.add(listener);
         if (poll.listeners.size() == 1) {
-            Thread.startVirtualThread(poll);
+            Workers.start(poll);
         }
     }
 
@@ -87,8 +88,7 @@ public final class PolledWatches {
                 } catch (ApiException e) {
                     // the agent is overloaded, and the next poll retries
                 } finally {
-                    CompletableFuture.delayedExecutor(
-                                    INTERVAL_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread)
+                    CompletableFuture.delayedExecutor(INTERVAL_MILLIS, TimeUnit.MILLISECONDS, Workers::start)
                             .execute(this);
                 }
             }

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.api.http;
 
+import io.murmur.sidecar.os.process.Workers;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -12,14 +13,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Runs each request on a virtual thread, except health checks, which have their own platform threads. Slow handlers can
+ * Runs each request on a worker thread, except health checks, which have their own platform threads. Slow handlers can
  * occupy all carrier threads, and a supervisor treats a late health response as a dead agent.
  */
 final class RequestThreads implements AutoCloseable {
     private static final int HEALTH_THREADS = 4;
     private static final int IDLE_SECONDS = 30;
 
-    private final ExecutorService others = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService others = Executors.newThreadPerTaskExecutor(Workers.named("murmur-request"));
     private final ExecutorService health = health();
 
     /** Has a party for each pending response, and one for {@link #close}. */

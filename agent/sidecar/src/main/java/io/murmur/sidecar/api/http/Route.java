@@ -36,7 +36,7 @@ public record Route(
 
     /** Requests under this path run on dedicated threads. */
     public static final String HEALTH = "/v1/health";
-    /** Handles a request. Runs on a virtual thread and may block. */
+    /** Handles a request. Runs on a worker thread and may block. */
     @FunctionalInterface
     public interface Handler {
         ApiResponse handle(ApiRequest request) throws ApiException;

@@ -3,6 +3,7 @@ package io.murmur.sidecar.feature.log;
 import io.murmur.config.Config;
 import io.murmur.config.Config.LogFormat;
 import io.murmur.config.Config.LogLevel;
+import io.murmur.sidecar.os.process.Workers;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +27,8 @@ public final class Console extends Handler implements AutoCloseable {
     private final PrintWriter out;
     private final LongSupplier nanos;
     private final RepeatFilter repeats = new RepeatFilter();
-    private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("murmur-log").factory());
+    private final ScheduledExecutorService executor =
+            Executors.newSingleThreadScheduledExecutor(Workers.named("murmur-log"));
     private final List<Handler> previous = new ArrayList<>();
     private boolean scheduled;
 

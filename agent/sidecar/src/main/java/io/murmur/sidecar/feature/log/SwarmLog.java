@@ -8,6 +8,7 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
+import io.murmur.sidecar.os.process.Workers;
 import io.murmur.voting.chain.DecisionEvent;
 import io.murmur.voting.chain.DecisionView;
 import java.lang.System.Logger;
@@ -50,8 +51,7 @@ public final class SwarmLog implements Observer, AutoCloseable {
     private volatile Supplier<DecisionView> decisions = () -> DecisionView.NONE;
 
     public SwarmLog() {
-        this(Executors.newSingleThreadScheduledExecutor(
-                Thread.ofVirtual().name("murmur-swarm-log").factory()));
+        this(Executors.newSingleThreadScheduledExecutor(Workers.named("murmur-swarm-log")));
     }
 
     SwarmLog(ScheduledExecutorService executor) {

@@ -5,6 +5,7 @@ import io.murmur.crdt.part.ValueKind;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.sidecar.host.store.Store;
+import io.murmur.sidecar.os.process.Workers;
 import io.murmur.sidecar.os.transport.Links;
 import java.lang.System.Logger;
 import java.util.concurrent.ScheduledExecutorService;
@@ -13,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves the agent's state and resolves its seeds, off the event loop. Each job has its own virtual thread, so that a
+ * Saves the agent's state and resolves its seeds, off the event loop. Each job has its own thread, so that a
  * slow DNS server does not delay saves.
  */
 final class BackgroundTasks implements Observer {
@@ -58,8 +59,7 @@ final class BackgroundTasks implements Observer {
     }
 
     private static ScheduledExecutorService thread(String name) {
-        ScheduledThreadPoolExecutor executor =
-                new ScheduledThreadPoolExecutor(1, Thread.ofVirtual().name(name).factory());
+        ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, Workers.named(name));
         executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         return executor;
     }

@@ -1,0 +1,30 @@
+package io.murmur.sidecar.os.process;
+
+import java.util.concurrent.ThreadFactory;
+
+/**
+ * Creates the threads of an agent's blocking work. They are virtual, unless the JVM is an application's: virtual threads
+ * are not preempted, so an application that computes on them would stop the agent's renewals, checks and saves.
+ */
+public final class Workers {
+    private static volatile boolean isGuest;
+
+    private Workers() {}
+
+    /** Makes all further threads platform threads. */
+    public static void shareJvmWithApplication() {
+        isGuest = true;
+    }
+
+    /** Returns a factory of daemon threads with this name. */
+    public static ThreadFactory named(String name) {
+        return (isGuest ? Thread.ofPlatform().daemon() : Thread.ofVirtual())
+                .name(name)
+                .factory();
+    }
+
+    /** Runs a task on a new thread. */
+    public static void start(Runnable task) {
+        named("murmur-worker").newThread(task).start();
+    }
+}
