@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -125,9 +126,12 @@ public final class LockCommand extends ApiCommand {
                 // Retrying is safe, because a holder keeps its token.
                 if (wait != null
                         || session.lease().loss(System.nanoTime()).isPresent()
-                        || Stream.of("held", "no-quorum", "outcome-unknown").noneMatch(e::is)) {
+                        || (e.code() != Failure.UNREACHABLE
+                                && Stream.of("held", "leaving", "not-running", "joining")
+                                        .noneMatch(e::is))) {
                     throw e;
                 }
+                LockSupport.parkNanos(LockSupervisor.POLL_INTERVAL.toNanos());
             }
         }
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.feature.ledger.LockDocuments.LockDocument;
@@ -13,12 +14,16 @@ import io.murmur.sidecar.os.process.Processes;
 import io.murmur.sidecar.testing.ProcessSwarm;
 import io.murmur.sidecar.testing.Program;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -197,6 +202,30 @@ class LockCommandIT {
         type(terminal, "three\n");
         awaitOutput("then three");
         assertEquals(0, terminal.waitFor());
+    }
+
+    @Test
+    @Tag("slow")
+    void aWaiterOutlastsALostConnection() throws Exception {
+        AtomicInteger attempts = new AtomicInteger();
+        HttpServer agent = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        agent.createContext("/", exchange -> {
+            boolean acquires = exchange.getRequestURI().getPath().startsWith("/v1/locks");
+            if (!acquires || attempts.incrementAndGet() > 2) {
+                String body = acquires ? "{\"token\":9}" : "{\"session\":\"s\",\"ttlMillis\":60000}";
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
+            }
+            exchange.close();
+        });
+        agent.start();
+        try {
+            String api = "--api=127.0.0.1:" + agent.getAddress().getPort();
+            int code = launch(murmur("lock", "a", api, "--", "true")).waitFor();
+            assertEquals(0, code, Files.readString(own.resolve("errors")));
+        } finally {
+            agent.stop(0);
+        }
     }
 
     private static String api(String agent) {
