@@ -12,6 +12,7 @@ import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.feature.call.Callees.Candidates;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
+import io.murmur.sidecar.os.process.Workers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +87,7 @@ public final class OpenCalls implements Observer {
 
         void find() {
             CompletableFuture<Candidates> found = new CompletableFuture<>();
-            Thread.startVirtualThread(() -> {
+            Workers.start(() -> {
                 try {
                     found.complete(agent.callees.find(spec));
                 } catch (ApiException | RuntimeException e) {
