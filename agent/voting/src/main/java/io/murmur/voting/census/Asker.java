@@ -129,6 +129,8 @@ final class Asker {
     boolean cancel() {
         if (unsaved == null || unsaved.result().isOpen()) {
             close(result().at(CensusResult.Stage.CANCELLED));
+        } else if (unsaved.result().stage() == CensusResult.Stage.CANCELLED) {
+            replace(unsaved);
         }
         return (unsaved == null ? census.entry() : unsaved).result().stage() == CensusResult.Stage.CANCELLED;
     }

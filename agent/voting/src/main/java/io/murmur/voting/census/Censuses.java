@@ -120,14 +120,25 @@ public final class Censuses {
         return outcome;
     }
 
-    /** Withdraws a census, which closes once that is durable. Returns false unless it is open and this agent asked it. */
-    public boolean cancel(long nowNanos, Hash census) {
+    /** The result of {@link #cancel}. */
+    public enum Cancellation {
+        CLOSED,
+        /** The census closes once that is durable. */
+        NOT_SAVED,
+        /** The census is not open, or another agent asked it. */
+        REFUSED
+    }
+
+    /** Withdraws a census. Repeating it retries the save. */
+    public Cancellation cancel(long nowNanos, Hash census) {
         local.now(nowNanos);
         Census found = find(census);
         Asker asker = found != null && found.isOpen() ? found.asker() : null;
-        boolean cancelled = asker != null && asker.cancel();
+        if (found == null || asker == null || !asker.cancel()) {
+            return Cancellation.REFUSED;
+        }
         schedule();
-        return cancelled;
+        return found.isOpen() ? Cancellation.NOT_SAVED : Cancellation.CLOSED;
     }
 
     /** Returns the open censuses and the latest closed ones, in the order in which they became known. */

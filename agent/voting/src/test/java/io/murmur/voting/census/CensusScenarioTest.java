@@ -215,7 +215,8 @@ class CensusScenarioTest {
             Hash id = pair.open(60);
             pair.vote(range(1, 2), id, 1);
             long version = pair.censuses(1).version();
-            boolean cancelled = pair.call(ASKER, own -> own.cancel(pair.swarm.nowNanos(), id));
+            boolean cancelled =
+                    pair.call(ASKER, own -> own.cancel(pair.swarm.nowNanos(), id)) != Censuses.Cancellation.REFUSED;
             assertTrue(cancelled);
             pair.await(5, () -> pair.view(1, id).result().stage() == Stage.CANCELLED);
             assertNotEquals(version, pair.censuses(1).version());

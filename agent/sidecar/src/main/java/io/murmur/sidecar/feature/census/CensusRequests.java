@@ -23,6 +23,7 @@ import io.murmur.voting.census.AskOutcome;
 import io.murmur.voting.census.CensusResult;
 import io.murmur.voting.census.CensusView;
 import io.murmur.voting.census.Censuses;
+import io.murmur.voting.census.Censuses.Cancellation;
 import io.murmur.voting.census.proof.CensusCertificate;
 import io.murmur.voting.census.proof.Roll;
 import io.murmur.voting.proof.Question;
@@ -161,8 +162,9 @@ final class CensusRequests {
         if (census.result().stage() == CensusResult.Stage.CANCELLED) {
             return CensusDescriptions.describe(census); // a retry
         }
-        if (!AgentCalls.await(
-                voting.<Boolean>census((censuses, now) -> censuses.cancel(now, census.id()), _ -> false))) {
+        Cancellation cancellation = AgentCalls.await(
+                voting.census((censuses, now) -> censuses.cancel(now, census.id()), Cancellation.NOT_SAVED::equals));
+        if (cancellation == Cancellation.REFUSED && find(id).result().stage() != CensusResult.Stage.CANCELLED) {
             throw new ApiException(Problem.of(ProblemKind.CLOSED, "it cannot be changed any more"));
         }
         await(census.id().hex(), view -> !view.result().isOpen(), SHORT_WAIT);

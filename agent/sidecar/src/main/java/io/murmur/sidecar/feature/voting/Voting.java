@@ -34,19 +34,15 @@ public record Voting(Node node, DecisionBoard board, Authorities authorities) {
 
     /** Casts this agent's ballot. The event loop waits only briefly for the disk, so a slow save is retried once. */
     public CompletableFuture<VoteOutcome> vote(Hash question, int choice) {
-        return node.durability()
-                .withRetry(
-                        () -> decide((decisions, now) -> decisions.vote(now, question, choice)),
-                        outcome -> outcome == VoteOutcome.NOT_SAVED);
+        return node.executeWithRetry(
+                (agent, now) -> running(agent, DecisionBoard.of(agent)).vote(now, question, choice),
+                VoteOutcome.NOT_SAVED::equals);
     }
 
     /** Runs a command on the agent's censuses, and again after a sync if its result says that the disk was slow. */
     public <T> CompletableFuture<T> census(BiFunction<Censuses, Long, T> command, Predicate<T> isLate) {
-        return node.durability()
-                .withRetry(
-                        () -> node.execute(
-                                (agent, now) -> command.apply(running(agent, DecisionBoard.censusesOf(agent)), now)),
-                        isLate);
+        return node.executeWithRetry(
+                (agent, now) -> command.apply(running(agent, DecisionBoard.censusesOf(agent)), now), isLate);
     }
 
     /** A silent agent shares its key pair with a duplicate, which may vote differently. */

@@ -70,7 +70,7 @@ public final class Durability {
      *
      * @param isLate whether a result means that the disk was too slow
      */
-    public <T> CompletableFuture<T> withRetry(Supplier<CompletableFuture<T>> operation, Predicate<T> isLate) {
+    <T> CompletableFuture<T> withRetry(Supplier<CompletableFuture<T>> operation, Predicate<T> isLate) {
         return operation.get().thenCompose(result -> {
             CompletableFuture<T> first = CompletableFuture.completedFuture(result);
             return isLate.test(result)

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The thread-safe facade of a running agent. Commands run on the agent's event loop and return futures. */
@@ -403,6 +404,12 @@ public final class Node implements AutoCloseable {
         BiFunction<Agent, Long, T> bound = host.traces().bind(command);
         onLoop(() -> result.complete(host.command(bound::apply)), result);
         return result;
+    }
+
+    /** Runs a command, and again in the same trace after a sync if its result says that the disk was slow. */
+    public <T> CompletableFuture<T> executeWithRetry(BiFunction<Agent, Long, T> command, Predicate<T> isLate) {
+        BiFunction<Agent, Long, T> bound = host.traces().bind(command);
+        return durability.withRetry(() -> execute(bound), isLate);
     }
 
     /** Runs a command that writes, once the agent is ready. Completes as {@code store.sync} demands. */

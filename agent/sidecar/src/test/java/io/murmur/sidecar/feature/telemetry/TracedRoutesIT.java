@@ -30,10 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.AnnotatedElementContext;
-import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.io.TempDirFactory;
 
 /** The work of each operation in {@code docs/openapi.yaml} is in its caller's trace, at every agent that takes part. */
 @Timeout(120)
@@ -324,7 +321,7 @@ class TracedRoutesIT {
 
     @Test
     @Tag("slow")
-    void amongVoters(@TempDir(factory = InMemory.class) Path folder) throws Exception {
+    void amongVoters(@TempDir Path folder) throws Exception {
         CommandResult.of("ca", "init", "--out=" + folder).assertSuccess();
         for (String name : List.of("agent-0", "agent-1")) {
             swarm.start(
@@ -348,17 +345,6 @@ class TracedRoutesIT {
         }
         calls.awaitAll();
         swarm.close(); // before its directories go
-    }
-
-    /** A census's change that waits for a slow disk is published later, outside of the request's trace. */
-    static final class InMemory implements TempDirFactory {
-        @Override
-        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext context) throws IOException {
-            Path memory = Path.of("/dev/shm");
-            return Files.isWritable(memory)
-                    ? Files.createTempDirectory(memory, "murmur")
-                    : Files.createTempDirectory("murmur");
-        }
     }
 
     /** Makes the first agent the only voter, and the only one on the roll. Returns the founding. */
