@@ -1,0 +1,60 @@
+package io.murmur.protocol.call;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.protocol.call.CallMessage.Id;
+import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.Message;
+import io.murmur.protocol.wire.RecordReader;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The bytes of release 0.4, which later releases must read. */
+class CallFormatTest {
+    private static final Id ID = new Id(1, 2, 3);
+    private static final String HEAD = "0000000000000001" + "0002" + "0000000000000003";
+
+    private static String hex(Bytes bytes) {
+        return HexFormat.of().formatHex(bytes.toArray());
+    }
+
+    private static void assertFormat(String hex, CallMessage message) {
+        assertEquals(hex, hex(((Message.Extension) message.wrap()).body()));
+        assertEquals(
+                message,
+                CallMessage.read(new RecordReader(Bytes.of(HexFormat.of().parseHex(hex)))));
+    }
+
+    @Test
+    void messages() {
+        assertEquals(
+                "43616c6c73212121" + "0000000000000001" + "0000000000000002" + "0000000000000000",
+                ((Message.Fetch) new CallMessage.Open(1, 2).wrap()).content().hex());
+        assertFormat("0f01" + "0000000000000001" + "0000000000000002", new CallMessage.Opened(1, 2));
+        assertFormat("0f02" + "0000000000000001", new CallMessage.Reset(1));
+        assertFormat(
+                "0f04" + HEAD + "00000421" + "0001" + "2a",
+                new CallMessage.Part(ID, true, 1_057, 1, Bytes.of(new byte[] {42})));
+        assertFormat("0f07" + HEAD + "0004" + "000000000000ffff", new CallMessage.Want(ID, false, 4, 0xFFFF));
+        assertFormat("0f08" + HEAD, new CallMessage.Poll(ID, true));
+        assertFormat("0f0b" + HEAD, new CallMessage.Close(ID, false));
+    }
+
+    @Test
+    void aRequestAndTheCodesOfResponses() {
+        CallSwarm calls = CallSwarm.of(2, 1);
+        List<CallOutcome> codes = List.of(
+                CallOutcome.OK, CallOutcome.FAILED, CallOutcome.BUSY, CallOutcome.NOT_SERVED, CallOutcome.UNKNOWN);
+        for (int code = 0; code < codes.size(); code++) {
+            CallOutcome outcome = codes.get(code);
+            calls.behaviour = _ -> outcome;
+            calls.await(calls.start(0, Bytes.of(new byte[] {42}), Swarm.SECOND, false, 1));
+            assertTrue(hex(calls.traffic().getLast().sent().bytes()).endsWith("0" + code + "2a"));
+        }
+        String request = hex(calls.traffic().reversed().get(1).sent().bytes());
+        assertTrue(request.endsWith("000003e8" + "00076167656e742d30" + "000135" + "0000" + "0000" + "2a"), request);
+    }
+}
