@@ -1,0 +1,5 @@
+/** Benchmarks of calls between installed agents. */
+@NullMarked
+package io.murmur.client.bench;
+
+import org.jspecify.annotations.NullMarked;
