@@ -61,12 +61,16 @@ class EarlyTombstoneTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void aLiveOwnerRestoresItsKeyAndItsRecord(int which) {
-        Entry tombstone = tombstones(new Lifetime(0, true)).get(which);
+        Entry tombstone = tombstones(new Lifetime(0, true, true)).get(which);
         swarm.run(52 * SECOND); // just before the second renewal, agents accept the version
         push(tombstone);
         keys.agree();
 
         assertTrue(keys.allRead("key", "value"));
         assertEquals(2, keys.held(1));
+        assertEquals(
+                1,
+                swarm.agent(0).expiries().ofApplications(Swarm.member(0).id()).size(),
+                "its mark is kept");
     }
 }

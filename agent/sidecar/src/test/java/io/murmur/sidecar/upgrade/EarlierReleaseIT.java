@@ -81,16 +81,23 @@ class EarlierReleaseIT {
                                 .path("instances")
                                 .size()
                         == 1);
-                assertEquals(
-                        2, agents.get(0, "/v1/services/web").path("instances").size());
+                agents.awaitAll(
+                        "the worker is skipped, or listed",
+                        agent -> agents.get(agent, "/v1/services/web")
+                                                .path("instances")
+                                                .size()
+                                        == 2 + agent
+                                ? ""
+                                : "is not");
                 assertEquals(
                         0,
                         agents.get(0, "/v1/members?where=skills=code")
                                 .path("members")
                                 .size());
-                assertEquals(
-                        "owner",
-                        agents.get(0, "/v1/entries/key").path("lifetime").asText());
+                Eventually.until(() -> agents.get(0, "/v1/entries/key")
+                        .path("lifetime")
+                        .asText()
+                        .equals("owner"));
             }
             agents.awaitEntry("key", 404);
         }

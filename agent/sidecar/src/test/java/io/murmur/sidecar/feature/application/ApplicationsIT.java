@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config;
+import io.murmur.hierarchical.query.facts.Facts;
+import io.murmur.hierarchical.query.facts.MemberFacts;
 import io.murmur.sidecar.api.http.Events;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.feature.application.ApplicationDocuments.ApplicationDocument;
@@ -14,10 +16,14 @@ import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -137,6 +143,35 @@ class ApplicationsIT {
         app.end();
 
         assertEquals(Map.of("role", "spare", "rack", "7"), tags(agent));
+    }
+
+    /** A copy of the data directory stands for a crash before the last writes were saved. */
+    @Test
+    @Tag("slow")
+    void whatAKilledRunDidNotSaveEndsWhenGossipBringsItBack(@TempDir Path directory, @TempDir Path copy)
+            throws Exception {
+        Sidecar peer = swarm.start();
+        swarm.leave(swarm.start("{store: {dataDir: '%s'}}".formatted(directory)));
+        try (Stream<Path> files = Files.list(directory)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+        Sidecar agent = swarm.start("{store: {dataDir: '%s'}}".formatted(directory));
+        long id = agent.node().self().id();
+        var _ = agent.registrations().hold("search", Map.of());
+        agent.registrations().updateTags(tags -> tags.with("role", "busy")).join();
+        Requests api = Requests.to(peer);
+        Eventually.until(
+                () -> api.get("/v1/services/search?where=role=busy").body().contains("worker-0"));
+
+        swarm.stop(agent);
+        swarm.start("{store: {dataDir: '%s'}}".formatted(copy));
+
+        Eventually.until(() -> {
+            MemberFacts facts = Facts.of(peer.node().view().state().trie()).get(id);
+            return facts.services().isEmpty() && facts.tags().isEmpty();
+        });
     }
 
     @Test
