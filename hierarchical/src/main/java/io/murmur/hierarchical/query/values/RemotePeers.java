@@ -88,16 +88,21 @@ final class RemotePeers {
 
     /** Returns random peers and nodes, for an agent that has asked. */
     static ValueMessage.Sample sample(long number, AgentContext local, KnownTree tree) {
-        List<Contact> peers = new ArrayList<>();
-        local.roster().forEach(member -> {
-            if (member.status().live()) {
-                peers.add(new Contact(member.id(), member.address()));
-            }
-        });
         Set<Contact> sample = new LinkedHashSet<>();
         draw(local, nodes(tree), sample, NODES_IN_SAMPLE);
-        draw(local, peers, sample, ValueMessage.SAMPLE_MAX);
+        draw(local, members(local), sample, ValueMessage.SAMPLE_MAX);
         return new ValueMessage.Sample(number, List.copyOf(sample));
+    }
+
+    /** Returns the live members of an agent's group. */
+    static List<Contact> members(AgentContext local) {
+        List<Contact> members = new ArrayList<>();
+        local.roster().forEach(member -> {
+            if (member.status().live()) {
+                members.add(new Contact(member.id(), member.address()));
+            }
+        });
+        return members;
     }
 
     private static void draw(AgentContext local, List<Contact> from, Set<Contact> to, int size) {

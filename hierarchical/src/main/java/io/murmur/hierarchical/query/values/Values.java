@@ -34,6 +34,7 @@ public final class Values implements TreeLinks, OwnerLiveness.Monitor {
 
     private @Nullable OwnerMonitor monitor;
     private @Nullable RemotePeers remotePeers;
+    private @Nullable PeerSampler sampler;
     private @Nullable Locator locator;
     private boolean stepping;
 
@@ -52,6 +53,7 @@ public final class Values implements TreeLinks, OwnerLiveness.Monitor {
     /** Runs once per report interval. */
     public void tick() {
         remotePeers = remotePeers == null || remotePeers.hasExpired() ? null : remotePeers;
+        sampler = sampler == null || !sampler.tick() ? null : sampler;
         locator = locator == null || locator.expire() ? null : locator;
         if (monitor != null && !local.lifecycle().leaving()) {
             monitor.tick();
@@ -91,14 +93,32 @@ public final class Values implements TreeLinks, OwnerLiveness.Monitor {
                     monitor.onAck(number, from);
                 }
             }
-            case ValueMessage.SampleRequest(long number) ->
-                reply.add(RemotePeers.sample(number, local, groups.tree()).wrap());
+            case ValueMessage.SampleRequest(long number) -> reply.add(sample(number).wrap());
             case ValueMessage.Sample sample -> {
-                if (remotePeers == null || !remotePeers.onSample(sample, from)) {
+                if ((remotePeers == null || !remotePeers.onSample(sample, from))
+                        && (sampler == null || !sampler.onSample(sample, from))) {
                     local.observe(new TreeEvent.Rejected(from, TreeEvent.Reason.UNASKED));
                 }
             }
         }
+    }
+
+    private ValueMessage.Sample sample(long number) {
+        if (!PeerSampler.isMarked(number)) {
+            return RemotePeers.sample(number, local, groups.tree());
+        }
+        return PeerSampler.asksForPool(number) ? sampler().share(number) : PeerSampler.step(number, local, groups);
+    }
+
+    private PeerSampler sampler() {
+        sampler = sampler == null ? new PeerSampler(local, groups) : sampler;
+        return sampler;
+    }
+
+    /** Returns a random other agent of the tree, or null until a sample has arrived. It sends nothing at once. */
+    public @Nullable Contact randomPeer(long nowNanos) {
+        local.now(nowNanos);
+        return sampler().draw();
     }
 
     @Override
