@@ -106,7 +106,7 @@
   }
 
   /** Builds a time chart. The arrow keys move its cursor, and the legend shows the values under it. */
-  function chart(caption, times, unit, lines, format, top) {
+  function chart(caption, times, unit, lines, format, top, scale) {
     const host = make('div', {class: 'chart', tabindex: 0, role: 'img', 'aria-label': caption});
     const axis = {stroke: colour('--faint'), grid: {stroke: colour('--line'), width: 1}, ticks: {stroke: colour('--line')}};
     const single = times.length < 60;
@@ -115,11 +115,11 @@
       hooks: {drawAxes: marked ? [markFaults] : []},
       width: 600,
       height: 280,
-      scales: {x: {time: false}, y: {range: (u, least, most) => [0, top || (most > 0 ? most * 1.05 : 1)]}},
+      scales: {x: {time: false}, y: scale || {range: (u, least, most) => [0, top || (most > 0 ? most * 1.05 : 1)]}},
       cursor: {drag: {x: false, y: false}},
       axes: [
         {...axis, label: unit, labelSize: 22, incrs: unit === 'ms' ? undefined : whole, values: (u, ticks) => ticks.map(tick => fine(tick))},
-        {...axis, size: 70, incrs: format === number ? whole : undefined, values: (u, ticks) => ticks.map(tick => format(tick))},
+        {...axis, size: 70, incrs: format === number ? whole : undefined, values: (u, ticks) => ticks.map(tick => tick === null ? '' : format(tick))},
       ],
       series: [
         {label: unit, value: (u, value) => value === null || value === undefined ? '' : fine(value)},
@@ -405,12 +405,29 @@
 
   // --- replay -------------------------------------------------------------------------------------------------------
 
+  /** Plots a figure over time: a counter's total, or a distribution's extremes and mean. */
+  function series([name, points], format) {
+    const times = points.map(point => point.round);
+    if (points[0].count === 0) {
+      let total = 0;
+      return chart(name + ', total', times, 'round', [{name: 'total', values: points.map(point => total += point.sum)}], format, 0, {});
+    }
+    const means = points.map(point => point.sum / point.count);
+    const logarithmic = points.every(point => point.min >= 0) && Math.min(...means) > 0 && Math.max(...means) > 1000 * Math.min(...means);
+    const lines = [{name: 'max', values: points.map(point => point.max)}, {name: 'mean', values: means}];
+    // a minimum near zero would stretch a logarithmic axis
+    return logarithmic
+      ? chart(name + ', on a logarithmic scale', times, 'round', lines, format, 0, {distr: 3})
+      : chart(name, times, 'round', [...lines, {name: 'min', values: points.map(point => point.min)}], format, 0, {});
+  }
+
   function program() {
     const own = chosen.program;
     if (!own) {
       return;
     }
     const figure = value => value === undefined ? ''
+      : value !== 0 && Math.abs(value) < 1e-4 ? Number(value.toPrecision(4)).toExponential()
       : Math.abs(value) >= 1000 ? number(value) : value.toLocaleString('en-US', {maximumSignificantDigits: 4});
     const ending = {idle: ', until it was idle', limit: ' and was still active', failed: ', until it failed'}[own.end];
     const rows = Object.entries(own.figures)
@@ -421,7 +438,8 @@
         + (own.truncated ? ' It has more figures than are kept.' : '')
         + (own.overflows ? ' ' + number(own.overflows) + ' events and results were dropped from full queues.' : '')),
       rows.length === 0 ? make('p', {class: 'faint'}, 'It recorded no figures.')
-        : table(['.figure', 'sum', 'samples', 'mean', 'min', 'median', '99 %', 'max'], rows));
+        : table(['.figure', 'sum', 'samples', 'mean', 'min', 'median', '99 %', 'max'], rows),
+      Object.entries(data.series).filter(([, points]) => points.length > 1).map(each => series(each, figure)));
   }
 
   function flat(prefix, value) {

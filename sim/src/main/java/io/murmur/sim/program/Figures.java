@@ -5,6 +5,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class Figures {
     private final TreeMap<String, Totals> byName = new TreeMap<>();
     private boolean truncated;
+
+    record Key(String name, boolean counter) {}
 
     private static final class Totals {
         boolean counted;
@@ -82,15 +85,23 @@ final class Figures {
     /** Returns the figures by name. A name that was used for both kinds gives two. */
     List<Figure> list() {
         List<Figure> figures = new ArrayList<>();
+        forEach((_, figure) -> figures.add(figure));
+        return figures;
+    }
+
+    boolean has(String name) {
+        return byName.containsKey(name);
+    }
+
+    void forEach(BiConsumer<Key, Figure> action) {
         byName.forEach((name, totals) -> {
             if (totals.samples != null) {
-                figures.add(totals.samples.figure(name));
+                action.accept(new Key(name, false), totals.samples.figure(name));
             }
             if (totals.counted) {
                 BigDecimal sum = new BigDecimal(totals.carried.add(BigInteger.valueOf(totals.counter)));
-                figures.add(Figure.counter(totals.samples == null ? name : name + " (counter)", sum));
+                action.accept(new Key(name, true), Figure.counter(totals.samples == null ? name : name + " (counter)", sum));
             }
         });
-        return figures;
     }
 }

@@ -2,6 +2,7 @@ package io.murmur.sim.program;
 
 import io.murmur.protocol.random.SplitMix64;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -11,12 +12,20 @@ import java.util.TreeMap;
  * @param type the name of their class
  * @param seconds the simulated time for which they ran
  * @param figures their own figures, by name
+ * @param series the same figures over time
  * @param truncated whether there were more than {@value #FIGURES_MAX} names, of which only the first are included
  * @param overflows the events and results that were dropped because a program's queue was full
  */
 public record ProgramSummary(
-        String type, int voters, double seconds, End end, List<Figure> figures, boolean truncated, long overflows) {
+        String type, int voters, double seconds, End end, List<Figure> figures, Map<String, List<Point>> series, boolean truncated, long overflows) {
     public static final int FIGURES_MAX = 64;
+
+    /** What all agents added to a figure after the previous point, up to a round. A counter has only a sum. */
+    public record Point(long round, long count, double sum, double min, double max) {
+        Point plus(Point later) {
+            return new Point(later.round, count + later.count, sum + later.sum, Math.min(min, later.min), Math.max(max, later.max));
+        }
+    }
 
     /** Why the programs ended. */
     public enum End {

@@ -37,10 +37,10 @@ public final class ShardPrograms implements ProgramHost {
     private final @Nullable Driver[] drivers;
     private final BitSet restarted = new BitSet();
     private final Map<Integer, OwnReadings> readings = new HashMap<>();
-    private final Figures figures = new Figures();
     /** For the watchdog: the number of calls into drivers that have started or ended, and so odd during one. */
     private final AtomicLong calls = new AtomicLong();
 
+    private Figures figures = new Figures();
     private @Nullable Thread thread;
     private int local;
     private long nowNanos;
@@ -216,8 +216,11 @@ public final class ShardPrograms implements ProgramHost {
         return own == null || own.isIdle();
     }
 
-    Figures figures() {
-        return figures;
+    /** Returns the figures since the last call. */
+    Figures drainFigures() {
+        Figures drained = figures;
+        figures = new Figures();
+        return drained;
     }
 
     @Nullable

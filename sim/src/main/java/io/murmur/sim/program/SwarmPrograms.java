@@ -4,7 +4,11 @@ import io.murmur.program.Context;
 import io.murmur.program.Program;
 import io.murmur.program.Question;
 import io.murmur.program.driver.ProgramFactory;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +24,9 @@ public final class SwarmPrograms {
     private final @Nullable Voters voters;
     /** The watchdog reads this while the swarm is created. */
     private final List<ShardPrograms> shards = new CopyOnWriteArrayList<>();
+
+    private final Figures all = new Figures();
+    private final Map<Figures.Key, Series> series = new HashMap<>();
 
     /**
      * Loads the program.
@@ -105,12 +112,21 @@ public final class SwarmPrograms {
         return earliest;
     }
 
-    /** Merges the figures of all shards. */
+    /** Merges the figures that the shards have recorded in a round. Like all figures, series keep the first names. */
+    public void collect(long round) {
+        Figures latest = new Figures();
+        shards.forEach(shard -> latest.addAll(shard.drainFigures()));
+        all.addAll(latest);
+        latest.forEach((key, figure) -> series.computeIfAbsent(key, _ -> new Series()).add(round, figure));
+        series.keySet().removeIf(key -> !all.has(key.name()));
+    }
+
+    /** Returns the figures that have been collected. */
     public ProgramSummary summary(double seconds, ProgramSummary.End end) {
-        Figures all = new Figures();
-        shards.forEach(shard -> all.addAll(shard.figures()));
+        Map<String, List<ProgramSummary.Point>> points = new TreeMap<>();
+        all.forEach((key, figure) -> points.put(figure.name(), Objects.requireNonNull(series.get(key)).points()));
         long overflows = shards.stream().mapToLong(shard -> shard.overflows).sum();
         return new ProgramSummary(
-                factory.type().getName(), voterCount, seconds, end, all.list(), all.truncated(), overflows);
+                factory.type().getName(), voterCount, seconds, end, all.list(), points, all.truncated(), overflows);
     }
 }

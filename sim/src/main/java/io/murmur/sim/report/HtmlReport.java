@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.murmur.sim.program.ProgramSummary;
 import io.murmur.sim.recording.Curve;
 import io.murmur.sim.recording.RunRecording;
 import io.murmur.sim.run.Result;
@@ -82,6 +83,8 @@ public final class HtmlReport {
         data.set("spread", MAPPER.valueToTree(SpreadChart.of(request.scenario(), curves)));
         data.put("chosen", chosen);
         data.set("details", MAPPER.valueToTree(details));
+        ProgramSummary program = results.get(chosen).program();
+        data.set("series", MAPPER.valueToTree(program == null ? Map.of() : program.series()));
         return MAPPER.writeValueAsString(data);
     }
 

@@ -47,6 +47,7 @@ final class ProgramRun {
 
     /** Ends a round. Returns whether the programs caused a write in it. */
     boolean onRound() {
+        programs.collect(swarm.rounds());
         if (isStopped()) {
             programs.stop();
         }
@@ -98,6 +99,7 @@ final class ProgramRun {
     }
 
     ProgramSummary summary() {
+        programs.collect(swarm.rounds());
         End end = failed() ? End.FAILED : timed ? End.DURATION : isStopped() ? End.LIMIT : End.IDLE;
         return programs.summary(Math.min(swarm.rounds(), stopRound) * intervalNanos / NANOS, end);
     }
