@@ -100,7 +100,8 @@ final class Figures {
             }
             if (totals.counted) {
                 BigDecimal sum = new BigDecimal(totals.carried.add(BigInteger.valueOf(totals.counter)));
-                action.accept(new Key(name, true), Figure.counter(totals.samples == null ? name : name + " (counter)", sum));
+                action.accept(
+                        new Key(name, true), Figure.counter(totals.samples == null ? name : name + " (counter)", sum));
             }
         });
     }

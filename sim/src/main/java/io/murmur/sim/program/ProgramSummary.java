@@ -17,13 +17,25 @@ import java.util.TreeMap;
  * @param overflows the events and results that were dropped because a program's queue was full
  */
 public record ProgramSummary(
-        String type, int voters, double seconds, End end, List<Figure> figures, Map<String, List<Point>> series, boolean truncated, long overflows) {
+        String type,
+        int voters,
+        double seconds,
+        End end,
+        List<Figure> figures,
+        Map<String, List<Point>> series,
+        boolean truncated,
+        long overflows) {
     public static final int FIGURES_MAX = 64;
 
     /** What all agents added to a figure after the previous point, up to a round. A counter has only a sum. */
     public record Point(long round, long count, double sum, double min, double max) {
         Point plus(Point later) {
-            return new Point(later.round, count + later.count, sum + later.sum, Math.min(min, later.min), Math.max(max, later.max));
+            return new Point(
+                    later.round,
+                    count + later.count,
+                    sum + later.sum,
+                    Math.min(min, later.min),
+                    Math.max(max, later.max));
         }
     }
 

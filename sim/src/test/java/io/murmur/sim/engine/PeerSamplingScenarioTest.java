@@ -43,11 +43,12 @@ class PeerSamplingScenarioTest {
     /** Counts the datagrams of peer sampling that each agent sends from now on. */
     private static int[] countDatagrams(SmallTree tree) {
         int[] sent = new int[tree.swarm.capacity()];
-        tree.running().forEach(index -> tree.swarm.intercept(index, (port, to, datagram) -> {
-            int family = DatagramLayout.extensionFamily(datagram.bytes(), datagram.offset(), datagram.length());
-            sent[index] += family == Family.VALUES ? 1 : 0;
-            port.send(to, datagram);
-        }));
+        tree.running()
+                .forEach(index -> tree.swarm.intercept(index, (port, to, datagram) -> {
+                    int family = DatagramLayout.extensionFamily(datagram.bytes(), datagram.offset(), datagram.length());
+                    sent[index] += family == Family.VALUES ? 1 : 0;
+                    port.send(to, datagram);
+                }));
         return sent;
     }
 
@@ -56,15 +57,20 @@ class PeerSamplingScenarioTest {
     void oneAgentDrawsAllOthersAlikeInADeepTreeOfUnequalGroups() {
         try (SmallTree tree = SmallTree.grown(1, 120, 0, 8, false, EventSink.none())) {
             assertTrue(tree.hierarchy(0).tree().top() >= 2, tree::describe);
-            Map<Long, Integer> drawn = draw(tree, List.of(119), 3_000);
+            int asker = 119;
+            Map<Long, Integer> drawn = draw(tree, List.of(asker), 3_000);
 
-            IntSummaryStatistics all = counts(tree, drawn, IntStream.range(0, 119).boxed().toList());
+            IntSummaryStatistics all = counts(
+                    tree,
+                    drawn,
+                    tree.running().stream().filter(index -> index != asker).toList());
             assertTrue(all.getMin() > 0.6 * all.getAverage() && all.getMax() < 1.4 * all.getAverage(), all::toString);
             List<List<Integer>> bySize = tree.groups().values().stream()
                     .sorted(Comparator.comparingInt(List::size))
                     .toList();
             assertTrue(bySize.getLast().size() >= 1.5 * bySize.getFirst().size(), tree::describe);
-            for (List<List<Integer>> third : List.of(bySize.subList(0, 7), bySize.reversed().subList(0, 7))) {
+            for (List<List<Integer>> third :
+                    List.of(bySize.subList(0, 7), bySize.reversed().subList(0, 7))) {
                 List<Integer> members = third.stream().flatMap(List::stream).toList();
                 assertEquals(1, counts(tree, drawn, members).getAverage() / all.getAverage(), 0.12);
             }
@@ -82,9 +88,25 @@ class PeerSamplingScenarioTest {
             assertTrue(all.getMin() > 0.5 * all.getAverage() && all.getMax() < 1.5 * all.getAverage(), all::toString);
             assertTrue(IntStream.of(sent).max().orElseThrow() < 60 * 70, "the samplers' rate is bounded");
             for (int index : tree.running()) {
-                boolean leads = !tree.hierarchy(index).led(tree.swarm.nowNanos()).isEmpty();
+                boolean leads =
+                        !tree.hierarchy(index).led(tree.swarm.nowNanos()).isEmpty();
                 assertTrue(!leads || sent[index] < 60, "a leader only asks, like any member");
             }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aGroupWithoutTheTopDirectoryReachesOtherUnits() {
+        try (SmallTree tree = SmallTree.formed(1, 130)) {
+            List<Integer> group = IntStream.range(12_900, 13_000).boxed().toList();
+            Map<Long, Integer> drawn = draw(tree, group, 5);
+
+            assertTrue(group.stream()
+                    .allMatch(index -> tree.hierarchy(index).tree().directory(2) == null));
+            assertTrue(counts(tree, drawn, IntStream.range(0, 6_000).boxed().toList())
+                            .getSum()
+                    > 0);
         }
     }
 

@@ -23,6 +23,9 @@ class SeriesTest {
         assertEquals(19_997, points.stream().mapToDouble(Point::sum).sum());
         assertEquals(
                 List.of(799L),
-                points.stream().filter(point -> point.min() < 0).map(Point::round).toList());
+                points.stream()
+                        .filter(point -> point.min() < 0)
+                        .map(Point::round)
+                        .toList());
     }
 }

@@ -8,8 +8,11 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.state.Scope;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 final class PeerSampler {
     private static final long SECOND = 1_000_000_000L;
     private static final long LIFETIME_NANOS = 15 * SECOND;
-    private static final int POOL_MAX = 512;
+    private static final int POOL_MAX = 1_024;
     private static final int PENDING_MAX = 64;
     /** How many children of a full group, unit of level 1, and higher unit are followed. */
-    private static final List<Integer> FOLLOWED = List.of(ValueMessage.SAMPLE_MAX, 8, 2);
+    private static final List<Integer> FOLLOWED = List.of(ValueMessage.SAMPLE_MAX, 16, 2);
 
     // Release 0.3 rejects a new kind of message, so a request's number has a mark, a level and a nonce.
     private static final long REQUEST = 0x9EE25AL;
@@ -90,9 +93,11 @@ final class PeerSampler {
         neededUntilNanos = Math.max(neededUntilNanos, local.nowNanos() + LIFETIME_NANOS);
         drawn += ValueMessage.SAMPLE_MAX;
         refreshIfDue();
-        List<Contact> agents = new ArrayList<>(pool.size());
-        pool.forEach(each -> agents.add(each.agent()));
-        return new ValueMessage.Sample(flip(number), pick(local, agents, ValueMessage.SAMPLE_MAX));
+        List<Contact> agents = new ArrayList<>();
+        while (agents.size() < ValueMessage.SAMPLE_MAX && !pool.isEmpty()) {
+            agents.add(pool.get(local.random().nextInt(pool.size())).agent());
+        }
+        return new ValueMessage.Sample(flip(number), agents);
     }
 
     /** Runs once per report interval. Returns false once nobody needs the sample. */
@@ -111,22 +116,23 @@ final class PeerSampler {
     private void refreshIfDue() {
         expire();
         Contact sampler = sampler();
-        boolean descends = sampler != null && sampler.id() == local.id();
-        long wait = pool.isEmpty() ? SECOND / 2 : drawn >= pool.size() / 2 ? (descends ? 1 : 2) * SECOND : 5 * SECOND;
+        long wait = pool.isEmpty() ? SECOND / 2 : drawn >= pool.size() / 2 ? 2 * SECOND : 5 * SECOND;
         if (sampler == null || local.nowNanos() - refreshedNanos < wait) {
             return;
         }
         refreshedNanos = local.nowNanos();
         drawn = 0;
-        if (descends) {
-            int top = groups.tree().top();
-            follow(top, children(local, groups, top, true));
-        } else {
+        int top = groups.tree().top();
+        if (sampler.id() != local.id()) {
             request(sampler, POOL);
+        } else if (top <= 1 || groups.tree().directory(top) != null) {
+            request(sampler, top);
+        } else {
+            follower(local, groups.tree().chain().get(top - 1)).ifPresent(node -> request(node, top));
         }
     }
 
-    /** Returns the group's last node: it has the directories of all levels, and is not the leader unless it is alone. */
+    /** Returns the group's last node: it has its unit's directory, and is not the leader unless it is alone. */
     private @Nullable Contact sampler() {
         Descriptor group = groups.tree().unit(0);
         return group == null || group.nodes().isEmpty() ? null : group.nodes().getLast();
@@ -135,7 +141,7 @@ final class PeerSampler {
     private void request(Contact node, int level) {
         long number = REQUEST << MARK_SHIFT | (long) level << LEVEL_SHIFT | local.nonce() >>> LEVEL_SHIFT;
         if (node.id() == local.id()) {
-            follow(level, children(local, groups, level, false));
+            follow(level, children(local, groups, level));
         } else if (local.send(node.address(), new ValueMessage.SampleRequest(number).wrap(), Scope.SWARM)) {
             pending.put(number, node.id());
             if (pending.size() > PENDING_MAX) {
@@ -170,36 +176,37 @@ final class PeerSampler {
 
     /** Responds to one step of a descent, which needs no state. */
     static ValueMessage.Sample step(long number, AgentContext local, LocalGroups groups) {
-        return new ValueMessage.Sample(flip(number), children(local, groups, level(number), false));
+        return new ValueMessage.Sample(flip(number), children(local, groups, level(number)));
     }
 
     /**
      * Returns random live members of this agent's group or, above level 0, one node each of random children of its
      * unit. Their number is proportional to the size of the group or unit, except at the top, which has no rival.
      */
-    private static List<Contact> children(AgentContext local, LocalGroups groups, int level, boolean top) {
+    private static List<Contact> children(AgentContext local, LocalGroups groups, int level) {
         List<Contact> all = new ArrayList<>();
         if (level == 0) {
             all.addAll(RemotePeers.members(local));
         }
         Directory directory = groups.tree().directory(level);
         for (int i = 0; directory != null && i < directory.size(); i++) {
-            List<Contact> nodes = directory.at(i).nodes();
-            if (!nodes.isEmpty()) { // the first is the leader
-                all.add(nodes.get(nodes.size() == 1 ? 0 : 1 + local.random().nextInt(nodes.size() - 1)));
-            }
+            follower(local, directory.at(i)).ifPresent(all::add);
         }
         int followed = FOLLOWED.get(Math.min(level, FOLLOWED.size() - 1));
         double share = (double) all.size() / groups.settings().formation().groupMax();
-        int count = top ? followed : (int) (share * followed + local.random().nextDouble());
-        return pick(local, all, Math.min(count, ValueMessage.SAMPLE_MAX));
+        int count = level == groups.tree().top()
+                ? followed
+                : (int) (share * followed + local.random().nextDouble());
+        Set<Contact> picked = new LinkedHashSet<>();
+        RemotePeers.draw(local, all, picked, Math.min(count, ValueMessage.SAMPLE_MAX));
+        return List.copyOf(picked);
     }
 
-    private static List<Contact> pick(AgentContext local, List<Contact> from, int count) {
-        List<Contact> picked = new ArrayList<>();
-        while (picked.size() < count && !from.isEmpty()) {
-            picked.add(from.remove(local.random().nextInt(from.size())));
-        }
-        return picked;
+    /** Returns a random node of a group or unit, and its leader only if there is no other. */
+    private static Optional<Contact> follower(AgentContext local, Descriptor unit) {
+        List<Contact> nodes = unit.nodes();
+        return nodes.size() <= 1
+                ? nodes.stream().findFirst()
+                : Optional.of(nodes.get(1 + local.random().nextInt(nodes.size() - 1)));
     }
 }

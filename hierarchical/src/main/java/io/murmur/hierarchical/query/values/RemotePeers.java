@@ -105,7 +105,7 @@ final class RemotePeers {
         return members;
     }
 
-    private static void draw(AgentContext local, List<Contact> from, Set<Contact> to, int size) {
+    static void draw(AgentContext local, List<Contact> from, Set<Contact> to, int size) {
         while (to.size() < size && !from.isEmpty()) {
             to.add(from.remove(local.random().nextInt(from.size())));
         }

@@ -93,7 +93,8 @@ public final class Values implements TreeLinks, OwnerLiveness.Monitor {
                     monitor.onAck(number, from);
                 }
             }
-            case ValueMessage.SampleRequest(long number) -> reply.add(sample(number).wrap());
+            case ValueMessage.SampleRequest(long number) ->
+                reply.add(sample(number).wrap());
             case ValueMessage.Sample sample -> {
                 if ((remotePeers == null || !remotePeers.onSample(sample, from))
                         && (sampler == null || !sampler.onSample(sample, from))) {
