@@ -99,6 +99,25 @@ class ProgramCommandTest {
     }
 
     @Test
+    void randomCallsKeepTheirPromisesUnderFaultsOnAnyNumberOfThreads() throws IOException {
+        Files.writeString(directory.resolve("calls.yaml"), """
+                agents: 12
+                timing: network
+                network: {loss: 0.1, duplication: 0.2}
+                faults: [{kind: crash, at: 40, count: 3}, {kind: restart, at: 50}]
+                program: {class: io.murmur.sim.program.RandomCalls, duration: 40s}
+                """);
+        JsonNode result = result("--scenario @calls.yaml --threads 1");
+
+        for (String outcome : "OK BUSY NOT_SERVED UNREACHABLE UNKNOWN TIMED_OUT CANCELLED".split(" ", -1)) {
+            assertTrue(sum(result, outcome) > 0, outcome + " in " + out);
+        }
+        assertEquals(
+                result.get("runHash"),
+                result("--scenario @calls.yaml --threads 2 --partition-size 5").get("runHash"));
+    }
+
+    @Test
     void tracingEverythingAddsUpWithEventsAndVotes() {
         run(0, "--program #Everything --agents 12 --tracing all");
     }

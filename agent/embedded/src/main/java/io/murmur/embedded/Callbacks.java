@@ -1,11 +1,14 @@
 package io.murmur.embedded;
 
 import io.murmur.program.Aggregate;
+import io.murmur.program.Call;
 import io.murmur.program.Change;
 import io.murmur.program.Context;
 import io.murmur.program.Decision;
+import io.murmur.program.Peer;
 import io.murmur.program.Program;
 import io.murmur.program.Question;
+import io.murmur.program.Response;
 import io.murmur.program.Scope;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -56,6 +59,26 @@ final class Callbacks implements Program {
     @Override
     public void onEvent(Context agent, String name, String payload) {
         add("onEvent", (program, context) -> program.onEvent(context, name, payload));
+    }
+
+    @Override
+    public void onMessage(Context agent, Peer from, String message) {
+        add("onMessage", (program, context) -> program.onMessage(context, from, message));
+    }
+
+    @Override
+    public void onCall(Context agent, Call call) {
+        add("onCall", (program, context) -> program.onCall(context, call));
+    }
+
+    @Override
+    public void onCancel(Context agent, Call call) {
+        add("onCancel", (program, context) -> program.onCancel(context, call));
+    }
+
+    @Override
+    public void onResponse(Context agent, Response response) {
+        add("onResponse", (program, context) -> program.onResponse(context, response));
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.murmur.embedded;
 
+import io.murmur.program.Call;
 import io.murmur.program.Context;
+import io.murmur.program.Peer;
 import io.murmur.program.Question;
 import io.murmur.program.Scope;
 import java.time.Duration;
@@ -108,6 +110,41 @@ final class LoopContext implements Context {
     @Override
     public boolean publish(String name, String payload) {
         return call(context -> context.publish(name, payload)) && driver.sync();
+    }
+
+    @Override
+    public @Nullable Peer randomPeer(Scope scope) {
+        return this.<@Nullable Peer>call(context -> context.randomPeer(scope));
+    }
+
+    @Override
+    public boolean send(Peer to, String message) {
+        return call(context -> context.send(to, message));
+    }
+
+    @Override
+    public long call(List<Peer> peers, String request, Duration timeout, boolean idempotent) {
+        return call(context -> context.call(peers, request, timeout, idempotent));
+    }
+
+    @Override
+    public void cancelCall(long call) {
+        run(context -> context.cancelCall(call));
+    }
+
+    @Override
+    public void serve(int concurrency) {
+        run(context -> context.serve(concurrency));
+    }
+
+    @Override
+    public boolean respond(Call call, String response) {
+        return call(context -> context.respond(call, response));
+    }
+
+    @Override
+    public boolean fail(Call call, String reason) {
+        return call(context -> context.fail(call, reason));
     }
 
     @Override

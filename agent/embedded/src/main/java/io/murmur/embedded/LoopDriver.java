@@ -5,6 +5,7 @@ import io.murmur.program.Context;
 import io.murmur.program.driver.Driver;
 import io.murmur.program.driver.ProgramHost;
 import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.call.CallEvent;
 import io.murmur.protocol.event.Audience;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.state.Writer;
@@ -54,7 +55,25 @@ final class LoopDriver implements ProgramHost {
 
     /** Returns whether an event gives the driver work. Runs on the event loop. */
     boolean observe(Event event) {
+        if (event instanceof CallEvent.Received call && call.service().equals(Driver.SERVICE)) {
+            onLoop(Driver::refuseCalls);
+        }
         return event instanceof Event.LifecycleChanged || (driver != null && driver.observe(event));
+    }
+
+    /** Ends the calls of a program that has stopped. */
+    void abandonCalls() {
+        onLoop(Driver::abandonCalls);
+    }
+
+    /** Passes an input to the driver without the program's thread, which may be blocked. */
+    private void onLoop(ObjLongConsumer<Driver> input) {
+        var _ = node.execute((_, now) -> {
+            if (driver != null) {
+                input.accept(driver, now);
+            }
+            return true;
+        });
     }
 
     Map<String, Figure> figures() {
@@ -71,6 +90,7 @@ final class LoopDriver implements ProgramHost {
                 agent = running;
                 driver = new Driver(callbacks, running, this, new SecureRandom().nextLong());
                 driver.start(now);
+                sidecar.claimCalls(Driver.SERVICE);
             } else {
                 input.accept(driver, now);
             }

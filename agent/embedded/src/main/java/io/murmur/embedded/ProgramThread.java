@@ -3,6 +3,7 @@ package io.murmur.embedded;
 import io.murmur.program.Context;
 import io.murmur.program.Program;
 import io.murmur.program.driver.Driver;
+import io.murmur.protocol.call.CallEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.run.Sidecar;
@@ -50,7 +51,9 @@ final class ProgramThread {
         @Override
         public void event(Event event) {
             ProgramThread target = program;
-            if (target != null && !target.executor.isShutdown() && target.driver.observe(event)) {
+            // a stopped program still refuses calls
+            boolean wanted = target != null && (!target.executor.isShutdown() || event instanceof CallEvent.Received);
+            if (target != null && wanted && target.driver.observe(event)) {
                 target.wake();
             }
         }
@@ -136,6 +139,7 @@ final class ProgramThread {
     }
 
     private void cancelPending() {
+        driver.abandonCalls();
         executor.shutdown();
         executor.getQueue().forEach(task -> ((Future<?>) task).cancel(false));
     }

@@ -84,6 +84,70 @@ public interface Context {
      */
     boolean publish(String name, String payload);
 
+    // --- peers, messages and calls ---------------------------------------------------------------------------------
+    // These have defaults only so that earlier implementations of this interface compile.
+
+    /**
+     * Returns a random other agent that was recently alive, or null if none is known. A tree takes a few seconds from
+     * the first request for {@link Scope#SWARM} to find some.
+     */
+    default @Nullable Peer randomPeer(Scope scope) {
+        throw new UnsupportedOperationException("randomPeer");
+    }
+
+    /**
+     * Sends one datagram to a peer's {@link Program#onMessage}. The network may lose, duplicate or reorder it.
+     *
+     * @param message up to 1,000 bytes of UTF-8
+     * @return false if it was not sent, because the agent has reached its send limit
+     */
+    default boolean send(Peer to, String message) {
+        throw new UnsupportedOperationException("send");
+    }
+
+    /** Calls a peer, which runs the call at most once. See {@link #call(List, String, Duration, boolean)}. */
+    default long call(Peer peer, String request, Duration timeout) {
+        return call(List.of(peer), request, timeout, false);
+    }
+
+    /**
+     * Calls one of some peers, and another if the call did not start. {@link Program#onResponse} follows once, by the
+     * deadline.
+     *
+     * @param request up to 1 MiB of UTF-8
+     * @param timeout up to an hour
+     * @param idempotent whether the call may also go to another peer if it may have run
+     * @return the call's number
+     */
+    default long call(List<Peer> peers, String request, Duration timeout, boolean idempotent) {
+        throw new UnsupportedOperationException("call");
+    }
+
+    /** Cancels one of this agent's calls, unless it has ended. */
+    default void cancelCall(long call) {
+        throw new UnsupportedOperationException("cancelCall");
+    }
+
+    /** Sets how many calls {@link Program#onCall} takes at once, up to 4,096. With 0, as at the start, all are refused. */
+    default void serve(int concurrency) {
+        throw new UnsupportedOperationException("serve");
+    }
+
+    /**
+     * Responds to a call, in this or a later callback.
+     *
+     * @param response up to 1 MiB of UTF-8
+     * @return false if the call has ended, or if the agent has no memory for the response
+     */
+    default boolean respond(Call call, String response) {
+        throw new UnsupportedOperationException("respond");
+    }
+
+    /** Ends a call as {@link Response.Outcome#FAILED}, and otherwise like {@link #respond}. */
+    default boolean fail(Call call, String reason) {
+        throw new UnsupportedOperationException("fail");
+    }
+
     // --- reported numbers ------------------------------------------------------------------------------------------
 
     /**

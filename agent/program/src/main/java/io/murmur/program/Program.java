@@ -37,6 +37,20 @@ public interface Program {
     /** Called for each event that any agent, including this one, has published since this program started. */
     default void onEvent(Context agent, String name, String payload) {}
 
+    /** Called for a message of {@link Context#send}. */
+    default void onMessage(Context agent, Peer from, String message) {}
+
+    /** Called for each call that the program {@linkplain Context#serve serves}. It may respond now or later. */
+    default void onCall(Context agent, Call call) {
+        agent.fail(call, "the program does not override onCall");
+    }
+
+    /** Called when nobody waits for a call any more: it was cancelled, its deadline passed, or its caller is gone. */
+    default void onCancel(Context agent, Call call) {}
+
+    /** Called once for each {@link Context#call}, however it ended. */
+    default void onResponse(Context agent, Response response) {}
+
     /** Called with the response to {@link Context#aggregate}. */
     default void onAggregate(Context agent, Aggregate aggregate) {}
 

@@ -6,6 +6,8 @@ import io.murmur.config.text.ConfigException;
 import io.murmur.config.text.ControlCharacters;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.forecast.AgentSettings;
+import io.murmur.sim.program.ProgramPlan;
+import io.murmur.sim.program.RandomCalls;
 import io.murmur.sim.report.ReplayLine;
 import io.murmur.sim.scenario.KeyOverrides;
 import io.murmur.sim.scenario.Scenario;
@@ -204,7 +206,9 @@ final class SearchCommand implements Callable<Integer> {
 
     private Scenario draw(long each, Space space) {
         try {
-            Scenario scenario = program.applyTo(RandomScenario.of(each, space));
+            Scenario drawn = RandomScenario.of(each, space);
+            boolean replaced = program.type != null && drawn.program().type().equals(RandomCalls.class.getName());
+            Scenario scenario = program.applyTo(replaced ? drawn.withProgram(ProgramPlan.NONE) : drawn);
             var _ = scenario.loadProgram();
             return scenario;
         } catch (ScenarioException | IllegalArgumentException e) {

@@ -2,9 +2,9 @@ package io.murmur.sim.program;
 
 import io.murmur.hierarchical.query.facts.FactNames;
 import io.murmur.hierarchical.query.summary.Reading;
+import io.murmur.program.Program;
 import io.murmur.program.driver.Driver;
 import io.murmur.program.driver.ProgramException;
-import io.murmur.program.driver.ProgramFactory;
 import io.murmur.program.driver.ProgramHost;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Event;
@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,7 @@ public final class ShardPrograms implements ProgramHost {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final long RANDOM_STREAM = 0x9209;
 
-    private final ProgramFactory factory;
+    private final Supplier<Program> factory;
     private final long seed;
     private final boolean mayReport;
     private final Shard shard;
@@ -66,7 +67,7 @@ public final class ShardPrograms implements ProgramHost {
         long clockAheadNanos();
     }
 
-    ShardPrograms(ProgramFactory factory, long seed, boolean mayReport, Shard shard, int first, int count) {
+    ShardPrograms(Supplier<Program> factory, long seed, boolean mayReport, Shard shard, int first, int count) {
         this.factory = factory;
         this.seed = seed;
         this.mayReport = mayReport;
@@ -95,7 +96,7 @@ public final class ShardPrograms implements ProgramHost {
                 readings(agent).schedule(0);
             }
             long random = SplitMix64.mix(SplitMix64.mix(seed, RANDOM_STREAM), first + agent, now);
-            Driver driver = new Driver(factory.create(), shard.currentAgent(), this, random);
+            Driver driver = new Driver(factory.get(), shard.currentAgent(), this, random);
             drivers[agent] = driver;
             driver.start(now);
         } catch (ProgramException e) {
@@ -201,10 +202,10 @@ public final class ShardPrograms implements ProgramHost {
     }
 
     /** Returns whether no program of a running agent waits for anything. */
-    boolean isIdle(IntPredicate running) {
+    boolean isIdle(IntPredicate running, long now) {
         for (int agent = 0; agent < drivers.length; agent++) {
             Driver driver = drivers[agent];
-            if (driver != null && running.test(first + agent) && !(driver.isIdle() && hasPublished(agent))) {
+            if (driver != null && running.test(first + agent) && !(driver.isIdle(now) && hasPublished(agent))) {
                 return false;
             }
         }

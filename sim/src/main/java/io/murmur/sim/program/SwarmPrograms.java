@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ public final class SwarmPrograms {
     /** The watchdog reads this while the swarm is created. */
     private final List<ShardPrograms> shards = new CopyOnWriteArrayList<>();
 
+    private final Map<String, Integer> runs = new ConcurrentHashMap<>();
     private final Figures all = new Figures();
     private final Map<Figures.Key, Series> series = new HashMap<>();
 
@@ -61,9 +63,14 @@ public final class SwarmPrograms {
 
     /** Creates the host of one shard's programs. */
     public ShardPrograms open(ShardPrograms.Shard shard, long seed, int first, int count) {
-        ShardPrograms programs = new ShardPrograms(factory, seed, mayReport, shard, first, count);
+        ShardPrograms programs = new ShardPrograms(this::create, seed, mayReport, shard, first, count);
         shards.add(programs);
         return programs;
+    }
+
+    private Program create() {
+        Program program = factory.create();
+        return program instanceof RandomCalls calls ? calls.recordingIn(runs) : program;
     }
 
     List<ShardPrograms> shards() {
@@ -76,8 +83,8 @@ public final class SwarmPrograms {
     }
 
     /** Returns whether no program of a running agent waits for anything. */
-    public boolean areIdle(IntPredicate running) {
-        return shards.stream().allMatch(shard -> shard.isIdle(running));
+    public boolean areIdle(IntPredicate running, long nowNanos) {
+        return shards.stream().allMatch(shard -> shard.isIdle(running, nowNanos));
     }
 
     /**
@@ -117,14 +124,16 @@ public final class SwarmPrograms {
         Figures latest = new Figures();
         shards.forEach(shard -> latest.addAll(shard.drainFigures()));
         all.addAll(latest);
-        latest.forEach((key, figure) -> series.computeIfAbsent(key, _ -> new Series()).add(round, figure));
+        latest.forEach(
+                (key, figure) -> series.computeIfAbsent(key, _ -> new Series()).add(round, figure));
         series.keySet().removeIf(key -> !all.has(key.name()));
     }
 
     /** Returns the figures that have been collected. */
     public ProgramSummary summary(double seconds, ProgramSummary.End end) {
         Map<String, List<ProgramSummary.Point>> points = new TreeMap<>();
-        all.forEach((key, figure) -> points.put(figure.name(), Objects.requireNonNull(series.get(key)).points()));
+        all.forEach((key, figure) -> points.put(
+                figure.name(), Objects.requireNonNull(series.get(key)).points()));
         long overflows = shards.stream().mapToLong(shard -> shard.overflows).sum();
         return new ProgramSummary(
                 factory.type().getName(), voterCount, seconds, end, all.list(), points, all.truncated(), overflows);

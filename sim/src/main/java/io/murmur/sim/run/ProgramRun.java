@@ -66,8 +66,11 @@ final class ProgramRun {
      * @param spread tests whether all writes have reached all agents
      */
     boolean finish(BooleanSupplier spread) {
-        boolean over =
-                (isStopped() || (!timed && programs.areIdle(swarm::running))) && (writes == 0 || spread.getAsBoolean());
+        boolean over = (isStopped()
+                        || (!timed
+                                && programs.areIdle(
+                                        swarm::running, Swarm.EPOCH_NANOS + swarm.rounds() * intervalNanos)))
+                && (writes == 0 || spread.getAsBoolean());
         if (over) {
             programs.stop();
         }

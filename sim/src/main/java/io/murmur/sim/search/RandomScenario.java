@@ -2,6 +2,7 @@ package io.murmur.sim.search;
 
 import static io.murmur.sim.search.Draws.keys;
 
+import io.murmur.sim.program.RandomCalls;
 import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.scenario.ScenarioReader;
 import java.util.ArrayList;
@@ -18,6 +19,9 @@ public final class RandomScenario {
 
     /** The rounds after the tail, for the last answers and writes. */
     private static final int END_ROUNDS = 150;
+
+    /** How long calls go on after the last fault or write. */
+    private static final int CALL_SECONDS = 35;
 
     private static final int FORM_ROUNDS = 150;
     /** In a flat swarm every agent stores the facts of all. */
@@ -83,6 +87,11 @@ public final class RandomScenario {
         // flat agents renew their facts several times in a retention, so a compressed one is never calm
         if (tree || (agents <= FLAT_FACTS_AGENTS_MAX && !settings.containsKey("tombstoneMillis"))) {
             root.put("operations", operations(faults, start, first, calm, calm + tail));
+        }
+        // drawn last, so that it changes nothing else of a seed's scenario; a liar may falsify a response
+        boolean hasProgram = space.overrides().keySet().stream().anyMatch(key -> key.startsWith("program"));
+        if (draws.chance(0.3) && !faults.has("lie") && !hasProgram) {
+            root.put("program", keys("class", RandomCalls.class.getName(), "duration", calm / 5 + CALL_SECONDS + "s"));
         }
         return root;
     }

@@ -13,6 +13,7 @@ import io.murmur.program.Program;
 import io.murmur.program.Question;
 import io.murmur.program.Scope;
 import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.call.CallEvent;
 import io.murmur.protocol.event.EventInbox;
 import io.murmur.protocol.event.EventRing;
 import io.murmur.protocol.event.SwarmEvent;
@@ -38,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * throws; the driver then ignores all input. Not thread-safe: it belongs to the agent's thread.
  */
 public final class Driver {
+    /** The service that programs call and serve. */
+    public static final String SERVICE = "program";
+
     private static final int EVENTS_MAX = 4_096;
     /** Callbacks can cause further callbacks. After this many passes the driver yields, so that the agent can run. */
     private static final int PASSES_MAX = 16;
@@ -78,6 +82,7 @@ public final class Driver {
                     CollectionEvent.Reconciled _,
                     TreeEvent.Regrouped _,
                     GatherEvent _,
+                    CallEvent _,
                     DecisionEvent _ -> true;
             case TreeEvent.Elected elected ->
                 elected.event() instanceof ElectionEvent.LeaseAcquired
@@ -111,6 +116,10 @@ public final class Driver {
             case Event.EntryRevived(Entry entry) -> onExpiry(entry);
             case GatherEvent.Completed<?> gather ->
                 context.aggregates != null && context.aggregates.onCompleted(gather);
+            case CallEvent call -> {
+                context.mailbox().observe(call, context.host);
+                yield true;
+            }
             case DecisionEvent decision -> votes != null && onDecisionEvent(votes, decision);
             case TreeEvent _ -> {
                 leadershipStale = true;
@@ -160,6 +169,18 @@ public final class Driver {
         }
     }
 
+    /** Refuses the calls that the program cannot take. Runs no callback, so it need not wait for a slow one. */
+    public void refuseCalls(long nowNanos) {
+        if (context.mailbox != null && context.mailbox.hasRefusals()) {
+            context.mailbox.refuse(context.agent.calls(nowNanos));
+        }
+    }
+
+    /** Ends the calls that a stopped program was serving, and refuses further ones. */
+    public void abandonCalls(long nowNanos) {
+        context.mailbox().abandon(context.agent.calls(nowNanos));
+    }
+
     /** Handles a timer that this driver scheduled. */
     public void fire(long nowNanos, long token) {
         if (running && context.timers != null) {
@@ -196,12 +217,13 @@ public final class Driver {
         return running && context.agent.lifecycle() != Lifecycle.LEFT;
     }
 
-    /** Returns whether the program is waiting for no timer, aggregate or result, so that only a write can wake it. */
-    public boolean isIdle() {
+    /** Returns whether the program is waiting for no timer, aggregate, result or response, and has no message in transit. */
+    public boolean isIdle(long nowNanos) {
         return !isRunning()
                 || ((context.timers == null || context.timers.isEmpty())
                         && (context.aggregates == null || context.aggregates.isIdle())
                         && (votes == null || votes.isIdle())
+                        && (context.mailbox == null || context.mailbox.isIdle(nowNanos))
                         && !hasWork());
     }
 
@@ -256,6 +278,7 @@ public final class Driver {
     private boolean hasWork() {
         return leadershipStale
                 || events != null
+                || (context.mailbox != null && (context.mailbox.size() > 0 || context.mailbox.hasRefusals()))
                 || (context.watches != null && !context.watches.isCurrent(context.agent))
                 || (context.aggregates != null && context.aggregates.responses() > 0)
                 || staleDecisions() != null;
@@ -278,6 +301,9 @@ public final class Driver {
         }
         if (events != null) {
             deliverEvents(events);
+        }
+        if (context.mailbox != null) {
+            deliverMail(context.mailbox);
         }
         if (context.aggregates != null) {
             deliverAggregates(context.aggregates);
@@ -312,6 +338,24 @@ public final class Driver {
                         context, event.name(), new String(event.payload().toArray(), UTF_8));
             }
         }
+    }
+
+    private void deliverMail(Mailbox mailbox) {
+        refuseCalls(context.nowNanos);
+        for (int left = mailbox.size(); left > 0; left--) {
+            switch (mailbox.poll()) {
+                case null -> {}
+                case Mailbox.Message message -> in("onMessage").onMessage(context, message.from(), message.text());
+                case Mailbox.Received received -> in("onCall").onCall(context, received.call());
+                case Mailbox.Cancelled cancelled -> in("onCancel").onCancel(context, cancelled.call());
+                case Mailbox.Completed completed -> in("onResponse").onResponse(context, completed.response());
+            }
+        }
+    }
+
+    private Program in(String method) {
+        callback = method;
+        return program;
     }
 
     private void deliverAggregates(Aggregates aggregates) {

@@ -6,10 +6,14 @@ import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.agent.TreeView;
 import io.murmur.hierarchical.query.facts.Readings;
 import io.murmur.hierarchical.query.summary.Reading;
+import io.murmur.program.Call;
 import io.murmur.program.Context;
+import io.murmur.program.Peer;
 import io.murmur.program.Question;
 import io.murmur.program.Scope;
 import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.call.CallOutcome;
+import io.murmur.protocol.call.Calls;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
@@ -37,6 +41,9 @@ final class DriverContext implements Context, RandomGenerator {
 
     @Nullable
     Aggregates aggregates;
+
+    @Nullable
+    Mailbox mailbox;
 
     long startNanos;
     long nowNanos;
@@ -73,6 +80,16 @@ final class DriverContext implements Context, RandomGenerator {
         requireActive();
         timers = timers == null ? new Timers() : timers;
         return timers;
+    }
+
+    Mailbox mailbox() {
+        mailbox = mailbox == null ? new Mailbox() : mailbox;
+        return mailbox;
+    }
+
+    private Calls calls() {
+        requireActive();
+        return agent.calls(nowNanos);
     }
 
     @Override
@@ -162,6 +179,45 @@ final class DriverContext implements Context, RandomGenerator {
     @Override
     public boolean publish(String name, String payload) {
         return writes().publish(name, payload);
+    }
+
+    @Override
+    public @Nullable Peer randomPeer(Scope scope) {
+        requireActive();
+        return KnownPeer.random(agent, scope, nowNanos, this);
+    }
+
+    @Override
+    public boolean send(Peer to, String message) {
+        return mailbox().send(calls(), nowNanos, KnownPeer.of(to), message);
+    }
+
+    @Override
+    public long call(List<Peer> peers, String request, Duration timeout, boolean idempotent) {
+        return mailbox().call(calls(), peers, request, timeout, idempotent);
+    }
+
+    @Override
+    public void cancelCall(long call) {
+        if (call > 0) { // other numbers would name the host's calls
+            calls().cancel(-call);
+        }
+    }
+
+    @Override
+    public void serve(int concurrency) {
+        requireActive();
+        mailbox().serve(concurrency);
+    }
+
+    @Override
+    public boolean respond(Call call, String response) {
+        return mailbox().respond(calls(), call, CallOutcome.OK, response);
+    }
+
+    @Override
+    public boolean fail(Call call, String reason) {
+        return mailbox().respond(calls(), call, CallOutcome.FAILED, reason);
     }
 
     @Override

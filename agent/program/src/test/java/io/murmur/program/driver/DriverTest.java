@@ -79,9 +79,9 @@ class DriverTest {
         host.run(ofSeconds(26));
 
         assertEquals(List.of("soon@5", "tick@9000", "tick@18000", "late@25000"), calls);
-        assertFalse(host.driver.isIdle());
+        assertFalse(host.driver.isIdle(host.nowNanos));
         call(agent -> agent.cancel("tick"));
-        assertTrue(host.driver.isIdle());
+        assertTrue(host.driver.isIdle(host.nowNanos));
     }
 
     @Test

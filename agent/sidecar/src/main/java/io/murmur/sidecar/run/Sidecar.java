@@ -211,6 +211,11 @@ public final class Sidecar implements AutoCloseable {
         return handles.readings();
     }
 
+    /** Leaves the calls of a service to an observer, which must respond to them. */
+    public void claimCalls(String service) {
+        features.workers().claim(service);
+    }
+
     /** Returns the API server, or null if it is disabled. */
     public @Nullable ApiServer api() {
         return servers.api();

@@ -1,0 +1,5 @@
+/** An example: agents that compute their mean by gossip. */
+@NullMarked
+package com.example.pushsum;
+
+import org.jspecify.annotations.NullMarked;
