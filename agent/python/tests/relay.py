@@ -14,6 +14,7 @@ class Relay:
         self._lock = threading.Lock()
         self._sockets: list[socket.socket] = []
         self._doomed: bytes | None = None
+        self._dropped: bytes | None = None
         self._state = "open"
         self.api = f"http://127.0.0.1:{self._listener.getsockname()[1]}"
         self.requests: list[bytes] = []
@@ -22,6 +23,10 @@ class Relay:
     def lose_response(self, request: bytes) -> None:
         """Lets the agent serve the next request that starts like this, but closes its connection unanswered."""
         self._doomed = request
+
+    def lose_request(self, request: bytes) -> None:
+        """Closes the connection of the next request that starts like this, which the agent never sees."""
+        self._dropped = request
 
     def cut(self) -> None:
         """Closes all connections, and each new one, until `mend`."""
@@ -63,6 +68,9 @@ class Relay:
         with contextlib.suppress(OSError):
             while data := client.recv(65536):
                 self.requests.append(data)
+                if self._dropped and data.startswith(self._dropped):
+                    self._dropped = None
+                    break
                 if self._doomed and data.startswith(self._doomed):
                     self._doomed = None
                     doomed.set()

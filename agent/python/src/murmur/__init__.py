@@ -2,6 +2,7 @@
 
 from ._async.aggregates import AsyncAggregates
 from ._async.application import AsyncApplication
+from ._async.calls import AsyncCalls
 from ._async.client import AsyncClient
 from ._async.discovery import AsyncMembers, AsyncServices, AsyncTags
 from ._async.entries import AsyncEntries
@@ -14,6 +15,7 @@ from ._async.voting import AsyncQuestions
 from ._async.watch import AsyncWatch
 from ._blocking.aggregates import Aggregates
 from ._blocking.application import Application
+from ._blocking.calls import Calls
 from ._blocking.client import Client
 from ._blocking.discovery import Members, Services, Tags
 from ._blocking.entries import Entries
@@ -24,18 +26,27 @@ from ._blocking.merging import Counter, Extreme, Map, Set
 from ._blocking.pages import Pages
 from ._blocking.voting import Questions
 from ._blocking.watch import Watch
+from ._worker import AsyncWorker, Worker
+from .calls import Call, CallResponse
 from .errors import (
+    CalleeBusy,
+    CalleeTooOld,
+    CalleeUnreachable,
+    CallFailed,
+    CallTimeout,
     Conflict,
     Denied,
     LockHeld,
     LockLost,
     MurmurError,
+    NoInstance,
     NotFound,
     OutcomeUnknown,
     PartialAnswer,
     TooFewCopies,
     TransactionRefused,
     Unavailable,
+    UnknownAgent,
 )
 from .messages import Event, Gap, Query, QueryResult, Question, Reply
 from .state import Change, Delete, Entry, Field, Holder, LedgerKey, LockState, Put, Snapshot
@@ -62,6 +73,7 @@ __all__ = [
     "Application",
     "AsyncAggregates",
     "AsyncApplication",
+    "AsyncCalls",
     "AsyncClient",
     "AsyncCounter",
     "AsyncEntries",
@@ -79,7 +91,16 @@ __all__ = [
     "AsyncSet",
     "AsyncTags",
     "AsyncWatch",
+    "AsyncWorker",
     "Batch",
+    "Call",
+    "CallFailed",
+    "CallResponse",
+    "CallTimeout",
+    "CalleeBusy",
+    "CalleeTooOld",
+    "CalleeUnreachable",
+    "Calls",
     "Candidate",
     "Change",
     "Chosen",
@@ -113,6 +134,7 @@ __all__ = [
     "Members",
     "MurmurError",
     "Nearest",
+    "NoInstance",
     "NotFound",
     "OutcomeUnknown",
     "Pages",
@@ -133,6 +155,8 @@ __all__ = [
     "Transaction",
     "TransactionRefused",
     "Unavailable",
+    "UnknownAgent",
     "Version",
     "Watch",
+    "Worker",
 ]

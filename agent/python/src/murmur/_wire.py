@@ -25,11 +25,18 @@ _ERRORS_BY_KIND: dict[str, type[errors.MurmurError]] = {
     "internal": errors.OutcomeUnknown,
     # An agent that is stopping may already have acted on the request.
     "not-running": errors.OutcomeUnknown,
+    "unknown-agent": errors.UnknownAgent,
+    "no-instance": errors.NoInstance,
+    "callee-busy": errors.CalleeBusy,
+    "callee-unreachable": errors.CalleeUnreachable,
+    "callee-release": errors.CalleeTooOld,
+    "call-failed": errors.CallFailed,
+    "call-timeout": errors.CallTimeout,
     "copies": errors.TooFewCopies,
     "held": errors.LockHeld,
     "no-session": errors.LockLost,
     # The other problems with status 429 are quotas, which waiting does not free.
-    **dict.fromkeys(("busy", "bodies", "events", "contended", "watchers"), errors.Unavailable),
+    **dict.fromkeys(("busy", "bodies", "events", "contended", "watchers", "calls"), errors.Unavailable),
 }
 _ERRORS_BY_STATUS: dict[int, type[errors.MurmurError]] = {
     401: errors.Denied,
@@ -141,12 +148,16 @@ class EventParser:
     """Parses server-sent events. It splits bytes, because `str.splitlines` also splits at U+2028 within a value."""
 
     def __init__(self) -> None:
-        self._rest = b""
+        self._rest: list[bytes] = []
         self._name = self._id = ""
         self._data: list[bytes] = []
 
     def feed(self, chunk: bytes) -> list[ServerEvent]:
-        *lines, self._rest = (self._rest + chunk).split(b"\n")
+        self._rest.append(chunk)
+        if b"\n" not in chunk:
+            return []  # a line of megabytes is joined only once
+        *lines, rest = b"".join(self._rest).split(b"\n")
+        self._rest = [rest]
         events = []
         for line in lines:
             line = line.removesuffix(b"\r")

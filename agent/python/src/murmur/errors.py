@@ -2,11 +2,14 @@
 
 
 class MurmurError(Exception):
-    """A failed call.
+    """A failed request.
 
     `kind` is the problem's kind in the HTTP API, such as `no-ledger`, or one of the client's own, such as
     `unreachable`. `status` is the HTTP status, or 0 without a response.
     """
+
+    may_have_run = False
+    """After `calls.call`: whether a worker may have started the call."""
 
     def __init__(self, message: str, kind: str = "", status: int = 0) -> None:
         super().__init__(message)
@@ -20,6 +23,8 @@ class Unavailable(MurmurError):
 
 class OutcomeUnknown(MurmurError):
     """The write may have been applied, or may still be. Read the state before you repeat it."""
+
+    may_have_run = True
 
 
 class TooFewCopies(MurmurError):
@@ -57,3 +62,33 @@ class LockLost(MurmurError):
 
 class PartialAnswer(MurmurError):
     """A list would lack a part of the swarm. Pass `partial=True` to accept that."""
+
+
+class UnknownAgent(NotFound):
+    """No live agent has the name or id that the call is for."""
+
+
+class NoInstance(Unavailable):
+    """No worker serves the call, or none meets its conditions."""
+
+
+class CalleeBusy(Unavailable):
+    """The workers have as many calls as they take. Calls do not queue, so retry after a pause."""
+
+
+class CalleeUnreachable(Unavailable):
+    """The callee's agent did not respond, and the call did not start."""
+
+
+class CalleeTooOld(MurmurError):
+    """The callee's agent runs a release without calls."""
+
+
+class CallFailed(MurmurError):
+    """The call ran, and its worker reported an error. A worker that raises it fails its call with just this message."""
+
+    may_have_run = True
+
+
+class CallTimeout(OutcomeUnknown):
+    """The call's deadline passed, and it is cancelled."""

@@ -12,6 +12,7 @@ from ..errors import OutcomeUnknown, Unavailable
 from ..swarm import Access, Chosen, Health, Leader, Version
 from .aggregates import AsyncAggregates
 from .application import AsyncApplication
+from .calls import AsyncCalls
 from .connection import AsyncConnection
 from .discovery import AsyncMembers, AsyncServices, AsyncTags
 from .entries import AsyncEntries
@@ -26,7 +27,7 @@ from .watch import AsyncWatch
 
 
 class AsyncClient:
-    """A client of one agent, to be shared within a program. Closing it closes its watches and releases its locks.
+    """A client of one agent, to be shared within a program. Closing it ends its workers, watches and locks.
 
     `api`, `token` and `ca` default to `MURMUR_API`, `MURMUR_TOKEN` and `MURMUR_CA`, as for the `murmur` command.
     `timeout` limits, in seconds, the wait for each response and the time spent on retries.
@@ -51,6 +52,7 @@ class AsyncClient:
         self.aggregates = AsyncAggregates(connection)
         self.events = AsyncEvents(connection)
         self.queries = AsyncQueries(connection)
+        self.calls = AsyncCalls(connection)
         self.ledger = AsyncLedger(connection)
         self.locks = AsyncLocks(connection)
         self.questions = AsyncQuestions(connection)
@@ -62,7 +64,10 @@ class AsyncClient:
         await self.close()
 
     async def close(self) -> None:
-        await finish(self._connection.close)
+        try:
+            await self.calls._drain()  # first, because running calls may hold locks
+        finally:
+            await finish(self._connection.close)
 
     def application(self) -> AsyncApplication:
         """Returns a context manager for services, tags, reports and keys that end with it, or with the process."""

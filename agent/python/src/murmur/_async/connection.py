@@ -140,6 +140,9 @@ class AsyncConnection:
             raise OutcomeUnknown(f"its retry was refused: {error}", "refused", error.status) from error
 
     async def attempt(self, method: str, target: str, body: bytes, headers: Headers, timeout: float) -> bytes:
+        return (await self.exchange(method, target, body, headers, timeout)).content
+
+    async def exchange(self, method: str, target: str, body: bytes, headers: Headers, timeout: float) -> httpx.Response:
         """Sends a request once."""
         self._check_process()
         request = self._request(method, target, body, headers, timeout, timeout)
@@ -161,7 +164,7 @@ class AsyncConnection:
                 await transport.aclose()
         # An agent that is not ready still describes its health.
         if response.status_code < 300 or (response.status_code == 503 and target == "health"):
-            return content
+            return response
         raise read_problem(response.status_code, content)
 
     @asynccontextmanager

@@ -13,6 +13,7 @@ from ..errors import OutcomeUnknown, Unavailable
 from ..swarm import Access, Chosen, Health, Leader, Version
 from .aggregates import Aggregates
 from .application import Application
+from .calls import Calls
 from .connection import Connection
 from .discovery import Members, Services, Tags
 from .entries import Entries
@@ -27,7 +28,7 @@ from .watch import Watch
 
 
 class Client:
-    """A client of one agent, to be shared within a program. Closing it closes its watches and releases its locks.
+    """A client of one agent, to be shared within a program. Closing it ends its workers, watches and locks.
 
     `api`, `token` and `ca` default to `MURMUR_API`, `MURMUR_TOKEN` and `MURMUR_CA`, as for the `murmur` command.
     `timeout` limits, in seconds, the wait for each response and the time spent on retries.
@@ -52,6 +53,7 @@ class Client:
         self.aggregates = Aggregates(connection)
         self.events = Events(connection)
         self.queries = Queries(connection)
+        self.calls = Calls(connection)
         self.ledger = Ledger(connection)
         self.locks = Locks(connection)
         self.questions = Questions(connection)
@@ -63,7 +65,10 @@ class Client:
         self.close()
 
     def close(self) -> None:
-        finish(self._connection.close)
+        try:
+            self.calls._drain()  # first, because running calls may hold locks
+        finally:
+            finish(self._connection.close)
 
     def application(self) -> Application:
         """Returns a context manager for services, tags, reports and keys that end with it, or with the process."""

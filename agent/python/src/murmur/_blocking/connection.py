@@ -141,6 +141,9 @@ class Connection:
             raise OutcomeUnknown(f"its retry was refused: {error}", "refused", error.status) from error
 
     def attempt(self, method: str, target: str, body: bytes, headers: Headers, timeout: float) -> bytes:
+        return (self.exchange(method, target, body, headers, timeout)).content
+
+    def exchange(self, method: str, target: str, body: bytes, headers: Headers, timeout: float) -> httpx.Response:
         """Sends a request once."""
         self._check_process()
         request = self._request(method, target, body, headers, timeout, timeout)
@@ -162,7 +165,7 @@ class Connection:
                 transport.close()
         # An agent that is not ready still describes its health.
         if response.status_code < 300 or (response.status_code == 503 and target == "health"):
-            return content
+            return response
         raise read_problem(response.status_code, content)
 
     @contextmanager

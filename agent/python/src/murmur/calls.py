@@ -1,0 +1,71 @@
+"""What a worker receives, and what its caller gets back."""
+
+import threading
+from dataclasses import dataclass, field
+from typing import Self
+
+from ._clock import now
+from ._trace import Traced
+from ._wire import Document, Value, read_bytes, to_bytes
+from .errors import MurmurError
+
+BODY_BYTES_MAX = 1 << 20
+
+
+@dataclass(frozen=True, slots=True)
+class Call(Traced):
+    """A call to respond to. `caller` is the calling agent's id, and `proven` tells whether a pair key proves it.
+
+    `caller_name` is only that agent's own word.
+    """
+
+    value: bytes
+    caller: str
+    caller_name: str
+    proven: bool
+    _deadline: float = field(repr=False, compare=False)
+    _cancelled: threading.Event = field(default_factory=threading.Event, repr=False, compare=False)
+
+    @property
+    def text(self) -> str:
+        return self.value.decode()
+
+    @property
+    def time_left(self) -> float:
+        """The seconds until the call is cancelled."""
+        return max(0.0, self._deadline - now())
+
+    @property
+    def cancelled(self) -> bool:
+        """Whether nobody waits for the response any more."""
+        return self._cancelled.is_set()
+
+    def wait_cancelled(self, timeout: float | None = None) -> bool:
+        """Blocks the thread until the call is cancelled, or returns false after `timeout` seconds."""
+        return self._cancelled.wait(timeout)
+
+    @classmethod
+    def _read(cls, d: Document) -> Self:
+        body, deadline = read_bytes(d, "body"), now() + d["timeoutMillis"] / 1000
+        return cls(body, d["caller"], d["callerName"], d["proven"], deadline, traceparent=d.get("traceparent"))
+
+
+@dataclass(frozen=True, slots=True)
+class CallResponse:
+    """The response to a call, with the id and name of the agent whose worker gave it."""
+
+    value: bytes
+    agent: str
+    agent_name: str
+
+    @property
+    def text(self) -> str:
+        return self.value.decode()
+
+
+def to_body(value: Value, what: str) -> bytes:
+    if not isinstance(value, str | bytes):
+        raise TypeError(f"a {what} must be str or bytes, not {type(value).__name__}")
+    if len(body := to_bytes(value)) > BODY_BYTES_MAX:
+        raise MurmurError(f"a {what} has at most 1 MiB, not {len(body)} bytes", "body-size", 413)
+    return body
