@@ -35,6 +35,7 @@ READING = {
 WRITING = {
     *("write_state", "delete_state", "add_task", "claim_task", "finish_task", "release_task"),
     *("ask_agents", "propose_question", "vote"),
+    *("call_agent", "get_response", "cancel_call", "wait_for_call", "read_request", "answer_call"),
 }
 
 

@@ -62,13 +62,17 @@ async def _serve(options: argparse.Namespace) -> None:
         server = SwarmServer(client, await _why_read_only(client, options), options.claim_ttl)
 
         async def stop() -> None:
+            server.calls.close()
             await client.close()
             # The SDK reads standard input on a thread that cannot be interrupted.
             os._exit(0)
 
         for each in (signal.SIGINT, signal.SIGTERM) if sys.platform != "win32" else ():
             asyncio.get_running_loop().add_signal_handler(each, lambda: asyncio.create_task(stop()))
-        await server.run_stdio_async()
+        try:
+            await server.run_stdio_async()
+        finally:
+            server.calls.close()
 
 
 async def _why_read_only(client: AsyncClient, options: argparse.Namespace) -> str | None:
