@@ -43,15 +43,14 @@ class Process:
 
 
 @contextlib.contextmanager
-def ledger_agents(folder: Path) -> Iterator[dict[str, Process]]:
-    """Starts three agents with data directories and a ledger, and yields them by the address of their API."""
+def three_agents(folder: Path, *, ledger: bool = True) -> Iterator[dict[str, Process]]:
+    """Starts three agents with data directories, and yields them by the address of their API."""
     subprocess.run([*launcher(), "--version"], check=True, stdout=subprocess.DEVNULL)  # builds once, if necessary
     ports = free_ports()
     gossip = [f"127.0.0.1:{next(ports)}" for _ in NAMES]
     shared = {
         "MURMUR_SECURITY_KEYS": base64.b64encode(os.urandom(32)).decode(),
         "MURMUR_AGENT_JOIN": ",".join(gossip),
-        "MURMUR_LEDGER_FOUNDERS": ",".join(NAMES),
         "MURMUR_JAVA_OPTS": "-XX:TieredStopAtLevel=1",  # the agents live too briefly to gain from C2
     }
     with contextlib.ExitStack() as stack:
@@ -59,7 +58,8 @@ def ledger_agents(folder: Path) -> Iterator[dict[str, Process]]:
         for name, bind in zip(NAMES, gossip, strict=True):
             api = f"127.0.0.1:{next(ports)}"
             options = ["--name", name, "--bind", bind, "--api", api, "--data-dir", str(folder / name)]
-            environment = {**shared, "MURMUR_LEDGER_BIND": f"127.0.0.1:{next(ports)}"}
+            founder = {"MURMUR_LEDGER_FOUNDERS": ",".join(NAMES), "MURMUR_LEDGER_BIND": f"127.0.0.1:{next(ports)}"}
+            environment = shared | founder if ledger else shared
             agent = Process([*launcher(), "agent", *options], environment, folder / f"{name}.log")
             agents[api] = stack.enter_context(contextlib.closing(agent))
         yield agents

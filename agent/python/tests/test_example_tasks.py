@@ -15,7 +15,7 @@ import pytest
 
 import murmur
 import tasks
-from processes import Process, ledger_agents
+from processes import Process, three_agents
 from support import TIMEOUT, eventually
 
 COUNT = int(os.environ.get("EXAMPLE_TASKS", "60"))
@@ -61,7 +61,7 @@ def retry(call: Callable[..., object], *arguments: object) -> None:
 def test_each_result_is_recorded_once_while_workers_and_agents_are_killed(tmp_path: Path) -> None:
     names = [str(number) for number in range(COUNT)]
     with contextlib.ExitStack() as stack:
-        agents = stack.enter_context(ledger_agents(tmp_path))
+        agents = stack.enter_context(three_agents(tmp_path))
         clients = [stack.enter_context(murmur.Client(api, timeout=TIMEOUT)) for api in agents]
         for client in clients:
             retry(client.ledger.get, tasks.FINISHED)
