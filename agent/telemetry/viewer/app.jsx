@@ -10,14 +10,16 @@ import {
 } from "@perses-dev/dashboards";
 import {
   PluginRegistry,
+  TimeRangeContext,
   TimeRangeControls,
   TimeRangeProviderWithQueryParams,
   useInitialRefreshInterval,
   useInitialTimeRange,
   usePluginBuiltinVariableDefinitions,
+  useTimeRange,
 } from "@perses-dev/plugin-system";
-import { QueryClient, QueryClientProvider } from "@tanstack/react-query";
-import { useMemo } from "react";
+import { QueryClient, QueryClientProvider, useQueryClient } from "@tanstack/react-query";
+import { useMemo, useState } from "react";
 import { createRoot } from "react-dom/client";
 import { BrowserRouter } from "react-router-dom";
 import { QueryParamProvider, StringParam, useQueryParam, withDefault } from "use-query-params";
@@ -44,6 +46,22 @@ const SHARED_DATASOURCES = {
   listGlobalDatasources: async () => [],
 };
 
+/**
+ * Skips a refresh while queries are running. Perses refreshes on a timer and discards their results, so a dashboard that
+ * takes longer than the interval would never appear.
+ */
+function SkipOverlappingRefresh({ children }) {
+  const queries = useQueryClient();
+  const latest = useTimeRange();
+  const [{ seen, shown }, setState] = useState({ seen: latest, shown: latest });
+  if (latest !== seen) {
+    const choice = ({ timeRange, refreshInterval }) => JSON.stringify([timeRange, refreshInterval]);
+    const skip = queries.isFetching() > 0 && choice(latest) === choice(shown);
+    setState({ seen: latest, shown: skip ? shown : latest });
+  }
+  return <TimeRangeContext.Provider value={shown}>{children}</TimeRangeContext.Provider>;
+}
+
 /** The filters and the time range are in the URL, so they stay when the dashboard changes. */
 function Page({ resource }) {
   const { duration, refreshInterval, variables } = resource.spec;
@@ -57,15 +75,20 @@ function Page({ resource }) {
     <DatasourceStoreProvider dashboardResource={resource} datasourceApi={SHARED_DATASOURCES}>
       <DashboardProvider initialState={{ dashboardResource: resource }}>
         <TimeRangeProviderWithQueryParams initialTimeRange={timeRange} initialRefreshInterval={refresh}>
-          <VariableProviderWithQueryParams initialVariableDefinitions={variables} builtinVariableDefinitions={builtins}>
-            <Stack direction="row" flexWrap="wrap" justifyContent="space-between" alignItems="center" py={1.5}>
-              <Stack direction="row" flexWrap="wrap" gap={1}>
-                <VariableList />
+          <SkipOverlappingRefresh>
+            <VariableProviderWithQueryParams
+              initialVariableDefinitions={variables}
+              builtinVariableDefinitions={builtins}
+            >
+              <Stack direction="row" flexWrap="wrap" justifyContent="space-between" alignItems="center" py={1.5}>
+                <Stack direction="row" flexWrap="wrap" gap={1}>
+                  <VariableList />
+                </Stack>
+                <TimeRangeControls />
               </Stack>
-              <TimeRangeControls />
-            </Stack>
-            <Dashboard />
-          </VariableProviderWithQueryParams>
+              <Dashboard />
+            </VariableProviderWithQueryParams>
+          </SkipOverlappingRefresh>
         </TimeRangeProviderWithQueryParams>
       </DashboardProvider>
     </DatasourceStoreProvider>

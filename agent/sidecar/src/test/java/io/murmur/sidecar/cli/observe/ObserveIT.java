@@ -37,6 +37,13 @@ class ObserveIT {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final ObjectMapper JSON = new ObjectMapper();
 
+    /** Makes every query outlast the viewer's refresh interval, as a loaded machine can. */
+    private static final String SLOW_QUERIES = """
+            window.fetch = (original => async (url, options) => {
+              await new Promise(resolve => setTimeout(resolve, String(url).includes('/api/v1/query') ? 6000 : 0));
+              return original(url, options);
+            })(fetch)""";
+
     @TempDir
     private Path folder = Path.of("");
 
@@ -99,8 +106,11 @@ class ObserveIT {
                                 .asText(),
                         name);
             }
+            browser.evaluate(SLOW_QUERIES);
             browser.evaluate("document.querySelector('[role=tab]').click()");
             browser.await("document.body.innerText.includes('No alerts firing')");
+            browser.evaluate("window.fetch = () => new Promise(() => window.refreshed = true)");
+            browser.await("window.refreshed");
             assertEquals(List.of(), browser.errors());
         }
     }
