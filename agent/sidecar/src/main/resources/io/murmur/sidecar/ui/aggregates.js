@@ -35,8 +35,8 @@ export function Aggregate({view, subject: name}) {
           'Distinct values': distinct !== undefined && estimate(distinct),
           ...Object.fromEntries(quantiles.map(({quantile, value}) => ['Quantile ' + quantile, estimate(value, Math.abs(value) < 1 ? 6 : 2)])),
         }}/>
-        ${top.length > 0 && html`<${Table} rows=${top} columns=${{
-          'Highest agents': ({id, name}) => html`<${AgentLink} id=${id} name=${name}/>`,
+        ${top.length > 0 && html`<h2>Highest values</h2><${Table} rows=${top} columns=${{
+          Agent: ({id, name}) => html`<${AgentLink} id=${id} name=${name}/>`,
           Value: ({value}) => exact(value),
         }}/>`}
         <${Command} words=${['aggregate', 'get']} operands=${[name]}/>`;

@@ -56,10 +56,10 @@ function Spread() {
     }
     state.following = false;
   });
-  const whom = swarm.inTree ? 'members of this group' : 'members';
+  const whom = swarm.inTree ? 'this group' : 'the members';
   return spread && html`
-    <p class="spread">${shorten(partOf(spread.entry)?.name ?? label(spread.entry), 40)} ${spread.share === 1 ? 'appears to be on all ' + whom
-      : `is on ${spread.text} of the ${whom} after ${span(spread.ageMillis)}`}</p>
+    <p class="spread">${shorten(partOf(spread.entry)?.name ?? label(spread.entry), 40)} ${spread.share === 1 ? 'appears to be on all ' + (swarm.inTree ? 'of this group' : 'members')
+      : `is on ${spread.text} of ${whom} after ${span(spread.ageMillis)}`}</p>
     <progress max="1" value=${spread.share} aria-label="Estimated share of the members that have the latest write"/>`;
 }
 

@@ -224,6 +224,9 @@ class SwarmPageViewsIT {
         put("/v1/entries/spreading", "1");
         browser.awaitText(".spread", "spreading");
         assertFalse(browser.text(".spread").contains(" 0\u00a0%"), "this agent has the write");
+        put("/v1/tags/skills", "search,code,plan,test,write");
+        open("#/agents?q=skills%3Dwrite");
+        awaitOnlyRow("#members", "skills=search,code,plan,test,+1 more");
         open("#/agents?q=cle");
         awaitOnlyRow("#members", "cleo");
         browser.click(".filter a[href$='=dead']");
