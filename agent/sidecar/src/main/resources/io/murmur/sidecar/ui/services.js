@@ -57,7 +57,7 @@ export function Service({subject: name, query}) {
         <${Table} rows=${instances.filter(one => !(bad && one.healthy)).sort((one, other) => one.healthy - other.healthy)} rowKey=${({agent, id}) => agent + id}
             empty=${good || bad ? `No instance${next || query.after ? ' on this page' : ''} is ${query.health}.` : 'No live agent has an instance of this service.'}
             columns=${{
-          Instance: ({id, address, port}) => [mono((address.includes(':') ? `[${address}]` : address) + ':' + port),
+          Instance: ({id, address, port}) => [port === 0 ? 'worker' : mono((address.includes(':') ? `[${address}]` : address) + ':' + port),
             id !== name && html` <span class="faint">${id}</span>`],
           Health: ({healthy, reason}) => html`<${Badge} text=${healthy ? 'healthy' : 'unhealthy'}/> ${reason}`,
           Agent: ({agent, agentName}) => html`<${AgentLink} id=${agent} name=${agentName}/>`,
