@@ -86,6 +86,7 @@ attributes:
         - {id: event, value: event, brief: An event arrived., stability: development}
         - {id: query, value: query, brief: A query arrived., stability: development}
         - {id: question, value: question, brief: A question awaits the agent's vote., stability: development}
+        - {id: call, value: call, brief: A call arrived., stability: development}
   - key: murmur.handler.exit_code
     type: int
     stability: development
@@ -133,6 +134,23 @@ attributes:
         - {id: handler, value: handler, brief: A configured handler., stability: development}
         - {id: built_in, value: built_in, brief: The agent itself., stability: development}
         - {id: program, value: program, brief: A program that subscribed through the API., stability: development}
+  - key: murmur.call.side
+    stability: development
+    brief: The agent's part in a call.
+    type:
+      members:
+        - {id: caller, value: caller, brief: Its application made the call., stability: development}
+        - {id: callee, value: callee, brief: It received the call., stability: development}
+  - key: murmur.call.outcome
+    stability: development
+    brief: How a call ended.
+    type:
+      members:
+        - {id: ok, value: ok, brief: The worker responded., stability: development}
+        - {id: failed, value: failed, brief: The worker reported an error., stability: development}
+        - {id: not_started, value: not_started, brief: "No worker took it, because none was found, reachable or idle.", stability: development}
+        - {id: cancelled, value: cancelled, brief: "The caller cancelled it, or its deadline passed.", stability: development}
+        - {id: unknown, value: unknown, brief: The worker or an agent was lost during the call., stability: development}
   - key: murmur.lock.operation
     stability: development
     brief: An operation on a lock or semaphore of the ledger.

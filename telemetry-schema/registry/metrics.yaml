@@ -783,6 +783,19 @@ metrics:
     attributes:
       - ref: murmur.query.responder
         requirement_level: required
+  - name: murmur.call.duration
+    stability: development
+    requirement_level: recommended
+    brief: "Duration of the calls that the agent's applications made or served. A call counts once at its caller, and at each callee that it tried."
+    instrument: histogram
+    unit: "s"
+    annotations: {code_generation: {metric_value_type: double}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.call.side
+        requirement_level: required
+      - ref: murmur.call.outcome
+        requirement_level: required
   - name: murmur.lock.duration
     stability: development
     requirement_level: recommended

@@ -480,6 +480,38 @@ spans:
     attributes:
       - ref: murmur.query.responder
         requirement_level: required
+  - type: murmur.call.client
+    kind: client
+    stability: development
+    requirement_level: recommended
+    brief: "A call at the caller's agent, including the search for a callee; a child of the request's span, or of the application's if it came as a frame."
+    name: {note: "call"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.call.outcome
+        requirement_level: required
+      - ref: murmur.service.label
+        requirement_level:
+          conditionally_required: If the call names a service.
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the outcome is not `ok`.
+  - type: murmur.call.server
+    kind: server
+    stability: development
+    requirement_level: recommended
+    brief: "A call at a callee, from its arrival to the worker's response; a child of the client span, and the parent of the worker's spans."
+    name: {note: "call"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.call.outcome
+        requirement_level: required
+      - ref: murmur.service.label
+        requirement_level:
+          conditionally_required: If the call names a service.
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the outcome is not `ok`.
   - type: murmur.keyring.internal
     kind: internal
     stability: development

@@ -372,6 +372,9 @@ params:
             - {title: Query duration, kind: timeseries, width: 6, unit: s, nothing: No queries, times: 'murmur.query.duration_bucket{AGENTS}'}
             - {title: Time to respond to a query, kind: timeseries, width: 6, unit: s, nothing: No queries, times: 'murmur.query.response.duration_bucket{AGENTS}'}
             - {title: Handler duration, kind: timeseries, width: 6, unit: s, nothing: No handler ran, times: 'murmur.handler.duration_bucket{AGENTS}'}
+            - {title: Calls, kind: timeseries, width: 8, unit: ops, nothing: No calls, description: "Calls by side and outcome. A callee also counts the calls that it refused, and that went on to another.", queries: [{expr: 'sum by (murmur.call.side, murmur.call.outcome) (rate(murmur.call.duration_count{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_call_side}} {{murmur_call_outcome}}"}]}
+            - {title: Call duration at the caller, kind: timeseries, width: 8, unit: s, nothing: No calls, times: 'murmur.call.duration_bucket{AGENTS, murmur.call.side="caller"}'}
+            - {title: Call duration at the callee, kind: timeseries, width: 8, unit: s, nothing: No calls, times: 'murmur.call.duration_bucket{AGENTS, murmur.call.side="callee"}'}
             - {title: Aggregate operations, kind: timeseries, width: 8, unit: ops, nothing: No aggregates, description: "Operations on aggregates, with the error of those that failed.", queries: [{expr: 'sum by (murmur.aggregate.operation, error.type) (rate(murmur.aggregate.duration_count{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_aggregate_operation}} {{error_type}}"}]}
             - {title: Aggregate latency, kind: timeseries, width: 8, unit: s, nothing: No aggregates, times: 'murmur.aggregate.duration_bucket{AGENTS}'}
             - {title: Changes to values that merge, kind: timeseries, width: 8, unit: ops, nothing: None, queries: [{expr: 'sum by (murmur.merging.kind, murmur.merging.outcome) (rate(murmur.merging.changes{AGENTS}NOW) OF_GROUP)', legend: "{{murmur_merging_kind}} {{murmur_merging_outcome}}"}]}
@@ -630,7 +633,7 @@ params:
             - {title: Threads, kind: timeseries, width: 6, each: 'jvm.thread.count{AGENTS}', rank: 'max_over_time(jvm.thread.count{AGENTS}SHOWN)'}
             - {title: Classes, kind: timeseries, width: 6, each: 'jvm.class.count{AGENTS}', rank: 'max_over_time(jvm.class.count{AGENTS}SHOWN)'}
             - {title: Requests, kind: timeseries, width: 6, unit: reqps, queries: [{expr: 'sum by (http.route, http.response.status_code) (rate(http.server.request.duration_count{AGENTS, http.response.status_code=~".+"}NOW) OF_GROUP)', legend: "{{http_route}} {{http_response_status_code}}"}]}
-            - {title: Request latency, kind: timeseries, width: 6, unit: s, description: "Excludes watches, which last until the client disconnects.", times: 'http.server.request.duration_bucket{AGENTS, http.route!~".*/watch"}'}
+            - {title: Request latency, kind: timeseries, width: 6, unit: s, description: "Excludes watches and calls, whose duration the applications decide.", times: 'http.server.request.duration_bucket{AGENTS, http.route!~".*/watch|/v1/calls"}'}
             - title: Dropped or not exported
               kind: timeseries
               width: 6

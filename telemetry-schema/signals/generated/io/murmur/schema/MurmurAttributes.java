@@ -83,6 +83,12 @@ public final class MurmurAttributes {
     /** An operation on an aggregate, or on the agent's own value for it. */
     public static final AttributeKey<String> AGGREGATE_OPERATION = AttributeKey.stringKey("murmur.aggregate.operation");
 
+    /** How a call ended. */
+    public static final AttributeKey<String> CALL_OUTCOME = AttributeKey.stringKey("murmur.call.outcome");
+
+    /** The agent's part in a call. */
+    public static final AttributeKey<String> CALL_SIDE = AttributeKey.stringKey("murmur.call.side");
+
     /** How a census closed. */
     public static final AttributeKey<String> CENSUS_OUTCOME = AttributeKey.stringKey("murmur.census.outcome");
 
@@ -564,6 +570,50 @@ public final class MurmurAttributes {
         }
     }
 
+    /** How a call ended. */
+    public enum CallOutcome {
+        /** The worker responded. */
+        OK("ok"),
+        /** The worker reported an error. */
+        FAILED("failed"),
+        /** No worker took it, because none was found, reachable or idle. */
+        NOT_STARTED("not_started"),
+        /** The caller cancelled it, or its deadline passed. */
+        CANCELLED("cancelled"),
+        /** The worker or an agent was lost during the call. */
+        UNKNOWN("unknown");
+
+        private final String value;
+
+        CallOutcome(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
+    /** The agent's part in a call. */
+    public enum CallSide {
+        /** Its application made the call. */
+        CALLER("caller"),
+        /** It received the call. */
+        CALLEE("callee");
+
+        private final String value;
+
+        CallSide(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
     /** How a census closed. */
     public enum CensusOutcome {
         /** A choice has more than two thirds of the roll's weight. */
@@ -1011,7 +1061,9 @@ public final class MurmurAttributes {
         /** A query arrived. */
         QUERY("query"),
         /** A question awaits the agent's vote. */
-        QUESTION("question");
+        QUESTION("question"),
+        /** A call arrived. */
+        CALL("call");
 
         private final String value;
 
@@ -1923,6 +1975,8 @@ public final class MurmurAttributes {
         static final Attribute AGENT_TROUBLE = new Attribute(MurmurAttributes.AGENT_TROUBLE, List.of("store", "clock", "identity", "memory", "key", "seeds", "telemetry", "api", "quorum", "keyring", "enrolment", "tree", "census", "admission", "program", "overload", "renewal"), Stability.DEVELOPMENT);
         static final Attribute AGENT_ZONE = new Attribute(MurmurAttributes.AGENT_ZONE, List.of(), Stability.DEVELOPMENT);
         static final Attribute AGGREGATE_OPERATION = new Attribute(MurmurAttributes.AGGREGATE_OPERATION, List.of("define", "delete", "report", "withdraw", "read", "prove"), Stability.DEVELOPMENT);
+        static final Attribute CALL_OUTCOME = new Attribute(MurmurAttributes.CALL_OUTCOME, List.of("ok", "failed", "not_started", "cancelled", "unknown"), Stability.DEVELOPMENT);
+        static final Attribute CALL_SIDE = new Attribute(MurmurAttributes.CALL_SIDE, List.of("caller", "callee"), Stability.DEVELOPMENT);
         static final Attribute CENSUS_OUTCOME = new Attribute(MurmurAttributes.CENSUS_OUTCOME, List.of("decided", "split", "expired", "cancelled"), Stability.DEVELOPMENT);
         static final Attribute CENSUS_REJECTION = new Attribute(MurmurAttributes.CENSUS_REJECTION, List.of("malformed", "signature", "limit"), Stability.DEVELOPMENT);
         static final Attribute CHANGE_TYPE = new Attribute(MurmurAttributes.CHANGE_TYPE, List.of("lifecycle", "member", "removal", "refutation", "identity", "awareness", "collection", "leadership", "regrouping", "division", "merger", "loss", "abandonment", "candidacy", "vote", "lease", "following", "configuration", "listing", "referral", "clock", "group_lost", "group_returned", "group_forgotten", "generation", "dissolution", "legacy", "subscription", "facts", "owners", "refusal"), Stability.DEVELOPMENT);
@@ -1962,7 +2016,7 @@ public final class MurmurAttributes {
         static final Attribute GROUP_SIZE = new Attribute(MurmurAttributes.GROUP_SIZE, List.of(), Stability.DEVELOPMENT);
         static final Attribute HANDLER_EXIT_CODE = new Attribute(MurmurAttributes.HANDLER_EXIT_CODE, List.of(), Stability.DEVELOPMENT);
         static final Attribute HANDLER_OUTCOME = new Attribute(MurmurAttributes.HANDLER_OUTCOME, List.of("succeeded", "failed", "dropped"), Stability.DEVELOPMENT);
-        static final Attribute HANDLER_TRIGGER = new Attribute(MurmurAttributes.HANDLER_TRIGGER, List.of("member_joined", "member_returned", "member_dead", "member_left", "leader_changed", "group_lost", "group_resolved", "trouble", "trouble_ended", "pattern", "event", "query", "question"), Stability.DEVELOPMENT);
+        static final Attribute HANDLER_TRIGGER = new Attribute(MurmurAttributes.HANDLER_TRIGGER, List.of("member_joined", "member_returned", "member_dead", "member_left", "leader_changed", "group_lost", "group_resolved", "trouble", "trouble_ended", "pattern", "event", "query", "question", "call"), Stability.DEVELOPMENT);
         static final Attribute HIERARCHY_CHANGE = new Attribute(MurmurAttributes.HIERARCHY_CHANGE, List.of("regrouping", "division", "merger", "listing", "update", "loss", "abandonment", "referral", "group_lost", "group_returned", "group_forgotten", "generation", "dissolution", "legacy"), Stability.DEVELOPMENT);
         static final Attribute KEYRING_STEP = new Attribute(MurmurAttributes.KEYRING_STEP, List.of("add", "share", "use", "remove"), Stability.DEVELOPMENT);
         static final Attribute LEADER_RESIGNATION_REASON = new Attribute(MurmurAttributes.LEADER_RESIGNATION_REASON, List.of("lease_ended", "higher_term", "handed_over", "left"), Stability.DEVELOPMENT);

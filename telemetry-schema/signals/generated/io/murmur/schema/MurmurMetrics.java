@@ -234,6 +234,17 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.AGGREGATE_OPERATION, Requirement.REQUIRED)));
 
+    /** Duration of the calls that the agent's applications made or served. A call counts once at its caller, and at each callee that it tried. */
+    public static final Signal.Metric CALL_DURATION = new Signal.Metric(
+            "murmur.call.duration",
+            Instrument.HISTOGRAM,
+            true,
+            "s",
+            "Duration of the calls that the agent's applications made or served. A call counts once at its caller, and at each callee that it tried.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.CALL_OUTCOME, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.CALL_SIDE, Requirement.REQUIRED)));
+
     /** Number of messages and entries of censuses that the agent rejected. */
     public static final Signal.Metric CENSUS_REJECTIONS = new Signal.Metric(
             "murmur.census.rejections",
@@ -1498,6 +1509,7 @@ public final class MurmurMetrics {
             AGENT_TWINS,
             AGENT_VOTER,
             AGGREGATE_DURATION,
+            CALL_DURATION,
             CENSUS_REJECTIONS,
             CENSUS_RESULTS,
             CHECK_DURATION,
@@ -1769,6 +1781,11 @@ public final class MurmurMetrics {
     /** Duration of the operations on aggregates that were requested at the agent. Unit: {@code s}. */
     public static DoubleHistogramBuilder aggregateDuration(Meter meter) {
         return meter.histogramBuilder(AGGREGATE_DURATION.name()).setUnit(AGGREGATE_DURATION.unit()).setDescription(AGGREGATE_DURATION.brief());
+    }
+
+    /** Duration of the calls that the agent's applications made or served. A call counts once at its caller, and at each callee that it tried. Unit: {@code s}. */
+    public static DoubleHistogramBuilder callDuration(Meter meter) {
+        return meter.histogramBuilder(CALL_DURATION.name()).setUnit(CALL_DURATION.unit()).setDescription(CALL_DURATION.brief());
     }
 
     /** Number of messages and entries of censuses that the agent rejected. Unit: {@code {message}}. */

@@ -17,6 +17,26 @@ public final class MurmurSpans {
             List.of(),
             List.of(new Use(MurmurAttributes.Declared.CLIENT_ADDRESS, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.CLIENT_PORT, Requirement.OPT_IN), new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.HTTP_REQUEST_BODY_SIZE, Requirement.OPT_IN), new Use(MurmurAttributes.Declared.HTTP_REQUEST_METHOD, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.HTTP_REQUEST_METHOD_ORIGINAL, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.HTTP_REQUEST_SIZE, Requirement.OPT_IN), new Use(MurmurAttributes.Declared.HTTP_RESPONSE_BODY_SIZE, Requirement.OPT_IN), new Use(MurmurAttributes.Declared.HTTP_RESPONSE_SIZE, Requirement.OPT_IN), new Use(MurmurAttributes.Declared.HTTP_RESPONSE_STATUS_CODE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.HTTP_ROUTE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.NETWORK_LOCAL_ADDRESS, Requirement.OPT_IN), new Use(MurmurAttributes.Declared.NETWORK_LOCAL_PORT, Requirement.OPT_IN), new Use(MurmurAttributes.Declared.NETWORK_PEER_ADDRESS, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.NETWORK_PEER_PORT, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.NETWORK_PROTOCOL_NAME, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.NETWORK_PROTOCOL_VERSION, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.NETWORK_TRANSPORT, Requirement.OPT_IN), new Use(MurmurAttributes.Declared.SERVER_ADDRESS, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.SERVER_PORT, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.URL_PATH, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.URL_QUERY, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.URL_SCHEME, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.USER_AGENT_ORIGINAL, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.USER_AGENT_SYNTHETIC_TYPE, Requirement.OPT_IN)));
 
+    /** A call at the caller's agent, including the search for a callee; a child of the request's span, or of the application's if it came as a frame. */
+    public static final Signal.Span CALL_CLIENT = new Signal.Span(
+            "murmur.call.client",
+            SpanKind.CLIENT,
+            "call",
+            "A call at the caller's agent, including the search for a callee; a child of the request's span, or of the application's if it came as a frame.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.CALL_OUTCOME, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.SERVICE_LABEL, Requirement.CONDITIONALLY_REQUIRED)));
+
+    /** A call at a callee, from its arrival to the worker's response; a child of the client span, and the parent of the worker's spans. */
+    public static final Signal.Span CALL_SERVER = new Signal.Span(
+            "murmur.call.server",
+            SpanKind.SERVER,
+            "call",
+            "A call at a callee, from its arrival to the worker's response; a child of the client span, and the parent of the worker's spans.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.CALL_OUTCOME, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.SERVICE_LABEL, Requirement.CONDITIONALLY_REQUIRED)));
+
     /** The time from learning of a census until it closes; a child of the span in which the agent learned of it. */
     public static final Signal.Span CENSUS_INTERNAL = new Signal.Span(
             "murmur.census.internal",
@@ -359,6 +379,8 @@ public final class MurmurSpans {
 
     static final List<Signal.Span> ALL = List.of(
             HTTP_SERVER,
+            CALL_CLIENT,
+            CALL_SERVER,
             CENSUS_INTERNAL,
             CHANGE_INTERNAL,
             CHECK_INTERNAL,
@@ -403,6 +425,20 @@ public final class MurmurSpans {
                 .setAttribute(MurmurAttributes.HTTP_REQUEST_METHOD, httpRequestMethod)
                 .setAttribute(MurmurAttributes.URL_PATH, urlPath)
                 .setAttribute(MurmurAttributes.URL_SCHEME, urlScheme);
+    }
+
+    /** A call at the caller's agent, including the search for a callee; a child of the request's span, or of the application's if it came as a frame. Not yet started, so that a parent, links, a time and further attributes can be set. */
+    public static SpanBuilder callClient(Tracer tracer, MurmurAttributes.CallOutcome callOutcome) {
+        return tracer.spanBuilder("call")
+                .setSpanKind(SpanKind.CLIENT)
+                .setAttribute(MurmurAttributes.CALL_OUTCOME, callOutcome.value());
+    }
+
+    /** A call at a callee, from its arrival to the worker's response; a child of the client span, and the parent of the worker's spans. Not yet started, so that a parent, links, a time and further attributes can be set. */
+    public static SpanBuilder callServer(Tracer tracer, MurmurAttributes.CallOutcome callOutcome) {
+        return tracer.spanBuilder("call")
+                .setSpanKind(SpanKind.SERVER)
+                .setAttribute(MurmurAttributes.CALL_OUTCOME, callOutcome.value());
     }
 
     /** The time from learning of a census until it closes; a child of the span in which the agent learned of it. Not yet started, so that a parent, links, a time and further attributes can be set. */

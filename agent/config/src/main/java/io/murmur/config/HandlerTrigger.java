@@ -14,7 +14,8 @@ public enum HandlerTrigger {
     PATTERN,
     EVENT,
     QUERY,
-    QUESTION;
+    QUESTION,
+    CALL;
 
     /** Returns the name used in the configuration. */
     public String word() {
@@ -23,6 +24,6 @@ public enum HandlerTrigger {
 
     /** Returns whether a handler can select events of this kind by name. */
     public boolean named() {
-        return this == EVENT || this == QUERY || this == QUESTION;
+        return this == EVENT || this == QUERY || this == QUESTION || this == CALL;
     }
 }

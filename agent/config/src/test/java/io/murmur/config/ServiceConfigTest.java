@@ -22,6 +22,28 @@ class ServiceConfigTest {
     }
 
     @Test
+    void aHandlerOfCallsHasAValidServiceAndNoTimeoutOfItsOwnByDefault() throws ConfigException {
+        Config config = read(
+                "events: {handlers: [{on: call, name: a, run: x}, {on: call, name: a, run: x, within: 30s}, {run: x}]}",
+                Map.of());
+        assertEquals(
+                List.of("1h", "30s", "30s"),
+                config.events().handlers().stream()
+                        .map(handler -> handler.within().toString())
+                        .toList());
+        Map.of(
+                        "on: call", "needs the name",
+                        "on: call, name: Upper", "lower-case",
+                        "on: call, name: a, concurrency: 0", "1 to 1024",
+                        "on: event, concurrency: 2", "only to on: call",
+                        "on: event, tags: {a: b}", "only to on: call")
+                .forEach((keys, says) -> assertTrue(
+                        problem("events: {handlers: [{run: x, " + keys + "}]}", Map.of())
+                                .contains(says),
+                        keys));
+    }
+
+    @Test
     void aBodyMayBeAnyJson() throws ConfigException {
         ServiceSpec web = ServiceSpec.read("web", "{\n\t\"port\": 80.0,\n\t\"tags\": {\"path\": \"a\\/b\"}\n}");
         assertEquals(80, web.port());

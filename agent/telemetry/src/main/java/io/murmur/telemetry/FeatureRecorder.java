@@ -3,6 +3,8 @@ package io.murmur.telemetry;
 import io.murmur.protocol.state.Entry;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurAttributes.AggregateOperation;
+import io.murmur.schema.MurmurAttributes.CallOutcome;
+import io.murmur.schema.MurmurAttributes.CallSide;
 import io.murmur.schema.MurmurAttributes.CensusOutcome;
 import io.murmur.schema.MurmurAttributes.CensusRejection;
 import io.murmur.schema.MurmurAttributes.CheckKind;
@@ -21,9 +23,11 @@ import io.murmur.schema.MurmurAttributes.StreamKind;
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.schema.MurmurSpans;
 import io.murmur.telemetry.metric.MetricSet;
+import io.murmur.telemetry.trace.Caller;
 import io.murmur.telemetry.trace.DerivedIds;
 import io.murmur.telemetry.trace.EntrySpans;
 import io.murmur.telemetry.trace.SpanPolicy;
+import io.murmur.telemetry.trace.TraceAdmission;
 import io.murmur.telemetry.vocabulary.Instrumentation;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.common.Attributes;
@@ -36,6 +40,8 @@ import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.StatusCode;
+import io.opentelemetry.api.trace.TraceFlags;
+import io.opentelemetry.api.trace.TraceState;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.context.Scope;
@@ -43,6 +49,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +63,7 @@ public final class FeatureRecorder implements FeatureSignals {
             + MergingKind.values().length * MergingOutcome.values().length
             + QueryOutcome.values().length
             + QueryResponder.values().length
+            + CallSide.values().length * CallOutcome.values().length
             + LockOutcome.values().length
             + 1 // both operations on a lock can fail
             + AggregateOperation.values().length * 4
@@ -68,7 +76,20 @@ public final class FeatureRecorder implements FeatureSignals {
 
     private static final double NANOS_PER_SECOND = 1e9;
 
+    /** By side and outcome. Built once, because an agent makes tens of thousands of calls a second. */
+    private static final Attributes[][] CALLS = Stream.of(CallSide.values())
+            .map(side -> Stream.of(CallOutcome.values())
+                    .map(outcome -> Attributes.of(
+                            MurmurAttributes.CALL_SIDE, side.value(), MurmurAttributes.CALL_OUTCOME, outcome.value()))
+                    .toArray(Attributes[]::new))
+            .toArray(Attributes[][]::new);
+
+    /** Ranges from a call on loopback to the longest deadline. */
+    private static final List<Double> CALL_SECONDS =
+            List.of(.00025, .001, .005, .025, .1, .5, 2.5, 10., 60., 600., 3600.);
+
     private final Instruments instruments;
+    private final TraceAdmission admission;
     private final Tracer tracer;
     private final SpanPolicy policy;
     private final EntrySpans entries;
@@ -90,6 +111,7 @@ public final class FeatureRecorder implements FeatureSignals {
             DoubleHistogram handlers,
             DoubleHistogram queries,
             DoubleHistogram responses,
+            DoubleHistogram calls,
             DoubleHistogram locks,
             LongCounter censuses,
             LongCounter censusRejections,
@@ -102,6 +124,9 @@ public final class FeatureRecorder implements FeatureSignals {
                     seconds(MurmurMetrics.handlerDuration(meter)),
                     seconds(MurmurMetrics.queryDuration(meter)),
                     seconds(MurmurMetrics.queryResponseDuration(meter)),
+                    MurmurMetrics.callDuration(meter)
+                            .setExplicitBucketBoundariesAdvice(CALL_SECONDS)
+                            .build(),
                     seconds(MurmurMetrics.lockDuration(meter)),
                     MurmurMetrics.censusResults(meter).build(),
                     MurmurMetrics.censusRejections(meter).build(),
@@ -126,6 +151,7 @@ public final class FeatureRecorder implements FeatureSignals {
                 new Instruments(Instrumentation.meter(set == MetricSet.ALL ? openTelemetry : OpenTelemetry.noop()));
         tracer = Instrumentation.tracer(openTelemetry);
         entries = telemetry.spans().entries();
+        admission = telemetry.admission();
         cause = null;
         begun = null;
         sinceNanos = 0;
@@ -137,6 +163,7 @@ public final class FeatureRecorder implements FeatureSignals {
         instruments = base.instruments;
         tracer = base.tracer;
         entries = base.entries;
+        admission = base.admission;
         policy = base.policy;
         this.cause = cause;
         this.begun = begun;
@@ -148,6 +175,41 @@ public final class FeatureRecorder implements FeatureSignals {
     public FeatureSignals causedBy(Entry entry) {
         SpanContext span = entries.find(entry);
         return span.isValid() ? new FeatureRecorder(this, span, null) : untraced;
+    }
+
+    @Override
+    public FeatureSignals causedByRequest() {
+        SpanContext request = Caller.span();
+        return request == null ? untraced : new FeatureRecorder(this, request, null);
+    }
+
+    @Override
+    public FeatureSignals causedByApplication(String traceparent) {
+        SpanContext span = parse(traceparent);
+        if (!span.isValid()) {
+            return this;
+        }
+        boolean admitted = span.isSampled() && admission.admits(span, true, RequestSignals.nowNanos());
+        return admitted ? new FeatureRecorder(this, span, null) : untraced;
+    }
+
+    @Override
+    public FeatureSignals causedByPeer(String traceparent) {
+        SpanContext span = parse(traceparent);
+        boolean followed = span.isValid()
+                && span.isSampled()
+                && admission.follows(TraceAdmission.context(span, 1), RequestSignals.nowNanos());
+        return followed ? new FeatureRecorder(this, span, null) : untraced;
+    }
+
+    private static SpanContext parse(String traceparent) {
+        return traceparent.isEmpty()
+                ? SpanContext.getInvalid()
+                : SpanContext.createFromRemoteParent(
+                        traceparent.substring(3, 35),
+                        traceparent.substring(36, 52),
+                        TraceFlags.fromHex(traceparent, 53),
+                        TraceState.getDefault());
     }
 
     @Override
@@ -243,6 +305,21 @@ public final class FeatureRecorder implements FeatureSignals {
         Context span = trace(ofCause(), () -> MurmurSpans.queryServer(tracer, responder), "", nanos);
         Attributes series = Attributes.of(MurmurAttributes.QUERY_RESPONDER, responder.value());
         instruments.responses.record(nanos / NANOS_PER_SECOND, series, span);
+    }
+
+    @Override
+    @SuppressWarnings("EnumOrdinal") // never persisted
+    public void called(CallSide side, String service, CallOutcome outcome, String error, long nanos) {
+        Context span =
+                begun == null ? Context.root() : trace(ofCause(), () -> callSpan(side, service, outcome), error, nanos);
+        instruments.calls.record(nanos / NANOS_PER_SECOND, CALLS[side.ordinal()][outcome.ordinal()], span);
+    }
+
+    private SpanBuilder callSpan(CallSide side, String service, CallOutcome outcome) {
+        SpanBuilder span = side == CallSide.CALLER
+                ? MurmurSpans.callClient(tracer, outcome)
+                : MurmurSpans.callServer(tracer, outcome);
+        return service.isEmpty() ? span : span.setAttribute(MurmurAttributes.SERVICE_LABEL, service);
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.murmur.telemetry;
 
 import io.murmur.protocol.state.Entry;
 import io.murmur.schema.MurmurAttributes.AggregateOperation;
+import io.murmur.schema.MurmurAttributes.CallOutcome;
+import io.murmur.schema.MurmurAttributes.CallSide;
 import io.murmur.schema.MurmurAttributes.CensusOutcome;
 import io.murmur.schema.MurmurAttributes.CensusRejection;
 import io.murmur.schema.MurmurAttributes.CheckKind;
@@ -32,6 +34,30 @@ public interface FeatureSignals {
      * after {@link Telemetry} has recorded the entry's write or arrival.
      */
     default FeatureSignals causedBy(Entry entry) {
+        return this;
+    }
+
+    /** Returns signals for work of the current thread's request, which may end on another thread. */
+    default FeatureSignals causedByRequest() {
+        return this;
+    }
+
+    /**
+     * Returns signals for an application's operation that has no request of its own. It is sampled and limited as a
+     * request is.
+     *
+     * @param traceparent well-formed, or empty
+     */
+    default FeatureSignals causedByApplication(String traceparent) {
+        return this;
+    }
+
+    /**
+     * Returns signals for work that another agent requests.
+     *
+     * @param traceparent that of its span, well-formed; empty if it has none, and then this work has none either
+     */
+    default FeatureSignals causedByPeer(String traceparent) {
         return this;
     }
 
@@ -76,6 +102,9 @@ public interface FeatureSignals {
 
     /** Records this agent's response to a query. */
     default void responded(QueryResponder responder, long nanos) {}
+
+    /** Records a call that has begun. Its service may be empty. */
+    default void called(CallSide side, String service, CallOutcome outcome, String error, long nanos) {}
 
     /** Records an operation on a lock. Call it on the request's thread. */
     default void locked(LockOperation operation, LockOutcome outcome, String error, long nanos) {}

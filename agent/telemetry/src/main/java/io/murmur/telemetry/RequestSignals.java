@@ -151,7 +151,7 @@ public final class RequestSignals {
     }
 
     /** Returns the time by the clock of the agent's events. */
-    private static long nowNanos() {
+    static long nowNanos() {
         return TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
     }
 

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.state.Entry;
 import io.murmur.schema.MurmurAttributes.AggregateOperation;
+import io.murmur.schema.MurmurAttributes.CallOutcome;
+import io.murmur.schema.MurmurAttributes.CallSide;
 import io.murmur.schema.MurmurAttributes.CensusOutcome;
 import io.murmur.schema.MurmurAttributes.CensusRejection;
 import io.murmur.schema.MurmurAttributes.CheckKind;
@@ -26,6 +28,7 @@ import io.murmur.schema.testing.LiveCheck;
 import io.murmur.telemetry.FeatureSignals.HandlerRun;
 import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.trace.DerivedIds;
+import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
@@ -69,6 +72,12 @@ class FeatureRecorderTest {
                     .forEach(run -> signals.handled(HandlerTrigger.EVENT, run, NANOS));
             Stream.of(QueryOutcome.values()).forEach(outcome -> signals.queried(outcome, 2, NANOS));
             Stream.of(QueryResponder.values()).forEach(responder -> signals.responded(responder, NANOS));
+            for (CallSide side : CallSide.values()) {
+                for (CallOutcome outcome : CallOutcome.values()) {
+                    String error = outcome == CallOutcome.OK ? "" : outcome.value();
+                    signals.causedByRequest().begin().called(side, "llm", outcome, error, NANOS);
+                }
+            }
             signals.locked(LockOperation.ACQUIRE, LockOutcome.ACQUIRED, "", NANOS);
             signals.locked(LockOperation.ACQUIRE, LockOutcome.HELD, "", NANOS);
             signals.locked(LockOperation.ACQUIRE, LockOutcome.FAILED, "no_session", NANOS);
@@ -176,6 +185,27 @@ class FeatureRecorderTest {
                             .toList());
             assertNull(signals.causedBy(EventSamples.entry(1, 100)).delivered(StreamKind.WATCH));
             assertNull(signals.causedBy(EventSamples.entry(1, 100)).begin().traceparent());
+        }
+    }
+
+    @Test
+    void everyCallIsMeasuredButOnlyThoseWithinTheRateOfRequestsBecomeSpans() {
+        String parent = "00-" + REQUEST.getTraceId() + "-" + REQUEST.getSpanId();
+        try (Telemetry telemetry =
+                Telemetry.of(live.openTelemetry(), SpanPolicy.off(), new FollowSettings(1, 10, 8), 42)) {
+            FeatureSignals signals = signals(telemetry, MetricSet.ALL, SpanPolicy.off());
+            assertNull(signals.causedByApplication(parent + "-00").begin().traceparent());
+            assertNull(signals.causedByPeer(parent + "-00").begin().traceparent());
+            assertNull(signals.causedByPeer("").begin().traceparent());
+            for (int i = 0; i < 4_000; i++) {
+                signals.causedByApplication(parent + "-01")
+                        .begin()
+                        .called(CallSide.CALLER, "", CallOutcome.OK, "", NANOS);
+            }
+
+            assertEquals(4_000, measured(MurmurMetrics.CALL_DURATION));
+            assertEquals(500, live.spans().size(), 499);
+            assertEquals(REQUEST.getSpanId(), live.spans().getFirst().getParentSpanId());
         }
     }
 

@@ -34,6 +34,7 @@ import io.murmur.sidecar.feature.enrol.Enrolment;
 import io.murmur.sidecar.feature.enrol.IdentityRoutes;
 import io.murmur.sidecar.feature.enrol.IssuerDirectory;
 import io.murmur.sidecar.feature.enrol.IssuerEntries;
+import io.murmur.sidecar.feature.event.CallHandlers;
 import io.murmur.sidecar.feature.event.EventRoutes;
 import io.murmur.sidecar.feature.event.Handlers;
 import io.murmur.sidecar.feature.event.QuestionHandlers;
@@ -197,7 +198,7 @@ final class Features {
         add(new LedgerRoutes(node, ledger));
         add(EventRoutes.of(node, entries, counts, watches, tags, signals));
         add(new ResponderRoutes(node, handlers.programs()));
-        add(CallRoutes.start(node, services, registrations, openCalls, workers));
+        add(CallRoutes.start(node, services, registrations, openCalls, workers, signals));
         add(new AggregateRoutes(node, entries, signals));
         ReportRoutes reports = add(new ReportRoutes(node, entries, applications, signals));
         add(new ChoiceRoutes(node, tags));
@@ -216,6 +217,7 @@ final class Features {
             telemetry.observeFaulty(refusals::faulty);
         }
         handlers.start(node, tags.inbox(node), signals);
+        add(new CallHandlers(handlers, workers, signals)).tick();
         return new Handles(voting, operations, services, registrations, reports.readings(), dns, ledger);
     }
 

@@ -4,6 +4,7 @@ import io.murmur.hierarchical.query.index.IndexEvent;
 import io.murmur.hierarchical.tree.election.ElectionEvent;
 import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.hierarchical.tree.spread.SpreadEvent;
+import io.murmur.protocol.call.CallEvent;
 import io.murmur.protocol.expiry.ExpiryRecord;
 import io.murmur.protocol.gossip.QueryResponses;
 import io.murmur.protocol.host.Event;
@@ -57,7 +58,7 @@ public final class Spans implements Tracer {
     public static boolean isExempt(Event event) {
         return switch (event) {
             case Event.EntryExpired _, Event.EntryRevived _, QueryResponses.Received _ -> true;
-            case DecisionEvent _, CensusEvent _ -> true;
+            case DecisionEvent _, CensusEvent _, CallEvent _ -> true;
             default -> false;
         };
     }
@@ -132,7 +133,7 @@ public final class Spans implements Tracer {
             case DecisionEvent.Decided e -> closed(agent, nowNanos, e.result().question());
             case CensusEvent.Voted e -> ofCaller(agent, nowNanos, e.census().prefix());
             case CensusEvent.Closed e -> closed(agent, nowNanos, e.census());
-            case DecisionEvent _, CensusEvent _ -> null;
+            case DecisionEvent _, CensusEvent _, CallEvent _ -> null;
             default -> own(agent, nowNanos, event);
         };
     }

@@ -94,7 +94,7 @@ public final class TraceAdmission {
     }
 
     /** Returns a span as a context for other agents. */
-    static CreationContext context(SpanContext span, int budget) {
+    public static CreationContext context(SpanContext span, int budget) {
         return new CreationContext(
                 HexFormat.fromHexDigitsToLong(span.getTraceId(), 0, HALF),
                 traceLow(span),

@@ -28,6 +28,8 @@ public final class ApiResponse {
     @Nullable
     public List<String> keys;
 
+    private boolean failedCall;
+
     private ApiResponse(int status, String type, byte[] body, @Nullable Stream stream) {
         this.status = status;
         this.type = type;
@@ -97,9 +99,17 @@ public final class ApiResponse {
         };
     }
 
+    /** Returns the problem of a call. Whatever its status, that is not this agent's error unless it says so. */
+    public static ApiResponse failedCall(Problem problem) {
+        ApiResponse response = problem(problem);
+        response.failedCall = !problem.type().equals(ProblemKind.INTERNAL.type())
+                && !problem.type().equals(ProblemKind.NOT_RUNNING.type());
+        return response;
+    }
+
     /** Returns whether this is a server error. The 503 health document of an agent that is not ready is not one. */
     boolean isServerError() {
-        return status >= 500 && type.equals(PROBLEM);
+        return status >= 500 && type.equals(PROBLEM) && !failedCall;
     }
 
     /** Records for the audit log that the request wrote this entry. */

@@ -14,6 +14,7 @@ import io.murmur.sidecar.api.http.FrameChannel;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.feature.call.OpenCalls.Response;
 import io.murmur.sidecar.feature.call.Workers.Attachment;
+import io.murmur.telemetry.FeatureSignals;
 import io.netty.channel.Channel;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ final class CallChannel implements ApiResponse.Stream {
     private final ApiRequest upgrade;
     private final OpenCalls calls;
     private final Workers workers;
+    private final FeatureSignals signals;
     private final @Nullable Attachment attachment;
     private final long heartbeatNanos;
     private final Map<Long, CompletableFuture<Response>> open = new ConcurrentHashMap<>();
@@ -43,11 +45,13 @@ final class CallChannel implements ApiResponse.Stream {
             ApiRequest upgrade,
             OpenCalls calls,
             Workers workers,
+            FeatureSignals signals,
             @Nullable Attachment attachment,
             long heartbeatNanos) {
         this.upgrade = upgrade;
         this.calls = calls;
         this.workers = workers;
+        this.signals = signals;
         this.attachment = attachment;
         this.heartbeatNanos = heartbeatNanos;
     }
@@ -97,7 +101,8 @@ final class CallChannel implements ApiResponse.Stream {
         CompletableFuture<Response> result;
         try {
             ApiRequest request = upgrade.framed(frame.text(0), CallSpec.PARAMETERS);
-            result = calls.call(CallSpec.of(request, frame.text(1), frame.body()));
+            CallSpec spec = CallSpec.of(request, frame.text(1), frame.body());
+            result = calls.call(spec, signals.causedByApplication(spec.traceparent()));
         } catch (ApiException e) {
             result = CompletableFuture.failedFuture(e);
         }

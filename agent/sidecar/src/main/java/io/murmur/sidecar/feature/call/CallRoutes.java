@@ -43,6 +43,7 @@ import io.murmur.sidecar.feature.service.Registrations;
 import io.murmur.sidecar.feature.service.Services;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.trust.access.AccessRole;
+import io.murmur.telemetry.FeatureSignals;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -71,20 +72,27 @@ public final class CallRoutes implements Feature {
     private final CallCommands commands;
     private final OpenCalls calls;
     private final Workers workers;
+    private final FeatureSignals signals;
 
-    private CallRoutes(Node node, OpenCalls calls, Workers workers) {
+    private CallRoutes(Node node, OpenCalls calls, Workers workers, FeatureSignals signals) {
         this.node = node;
         this.commands = new CallCommands(node);
         this.calls = calls;
         this.workers = workers;
+        this.signals = signals;
     }
 
     /** Starts the feature. {@code calls} and {@code workers} must have observed the agent since it started. */
     public static CallRoutes start(
-            Node node, Services services, Registrations registrations, OpenCalls calls, Workers workers) {
-        CallRoutes routes = new CallRoutes(node, calls, workers);
+            Node node,
+            Services services,
+            Registrations registrations,
+            OpenCalls calls,
+            Workers workers,
+            FeatureSignals signals) {
+        CallRoutes routes = new CallRoutes(node, calls, workers, signals);
         calls.start(node, routes.commands, new Callees(node, services));
-        workers.start(routes.commands, registrations);
+        workers.start(routes.commands, registrations, signals);
         return routes;
     }
 
@@ -134,7 +142,7 @@ public final class CallRoutes implements Feature {
 
     private ApiResponse call(ApiRequest request) throws ApiException {
         CallSpec spec = CallSpec.of(request, request.header("traceparent"), Bytes.of(request.body()));
-        CompletableFuture<Response> result = calls.call(spec);
+        CompletableFuture<Response> result = calls.call(spec, signals.causedByRequest());
         var _ = request.disconnected().thenRun(() -> result.cancel(false));
         try {
             Response response = result.get(spec.timeout().toSeconds() + AgentCalls.TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -143,10 +151,11 @@ public final class CallRoutes implements Feature {
                     .withHeader("Murmur-Agent-Id", Encodings.hex(response.agent()))
                     .withHeader("Murmur-Agent-Name", name.replace("+", "%20"));
         } catch (ExecutionException e) {
-            throw new ApiException(OpenCalls.problem(Objects.requireNonNull(e.getCause())));
+            return ApiResponse.failedCall(OpenCalls.problem(Objects.requireNonNull(e.getCause())));
         } catch (CancellationException | TimeoutException | InterruptedException e) {
             result.cancel(false);
-            throw new ApiException(Problem.of(OUTCOME_UNKNOWN, "the call is cancelled, and may have run"));
+            Problem unknown = Problem.of(OUTCOME_UNKNOWN, "the call is cancelled, and may have run");
+            return e instanceof CancellationException ? ApiResponse.failedCall(unknown) : ApiResponse.problem(unknown);
         }
     }
 
@@ -160,7 +169,7 @@ public final class CallRoutes implements Feature {
         }
         String service = request.text(SERVE);
         Attachment attachment = service == null ? null : attach(request, service);
-        return ApiResponse.upgrade(new CallChannel(request, calls, workers, attachment, heartbeatNanos()));
+        return ApiResponse.upgrade(new CallChannel(request, calls, workers, signals, attachment, heartbeatNanos()));
     }
 
     private Attachment attach(ApiRequest request, String service) throws ApiException {

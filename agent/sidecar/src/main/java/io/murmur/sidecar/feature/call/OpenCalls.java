@@ -13,6 +13,7 @@ import io.murmur.sidecar.feature.call.Callees.Candidates;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.os.process.Workers;
+import io.murmur.telemetry.FeatureSignals;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,17 @@ public final class OpenCalls implements Observer {
     }
 
     /** Starts a call without blocking. The result fails with an {@link ApiException}. Cancelling it cancels the call. */
-    CompletableFuture<Response> call(CallSpec spec) throws ApiException {
+    CompletableFuture<Response> call(CallSpec spec, FeatureSignals cause) throws ApiException {
+        CallSignals signals = new CallSignals(cause, spec.service());
+        try {
+            return call(spec, signals);
+        } catch (ApiException e) {
+            signals.ended(e);
+            throw e;
+        }
+    }
+
+    private CompletableFuture<Response> call(CallSpec spec, CallSignals signals) throws ApiException {
         Started agent = Objects.requireNonNull(started);
         AgentCalls.requireAdmitted(agent.node);
         Candidates known = agent.callees.known(spec);
@@ -57,9 +68,10 @@ public final class OpenCalls implements Observer {
         if (!memory.tryAcquire(bytes)) {
             throw new ApiException(Problem.of(ProblemKind.CALLS, "retry when some have ended"));
         }
-        Call call = new Call(agent, spec);
-        var _ = call.result.whenComplete((_, _) -> {
+        Call call = new Call(agent, spec, signals);
+        var _ = call.result.whenComplete((_, failure) -> {
             memory.release(bytes);
+            signals.ended(failure);
             if (call.result.isCancelled()) {
                 agent.commands.submit(calls -> calls.cancel(call.number));
             }
@@ -77,23 +89,25 @@ public final class OpenCalls implements Observer {
         final long number = numbers.incrementAndGet();
         final Started agent;
         final CallSpec spec;
+        final CallSignals signals;
         final long deadlineNanos;
 
-        Call(Started agent, CallSpec spec) {
+        Call(Started agent, CallSpec spec, CallSignals signals) {
             this.agent = agent;
             this.spec = spec;
+            this.signals = signals;
             this.deadlineNanos = agent.node.nowNanos() + spec.timeout().toNanos();
         }
 
         void find() {
             CompletableFuture<Candidates> found = new CompletableFuture<>();
-            Workers.start(() -> {
+            Workers.start(signals.traced(() -> {
                 try {
                     found.complete(agent.callees.find(spec));
                 } catch (ApiException | RuntimeException e) {
                     found.completeExceptionally(e);
                 }
-            });
+            }));
             var _ = found.orTimeout(deadlineNanos - agent.node.nowNanos(), TimeUnit.NANOSECONDS)
                     .whenComplete((candidates, failure) -> {
                         if (failure == null) {
@@ -130,7 +144,7 @@ public final class OpenCalls implements Observer {
                                     spec.body(),
                                     leftNanos,
                                     spec.idempotent(),
-                                    spec.traceparent()));
+                                    signals.forCallee(spec.traceparent())));
                 }
             });
         }

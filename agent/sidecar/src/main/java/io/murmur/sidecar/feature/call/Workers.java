@@ -8,6 +8,7 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.feature.service.RegistrationException;
 import io.murmur.sidecar.feature.service.Registrations;
 import io.murmur.sidecar.host.node.Observer;
+import io.murmur.telemetry.FeatureSignals;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,11 +31,13 @@ public final class Workers implements Observer {
 
     private final Map<Long, Attachment> attached = new LinkedHashMap<>();
     private final Map<Long, Attachment> byCall = new HashMap<>();
+    private final Map<Long, CallSignals> serving = new HashMap<>();
     private final Set<String> claimed = new HashSet<>();
 
     /** The calls that arrived before the start. */
     private final List<Long> early = new ArrayList<>();
 
+    private FeatureSignals recorder = FeatureSignals.NONE;
     private @Nullable CallCommands commands;
     private @Nullable Registrations registrations;
 
@@ -96,7 +99,8 @@ public final class Workers implements Observer {
         }
     }
 
-    synchronized void start(CallCommands started, Registrations own) {
+    synchronized void start(CallCommands started, Registrations own, FeatureSignals signals) {
+        recorder = signals;
         commands = started;
         registrations = own;
         early.forEach(call -> send(call, CallOutcome.NOT_SERVED, text("the agent is starting")));
@@ -143,6 +147,10 @@ public final class Workers implements Observer {
         } else {
             commands.submit(calls -> calls.respond(call, outcome, body));
         }
+        CallSignals signals = serving.remove(call);
+        if (signals != null) {
+            signals.responded(outcome);
+        }
     }
 
     @Override
@@ -157,14 +165,18 @@ public final class Workers implements Observer {
     private synchronized void cancel(long call) {
         Attachment owner = byCall.get(call);
         if (owner != null && owner.worker != null) {
+            Objects.requireNonNull(serving.get(call)).cancel();
             owner.worker.cancel(call);
         }
     }
 
-    private synchronized void dispatch(Received call) {
-        if (claimed.contains(call.service())) {
+    private synchronized void dispatch(Received received) {
+        if (claimed.contains(received.service())) {
             return;
         }
+        CallSignals signals = CallSignals.serving(recorder, received);
+        serving.put(received.id(), signals);
+        Received call = signals.forWorker(received);
         List<Attachment> matching = new ArrayList<>(1);
         for (Attachment each : attached.values()) {
             if (!each.draining

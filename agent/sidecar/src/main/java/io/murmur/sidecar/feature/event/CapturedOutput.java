@@ -4,7 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Drains a command's output and retains the start of it. */
+/** Drains a command's output and retains the start or the end of it. */
 final class CapturedOutput implements Runnable {
     static final int BYTES_MAX = 4_096;
 
@@ -12,16 +12,18 @@ final class CapturedOutput implements Runnable {
     private static final long DRAIN_TIMEOUT_MILLIS = 500;
 
     private final InputStream from;
+    private final boolean keepsEnd;
     private final Thread reader =
             Thread.ofPlatform().name("murmur-output").daemon().unstarted(this);
     private final ByteArrayOutputStream captured = new ByteArrayOutputStream();
 
-    private CapturedOutput(InputStream from) {
+    private CapturedOutput(InputStream from, boolean keepsEnd) {
         this.from = from;
+        this.keepsEnd = keepsEnd;
     }
 
-    static CapturedOutput of(InputStream from) {
-        CapturedOutput output = new CapturedOutput(from);
+    static CapturedOutput of(InputStream from, boolean keepsEnd) {
+        CapturedOutput output = new CapturedOutput(from, keepsEnd);
         output.reader.start();
         return output;
     }
@@ -39,6 +41,11 @@ final class CapturedOutput implements Runnable {
     }
 
     private synchronized void append(byte[] buffer, int length) {
+        if (keepsEnd && captured.size() + length > BYTES_MAX) {
+            byte[] earlier = captured.toByteArray();
+            captured.reset();
+            captured.write(earlier, earlier.length - (BYTES_MAX - length), BYTES_MAX - length);
+        }
         captured.write(buffer, 0, Math.min(length, BYTES_MAX - captured.size()));
     }
 

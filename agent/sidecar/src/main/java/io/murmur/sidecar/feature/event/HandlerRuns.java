@@ -76,6 +76,7 @@ final class HandlerRuns {
             case EVENT -> HandlerTrigger.EVENT;
             case QUERY -> HandlerTrigger.QUERY;
             case QUESTION -> HandlerTrigger.QUESTION;
+            case CALL -> HandlerTrigger.CALL;
         };
     }
 

@@ -103,12 +103,16 @@ public final class Handlers implements Observer, AutoCloseable {
         return new QuestionHandlers(this::configured, runs, () -> signals, InstantSource.system());
     }
 
+    HandlerRuns runner() {
+        return runs;
+    }
+
     /** Returns the programs that answer queries. They take precedence over handlers and built-in queries. */
     public QueryPrograms programs() {
         return programs;
     }
 
-    private List<HandlerSpec> configured() {
+    List<HandlerSpec> configured() {
         Node running = node;
         return running == null ? List.of() : running.config().events().handlers();
     }

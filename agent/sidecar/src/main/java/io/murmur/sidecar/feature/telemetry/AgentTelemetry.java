@@ -3,6 +3,7 @@ package io.murmur.sidecar.feature.telemetry;
 import io.murmur.config.Config;
 import io.murmur.config.TelemetryConfig;
 import io.murmur.hierarchical.query.rollup.RollupLevel;
+import io.murmur.protocol.call.CallEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.schema.MurmurAttributes.AgentTrouble;
 import io.murmur.sidecar.feature.dns.DnsServer;
@@ -95,7 +96,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
         return requests;
     }
 
-    /** Returns the instrumentation for checks, handlers, queries, locks and changes of keys. */
+    /** Returns the instrumentation for checks, handlers, queries, calls, locks and changes of keys. */
     public FeatureSignals features() {
         return features;
     }
@@ -183,7 +184,9 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
 
     @Override
     public void event(Event event) {
-        telemetry.record(agent, now(), event);
+        if (!(event instanceof CallEvent)) { // their feature records them, and they are too many to look at twice
+            telemetry.record(agent, now(), event);
+        }
     }
 
     private static long now() {

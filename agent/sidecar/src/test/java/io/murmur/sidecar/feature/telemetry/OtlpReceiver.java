@@ -223,7 +223,7 @@ public final class OtlpReceiver implements AutoCloseable {
     }
 
     /** Returns a counter's most recent data points, or an empty list. */
-    List<NumberDataPoint> sum(String name) {
+    public List<NumberDataPoint> sum(String name) {
         lock.lock();
         try {
             Metric metric = metrics.get(name);

@@ -110,9 +110,7 @@ class TracedRoutesIT {
 
     /** Streams that outlast their request, and routes whose messages to other agents carry no context. */
     private static final Set<String> REQUEST_ONLY = Set.of(
-            "POST /v1/calls",
             "GET /v1/calls/{service}",
-            "POST /v1/call-channels",
             "GET /v1/ledger-watch",
             "GET /v1/locks-watch",
             "GET /v1/aggregates/{aggregate}/watch",
@@ -161,6 +159,7 @@ class TracedRoutesIT {
             new Call("DELETE /v1/counters/{counter}", "", "process", AGENTS - 1),
             new Call("POST /v1/events/{name}", "", "process", AGENTS - 1),
             new Call("POST /v1/queries/uptime", "", "query", AGENTS),
+            new Call("POST /v1/calls?service=echo", "", "call", 1),
             new Call("PUT /v1/tags/{tag}", "web", "process", 1),
             new Call("DELETE /v1/tags/{tag}", "", "process", 1),
             new Call("PUT /v1/services/{service}", "{\"port\": 80}", "process", 1),
@@ -184,6 +183,9 @@ class TracedRoutesIT {
             new Call("PUT /v1/keys/abcd", "", "keys", 1),
             new Call("PUT /v1/keys/abcd/use", "", "keys", 1),
             new Call("DELETE /v1/keys/abcd", "", "keys", 1));
+
+    /** Its work is that of the frames that follow, which {@link CallSpansIT} sends. */
+    private static final Call CHANNEL = new Call("POST /v1/call-channels", "", "call", 2);
 
     /** The read of a value that no agent fetches by itself. */
     private static final Call READ = new Call("GET /v1/entries/{key}", "", "fetch", 1);
@@ -252,7 +254,7 @@ class TracedRoutesIT {
     @Test
     void everyRouteIsCalledOrListed() {
         Set<String> unknown = new TreeSet<>(Contract.requests());
-        Stream.of(TREE, LEDGER, VOTING, List.of(READ, FOUND))
+        Stream.of(TREE, LEDGER, VOTING, List.of(READ, FOUND, CHANNEL))
                 .flatMap(List::stream)
                 .map(Call::route)
                 .forEach(unknown::remove);

@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.sidecar.feature.call;
+
+import org.jspecify.annotations.NullMarked;
