@@ -16,6 +16,7 @@ import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.Output;
 import io.murmur.sidecar.cli.base.OutputException;
 import io.murmur.sidecar.cli.base.StandardOutput;
+import io.murmur.sidecar.cli.call.CallCommand;
 import io.murmur.sidecar.cli.demo.DemoCommand;
 import io.murmur.sidecar.cli.demo.DevCommand;
 import io.murmur.sidecar.cli.enrol.InviteCommand;
@@ -100,7 +101,9 @@ import picocli.CommandLine.Spec;
             "1:the result is negative, or the agent rejected the request",
             "2:invalid arguments or configuration",
             "3:the agent is unreachable, or the ledger has no quorum",
-            "4:the output could not be written"
+            "4:the output could not be written",
+            "5:a call ran and failed",
+            "6:a call has no response, and may have run"
         })
 public final class Murmur implements Runnable {
     /** In the order of the help and the manual. */
@@ -126,6 +129,7 @@ public final class Murmur implements Runnable {
             ExtremeCommand.Min.class,
             EventCommand.class,
             QueryCommand.class,
+            CallCommand.class,
             ChooseCommand.class,
             ReportCommand.class,
             AggregateCommand.class,

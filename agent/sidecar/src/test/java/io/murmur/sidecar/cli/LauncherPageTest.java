@@ -18,7 +18,7 @@ class LauncherPageTest {
 
     /** These get a line each. The help only names the others. */
     private static final List<String> EVERYDAY =
-            List.of("dev", "init", "join", "agent", "sim", "members", "put", "get", "service", "lock", "health");
+            List.of("dev", "init", "join", "agent", "sim", "members", "put", "get", "service", "call", "health");
 
     private final Map<String, CommandLine> commands = Murmur.withAllCommands().getSubcommands();
 

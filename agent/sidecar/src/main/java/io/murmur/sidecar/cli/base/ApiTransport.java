@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Sends HTTP requests to an agent, over TCP or a Unix socket. */
@@ -20,10 +22,15 @@ interface ApiTransport {
     /**
      * An HTTP response.
      *
-     * @param etag the ETag header; empty if there is none
+     * @param headers returns a header's value, or null
      * @param body may be an endless stream; the caller must close it
      */
-    record Response(int status, String etag, InputStream body) {}
+    record Response(int status, Function<String, @Nullable String> headers, InputStream body) {
+        /** Returns a header's value; empty if there is none. */
+        String header(String name) {
+            return Objects.requireNonNullElse(headers.apply(name), "");
+        }
+    }
 
     /**
      * Sends a request and returns once the response headers have arrived.

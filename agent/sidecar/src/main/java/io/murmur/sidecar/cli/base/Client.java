@@ -105,11 +105,18 @@ public final class Client {
         return text(requireSuccess(send("POST", path, body, Map.of(), TIMEOUT.plus(wait))));
     }
 
+    /** Sends a POST, and returns the bytes of its response. {@code headers} gets each header that it names. */
+    public byte[] post(String path, byte[] body, Duration wait, Map<String, String> headers) {
+        Response response = send("POST", path, body, Map.of(), TIMEOUT.plus(wait));
+        headers.replaceAll((name, _) -> response.header(name));
+        return requireSuccess(response);
+    }
+
     /** Writes an entry and returns its version. */
     public String put(String path, byte[] value) {
         Response response = send("PUT", path, value, Map.of(), TIMEOUT);
         requireSuccess(response);
-        return response.etag().replace("\"", "");
+        return response.header("ETag").replace("\"", "");
     }
 
     public String put(String path, byte[] body, Map<String, String> headers) {

@@ -14,6 +14,10 @@ public final class Failure extends RuntimeException {
     public static final int UNREACHABLE = 3;
     /** The output could not be written. */
     public static final int UNWRITABLE = 4;
+    /** A call ran, and its worker reported an error. */
+    public static final int CALL_FAILED = 5;
+    /** A call has no response, and may have run. */
+    public static final int CALL_UNKNOWN = 6;
 
     /** The only kind of failure with a multi-line message, one line for each error. */
     private static final String CONFIGURATION = "configuration";
@@ -61,6 +65,11 @@ public final class Failure extends RuntimeException {
 
     private static String type(String kind) {
         return "urn:murmur:problem:" + kind;
+    }
+
+    /** Returns whether the agent responded with a problem. */
+    public boolean isProblem() {
+        return !type.isEmpty();
     }
 
     /** Returns whether the agent responded with this problem type. */

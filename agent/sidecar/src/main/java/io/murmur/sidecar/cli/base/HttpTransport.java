@@ -35,12 +35,12 @@ final class HttpTransport implements ApiTransport {
         HttpURLConnection connection = open(request);
         try {
             int status = connection.getResponseCode();
-            String etag = connection.getHeaderField("ETag");
             InputStream body = status < 400 ? connection.getInputStream() : connection.getErrorStream();
-            return new Response(status, etag == null ? "" : etag, body == null ? InputStream.nullInputStream() : body);
+            return new Response(
+                    status, connection::getHeaderField, body == null ? InputStream.nullInputStream() : body);
         } catch (HttpRetryException e) {
             // In streaming mode the JDK throws on a 401, since it cannot resend the body.
-            return new Response(e.responseCode(), "", InputStream.nullInputStream());
+            return new Response(e.responseCode(), _ -> null, InputStream.nullInputStream());
         }
     }
 

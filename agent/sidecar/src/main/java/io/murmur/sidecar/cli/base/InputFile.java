@@ -6,6 +6,8 @@ import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.JsonException;
 import io.murmur.sidecar.trust.security.SecretFile;
 import java.io.IOException;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.ValueLayout;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -18,6 +20,11 @@ import java.nio.file.Path;
  * @param name the path, or {@code -} for standard input
  */
 public record InputFile(String name) {
+    /** Returns whether standard input is a terminal. */
+    public static boolean isStandardInputATerminal() {
+        return Libc.call("isatty", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT), 0) == 1;
+    }
+
     /** Returns the exact content. */
     public byte[] bytes() {
         try {

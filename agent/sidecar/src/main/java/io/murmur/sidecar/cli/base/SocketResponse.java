@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.HttpContent;
-import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.io.EOFException;
@@ -21,7 +21,7 @@ final class SocketResponse extends InputStream {
     private final EmbeddedChannel http;
     private final SocketChannel connection;
     private final int status;
-    private final String etag;
+    private final HttpHeaders headers;
     private ByteBuf part = Unpooled.EMPTY_BUFFER;
     private boolean ended;
 
@@ -33,16 +33,15 @@ final class SocketResponse extends InputStream {
             throw new IOException("the response is not HTTP");
         }
         status = head.status().code();
-        etag = head.headers().get(HttpHeaderNames.ETAG, "");
+        headers = head.headers();
     }
 
     int status() {
         return status;
     }
 
-    /** Returns the ETag header; empty if there is none. */
-    String etag() {
-        return etag;
+    HttpHeaders headers() {
+        return headers;
     }
 
     /** Blocks until the next part of the response is decoded. */

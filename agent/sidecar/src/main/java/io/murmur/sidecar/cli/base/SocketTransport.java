@@ -46,7 +46,7 @@ public final class SocketTransport implements ApiTransport {
             EmbeddedChannel http = new EmbeddedChannel(new HttpClientCodec());
             write(request, http, connection);
             SocketResponse response = new SocketResponse(http, connection);
-            return new Response(response.status(), response.etag(), response);
+            return new Response(response.status(), response.headers()::get, response);
         } catch (IOException | RuntimeException e) {
             connection.close();
             throw e;
