@@ -95,6 +95,11 @@ final class MixedAgents implements AutoCloseable {
 
     /** Starts an agent of release 0.3, and waits until it is ready. */
     void startOld(int agent, String topology, int seed) throws Exception {
+        startOld(agent, topology, seed, Map.of());
+    }
+
+    /** @param settings environment variables */
+    void startOld(int agent, String topology, int seed, Map<String, String> settings) throws Exception {
         Path config = Files.writeString(folder.resolve("a" + agent + ".yaml"), config(agent, topology, seed));
         List<String> command = List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -109,9 +114,9 @@ final class MixedAgents implements AutoCloseable {
                 "agent",
                 "--config",
                 config.toString());
-        Map<String, String> key =
-                Map.of("MURMUR_SECURITY_KEYS", swarm.keyring().encoded().getFirst());
-        Program program = Program.start("a" + agent, folder, command, key);
+        Map<String, String> variables = new HashMap<>(settings);
+        variables.put("MURMUR_SECURITY_KEYS", swarm.keyring().encoded().getFirst());
+        Program program = Program.start("a" + agent, folder, command, variables);
         old.put(agent, program);
         program.awaitOk(api(agent).request("/v1/health/ready").build().uri());
     }

@@ -162,7 +162,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         } catch (RuntimeException e) {
             logFailure(request.path(), e);
         } finally {
-            context.executor().execute(() -> write(context, response[0], exchange));
+            try {
+                context.executor().execute(() -> write(context, response[0], exchange));
+            } catch (RejectedExecutionException e) {
+                // the agent has stopped, and closed the connection
+            }
         }
     }
 
