@@ -30,6 +30,7 @@ class Claim(TypedDict):
     task: str
     agent: str
     comment: str
+    token: NotRequired[int]
 
 
 class Claims(Listing[Claim]): ...
@@ -74,7 +75,7 @@ class _Held:
 
 
 class TaskTools:
-    """Several conversations may share one server, so only the claimant learns a claim's handle and token."""
+    """Several conversations may share one server, so only the claimant learns a claim's handle."""
 
     def __init__(self, client: AsyncClient, ttl: float) -> None:
         self._client = client
@@ -131,7 +132,7 @@ class TaskTools:
     async def list_claims(self, prefix: Prefix = "", limit: Limit = 50) -> Claims:
         """List the tasks that are being worked on in the whole swarm, and who holds each."""
         claims = (
-            Claim(task=lock.name.removeprefix(LOCK_PREFIX), agent=h.owner, comment=preview(h.value))
+            Claim(task=lock.name.removeprefix(LOCK_PREFIX), agent=h.owner, comment=preview(h.value), token=h.token)
             for lock in await head(self._client.locks.list(LOCK_PREFIX + prefix), limit)
             for h in lock.holders
         )
@@ -226,7 +227,7 @@ class TaskTools:
             state["result"] = value_text(done.value, state, offset)
             return state
         if holders:
-            state["holder"] = Claim(task=task, agent=holders[0].owner, comment=holders[0].value)
+            state["holder"] = Claim(task=task, agent=holders[0].owner, comment=holders[0].value, token=holders[0].token)
         if pending:
             state["description"] = value_text(pending.value, state, offset)
         return state
@@ -257,6 +258,8 @@ async def _expire(lock: AsyncLock, seconds: float) -> None:
 
 
 def _refused(state: TaskState) -> ClaimOutcome:
+    if "holder" in state:  # a model would take the token for its own
+        del state["holder"]["token"]
     return cast(ClaimOutcome, {"claimed": False, **state})
 
 
