@@ -4838,7 +4838,7 @@ paths:
         - name: where
           in: query
           required: false
-          description: "Filters by tag: `role=worker` or `role!=worker`. May be repeated."
+          description: "Filters by tag: `role=worker` or `role!=worker`. A list equals each of its items. May be repeated."
           schema:
             type: string
         - name: timeout
@@ -4891,7 +4891,7 @@ paths:
           description: "`callee-release`: The callee cannot take calls."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`not-admitted`: The swarm does not admit the agent. `not-running`: The agent is not responding. `partial`: Part of the swarm did not respond. `no-instance`: No instance takes the call. `callee-unreachable`: The callee is unreachable."
+          description: "`identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `partial`: Part of the swarm did not respond. `no-instance`: No instance takes the call. `callee-unreachable`: The callee is unreachable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`call-timeout`: The call timed out. `outcome-unknown`: The outcome is unknown."

@@ -182,9 +182,10 @@ class RetriesIT {
     void aLedgerWatchThatMissedChangesDeliversAnotherSnapshot() {
         String ready = "200 event: ready\nid: c\ndata: {}\n\n";
         String reset = ready + "event: reset\nid: \ndata: {}\n\n";
-        script(page(1), reset, page(2), ready, problem(410, "compacted"), page(3), ready);
+        String otherLedger = problem(400, "bad-request");
+        script(page(1), reset, page(2), ready, problem(410, "compacted"), page(3), ready, otherLedger, page(4), ready);
         try (Watch<Change<LedgerKey>> watch = client.ledger().watch("")) {
-            for (int version = 1; version <= 3; version++) {
+            for (int version = 1; version <= 4; version++) {
                 assertEquals(
                         new Change.Snapshot<>(List.of(new LedgerKey("k", version, Value.of("")))),
                         watch.iterator().next());

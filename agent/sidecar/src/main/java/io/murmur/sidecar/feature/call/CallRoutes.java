@@ -8,6 +8,8 @@ import static io.murmur.sidecar.api.http.ProblemKind.CALLS;
 import static io.murmur.sidecar.api.http.ProblemKind.CALL_ENDED;
 import static io.murmur.sidecar.api.http.ProblemKind.CALL_FAILED;
 import static io.murmur.sidecar.api.http.ProblemKind.CALL_TIMEOUT;
+import static io.murmur.sidecar.api.http.ProblemKind.IDENTITY;
+import static io.murmur.sidecar.api.http.ProblemKind.LEAVING;
 import static io.murmur.sidecar.api.http.ProblemKind.NOT_ADMITTED;
 import static io.murmur.sidecar.api.http.ProblemKind.NOT_FOUND;
 import static io.murmur.sidecar.api.http.ProblemKind.NOT_RUNNING;
@@ -107,7 +109,8 @@ public final class CallRoutes implements Feature {
                         .binaryRequestBody()
                         .responds(200, "application/octet-stream", null)
                         .problems(UNKNOWN_AGENT, NO_INSTANCE, CALLEE_BUSY, CALLEE_RELEASE, CALLEE_UNREACHABLE, CALLS)
-                        .problems(CALL_FAILED, CALL_TIMEOUT, OUTCOME_UNKNOWN, PARTIAL, NOT_ADMITTED, NOT_RUNNING),
+                        .problems(CALL_FAILED, CALL_TIMEOUT, OUTCOME_UNKNOWN, PARTIAL, NOT_ADMITTED, NOT_RUNNING)
+                        .problems(IDENTITY, LEAVING),
                 Route.get("/v1/calls/{service}", this::serve)
                         .role(AccessRole.WRITE)
                         .summary(

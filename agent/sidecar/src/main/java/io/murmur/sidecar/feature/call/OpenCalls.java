@@ -4,6 +4,7 @@ import io.murmur.protocol.call.CallEvent.Completed;
 import io.murmur.protocol.call.CallOutcome;
 import io.murmur.protocol.call.CallRequest;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.http.ApiException;
@@ -63,6 +64,13 @@ public final class OpenCalls implements Observer {
     private CompletableFuture<Response> call(CallSpec spec, CallSignals signals) throws ApiException {
         Started agent = Objects.requireNonNull(started);
         AgentCalls.requireAdmitted(agent.node);
+        Lifecycle lifecycle = agent.node.view().lifecycle();
+        if (lifecycle == Lifecycle.SILENT) {
+            throw new ApiException(AgentCalls.duplicateIdentity());
+        }
+        if (lifecycle.leaving()) {
+            throw new ApiException(Problem.of(ProblemKind.LEAVING, "call through another agent"));
+        }
         Candidates known = agent.callees.known(spec);
         int bytes = CALL_BYTES + spec.body().length();
         if (!memory.tryAcquire(bytes)) {
