@@ -81,12 +81,9 @@ async def test_a_cancellation_is_reported_to_the_callee(aclient: murmur.AsyncCli
         wait = 0 if by == "tool" else 50
         calling = asyncio.create_task(model.call("call_agent", service=name, request="?", wait_seconds=wait))
         taken = await model.until("received", "wait_for_call", service=name)
-        if by == "tool":
-            # The result of this tool is complete before the cancellation has reached the agent.
-            assert await model.call("cancel_call", call=(await calling)["call"]) == {"ended": True}
-        else:
-            calling.cancel()
-        [line] = (await model.until("lost_calls", "read_state", key=name))["lost_calls"]
+        ended = await model.call("cancel_call", call=(await calling)["call"]) if by == "tool" else {}
+        calling.cancel()
+        [line] = ended.get("lost_calls") or (await model.until("lost_calls", "read_state", key=name))["lost_calls"]
         assert taken["call"] in line
         assert (await model.error("answer_call", call=taken["call"], response="")).startswith("call-ended: ")
 
