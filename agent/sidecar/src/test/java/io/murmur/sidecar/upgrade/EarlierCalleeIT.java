@@ -58,10 +58,12 @@ class EarlierCalleeIT {
                     }
                     assertKind("no-instance", agents.api(agent).post("/v1/calls?service=web", ""));
                 }
-                awaitInstances(agents.api(0), "job?where=size=large", 1);
+                for (int agent = 1; agent < size; agent++) {
+                    awaitInstances(agents.api(agent), "job?where=size=large", 1);
+                }
+                awaitInstances(agents.api(0), "job", 0); // it ignores an instance without a port
+                agents.awaitServices();
             }
-            awaitInstances(agents.api(0), "job", 0);
-            agents.awaitServices();
             agents.leave(0); // which exports its last metrics
             assertFalse(receiver.sum(MurmurMetrics.WIRE_REFUSALS.name()).isEmpty());
             assertEquals(
