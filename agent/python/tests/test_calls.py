@@ -295,7 +295,7 @@ async def test_hundreds_of_long_calls_block_neither_each_other_nor_a_lock(
         await asyncio.to_thread(arrived.wait, TIMEOUT)
         async with aclient.lock(name) as lock:
             lock.check()
-        with pytest.raises(murmur.Unavailable, match="512 open calls"):
+        with pytest.raises(murmur.Unavailable, match="512 requests"):
             await aclient.calls.call(name)
         release.set()
         assert [response.text for response in await calls] == [str(i) for i in range(count)]

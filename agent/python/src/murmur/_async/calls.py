@@ -12,8 +12,6 @@ from .connection import AsyncConnection
 from .discovery import _tag
 from .runtime import sleep
 
-# Each open call has a connection, and an agent accepts 1,024. The others are left for heartbeats and responses.
-_OPEN_CALLS_MAX = 512
 # How long after the deadline the agent's own report of it may arrive.
 _GRACE_SECONDS = 0.5
 
@@ -23,7 +21,6 @@ class AsyncCalls:
 
     def __init__(self, connection: AsyncConnection) -> None:
         self._connection = connection
-        self._open: set[Deadline] = set()
         self._workers: set[AsyncWorker] = set()
 
     async def call(
@@ -46,14 +43,7 @@ class AsyncCalls:
         if agent == "":
             raise ValueError("agent must not be empty")
         target = "calls" + query(service=service, agent=agent, where=conditions(where), idempotent=idempotent)
-        body, deadline = to_body(request, "request"), Deadline(timeout)
-        if len(self._open) >= _OPEN_CALLS_MAX:
-            raise Unavailable(f"this client has {_OPEN_CALLS_MAX} open calls: retry when some have ended", "calls")
-        self._open.add(deadline)
-        try:
-            return await self._send(target, body, deadline)
-        finally:
-            self._open.discard(deadline)
+        return await self._send(target, to_body(request, "request"), Deadline(timeout))
 
     async def _send(self, target: str, body: bytes, deadline: Deadline) -> CallResponse:
         connecting, pauses = Deadline(deadline.left(self._connection.timeout)), backoff()

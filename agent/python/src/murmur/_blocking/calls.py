@@ -13,8 +13,6 @@ from .connection import Connection
 from .discovery import _tag
 from .runtime import sleep
 
-# Each open call has a connection, and an agent accepts 1,024. The others are left for heartbeats and responses.
-_OPEN_CALLS_MAX = 512
 # How long after the deadline the agent's own report of it may arrive.
 _GRACE_SECONDS = 0.5
 
@@ -24,7 +22,6 @@ class Calls:
 
     def __init__(self, connection: Connection) -> None:
         self._connection = connection
-        self._open: set[Deadline] = set()
         self._workers: set[Worker] = set()
 
     def call(
@@ -47,14 +44,7 @@ class Calls:
         if agent == "":
             raise ValueError("agent must not be empty")
         target = "calls" + query(service=service, agent=agent, where=conditions(where), idempotent=idempotent)
-        body, deadline = to_body(request, "request"), Deadline(timeout)
-        if len(self._open) >= _OPEN_CALLS_MAX:
-            raise Unavailable(f"this client has {_OPEN_CALLS_MAX} open calls: retry when some have ended", "calls")
-        self._open.add(deadline)
-        try:
-            return self._send(target, body, deadline)
-        finally:
-            self._open.discard(deadline)
+        return self._send(target, to_body(request, "request"), Deadline(timeout))
 
     def _send(self, target: str, body: bytes, deadline: Deadline) -> CallResponse:
         connecting, pauses = Deadline(deadline.left(self._connection.timeout)), backoff()

@@ -89,7 +89,10 @@ public final class ApiRequest {
         return framed;
     }
 
-    /** Returns a future that completes if the client disconnects before it has the response. */
+    /**
+     * Returns a future that completes if the client disconnects before it has the response. This is for a request that
+     * may wait long, so its body stops counting against the memory for uploads. The handler must bound it instead.
+     */
     public CompletableFuture<Void> disconnected() {
         return disconnect.get();
     }

@@ -101,6 +101,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         CompletableFuture<Void> future = new CompletableFuture<>();
         context.executor().execute(() -> {
             disconnect = future;
+            assembler.releaseBudget();
             if (context.channel().isActive()) {
                 assembler.readAhead(context);
             } else {

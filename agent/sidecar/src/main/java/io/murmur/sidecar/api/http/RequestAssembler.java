@@ -191,7 +191,7 @@ final class RequestAssembler extends ChannelDuplexHandler {
         return reserved;
     }
 
-    private void releaseBudget() {
+    void releaseBudget() {
         bodies.release(bodyBytes);
         bodyBytes = 0;
     }

@@ -53,6 +53,7 @@ import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -70,6 +71,10 @@ public final class CallRoutes implements Feature {
     private static final Parameter FAILED =
             Parameter.flag("failed", "Whether the call failed. The body is then the message, up to 4 KiB.");
 
+    /** Half of a listener's. The others stay free for responses, heartbeats of locks and health checks. */
+    private static final int CONNECTIONS_MAX = 512;
+
+    private final Semaphore connections = new Semaphore(CONNECTIONS_MAX);
     private final Node node;
     private final CallCommands commands;
     private final OpenCalls calls;
@@ -144,6 +149,17 @@ public final class CallRoutes implements Feature {
     }
 
     private ApiResponse call(ApiRequest request) throws ApiException {
+        if (!connections.tryAcquire()) {
+            throw new ApiException(Problem.of(CALLS, CONNECTIONS_MAX + " requests are waiting for their calls"));
+        }
+        try {
+            return awaitCall(request);
+        } finally {
+            connections.release();
+        }
+    }
+
+    private ApiResponse awaitCall(ApiRequest request) throws ApiException {
         CallSpec spec = CallSpec.of(request, request.header("traceparent"), Bytes.of(request.body()));
         CompletableFuture<Response> result = calls.call(spec, signals.causedByRequest());
         var _ = request.disconnected().thenRun(() -> result.cancel(false));
@@ -177,7 +193,7 @@ public final class CallRoutes implements Feature {
 
     private Attachment attach(ApiRequest request, String service) throws ApiException {
         try {
-            Tags tags = Tags.parse(String.join(",", request.all(TAG)));
+            Tags tags = Tags.parse(Tags.join(request.all(TAG)));
             return workers.attach(service, tags.values(), request.number(CONCURRENCY));
         } catch (RegistrationException | IllegalArgumentException e) {
             boolean full = e instanceof RegistrationException refused && refused.reason() == Reason.LIMIT;
