@@ -283,6 +283,11 @@ public final class Prober {
             if (probe.check == null || probe.check.usesRelays()) {
                 requestRelays(probe);
             }
+            // In a swarm that is too small for relays, two lost datagrams would otherwise cause a suspicion.
+            int missingRelays = probe.check == null ? membership.settings().indirectProbes() - (local.peers() - 1) : 0;
+            for (int i = 0; i < missingRelays; i++) {
+                ping(probe, null);
+            }
             scheduleTimeout(probe);
         } else {
             remove(probe);
