@@ -46,7 +46,7 @@ spec:
               value: /etc/murmur/murmur.tokens
             - {name: MURMUR_API_HEALTH, value: "0.0.0.0:7948"}   # serves only health checks
             - {name: MURMUR_SECURITY_KEY_FILE, value: /etc/murmur/swarm.key}
-            - {name: MURMUR_SECURITY_ENVELOPE_MIN, value: "2"}   # "1" to share a swarm with agents of release 0.1
+            - {name: MURMUR_SECURITY_ENVELOPE_MIN, value: "2"}   # "3" for pair keys
           ports:
             - {name: gossip, containerPort: 7946, protocol: UDP}
             - {name: api, containerPort: 7947, hostPort: 7947}

@@ -12,6 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -80,8 +81,8 @@ public final class CallWorker implements AutoCloseable {
                     Thread thread = Thread.ofVirtual().name("murmur-call").unstarted(() -> handle(channel, frame));
                     running.put(frame.id(), thread);
                     thread.start();
-                } else if (frame.kind() == CallChannel.CANCEL && running.get(frame.id()) instanceof Thread thread) {
-                    thread.interrupt();
+                } else if (frame.kind() == CallChannel.CANCEL) {
+                    Optional.ofNullable(running.get(frame.id())).ifPresent(Thread::interrupt);
                 }
             }
         } catch (IOException e) {

@@ -12,7 +12,7 @@ import io.murmur.sidecar.feature.log.SwarmLog;
 import io.murmur.sidecar.host.node.View;
 import io.murmur.sidecar.host.store.StoreException;
 import io.murmur.sidecar.os.health.Troubles;
-import io.murmur.sidecar.os.process.Workers;
+import io.murmur.sidecar.os.process.TaskThreads;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.run.AgentThreads;
 import io.murmur.sidecar.run.Sidecar;
@@ -223,7 +223,7 @@ public final class EmbeddedAgent implements AutoCloseable {
         /** Starts the agent and its program. On return, its socket is bound and it is contacting its seeds. */
         public EmbeddedAgent start() throws StartException, InterruptedException {
             TrustedCertificates.keepDefaults();
-            Workers.shareJvmWithApplication();
+            TaskThreads.shareJvmWithApplication();
             ApplicationConfig source = new ApplicationConfig(file, Map.copyOf(settings));
             Program first = programs.get();
             SwarmLog log = new SwarmLog();

@@ -53,11 +53,11 @@ class ArchitectureTest {
 
     /** An application that embeds the agent may occupy all carriers. Commands and their demo have their own JVM. */
     @ArchTest
-    static final ArchRule onlyWorkersStartsAnAgentsVirtualThreads = noClasses()
+    static final ArchRule onlyTaskThreadsStartsAnAgentsVirtualThreads = noClasses()
             .that()
             .resideOutsideOfPackages(SIDECAR + ".cli..", "io.murmur.ledger.exchange")
             .and()
-            .doNotHaveSimpleName("Workers")
+            .doNotHaveSimpleName("TaskThreads")
             .should()
             .accessTargetWhere(DescribedPredicate.describe(
                     "a virtual thread starts", access -> access.getName().matches("ofVirtual|.*VirtualThread.*")));

@@ -27,12 +27,12 @@ sealed interface CallMessage {
      *
      * @param session chosen by the callee, which never uses it again
      */
-    record Id(long session, int slot, long sequence) {}
+    record CallId(long session, int slot, long sequence) {}
 
     /** Asks for a session. It is sent as a Fetch, to which a release without calls responds with an empty Chunk. */
     record Open(long token, long callee) implements CallMessage {}
 
-    /** @param session 0 if the callee has too many callers */
+    /** The response to Open. The session is 0 if the callee has too many callers. */
     record Opened(long token, long session) implements CallMessage {}
 
     /** The callee does not know the session. */
@@ -40,22 +40,22 @@ sealed interface CallMessage {
 
     /** The messages about one call. */
     sealed interface About extends CallMessage {
-        Id id();
+        CallId id();
 
         boolean fromCaller();
     }
 
     /** A part of the request or the response, whose encoding has {@code total} bytes. */
-    record Part(Id id, boolean fromCaller, int total, int index, Bytes bytes) implements About {}
+    record Part(CallId id, boolean fromCaller, int total, int index, Bytes bytes) implements About {}
 
     /** Asks for part {@code first + i} for each bit i. */
-    record Want(Id id, boolean fromCaller, int first, long bits) implements About {}
+    record Want(CallId id, boolean fromCaller, int first, long bits) implements About {}
 
     /** The caller asks how the call stands. The callee responds that it is working. */
-    record Poll(Id id, boolean fromCaller) implements About {}
+    record Poll(CallId id, boolean fromCaller) implements About {}
 
     /** The caller needs the call no longer. The callee responds that it has dropped it. */
-    record Close(Id id, boolean fromCaller) implements About {}
+    record Close(CallId id, boolean fromCaller) implements About {}
 
     static Hash name(long token, long agent) {
         return Hash.of(MARK, token, agent, 0);
@@ -78,7 +78,7 @@ sealed interface CallMessage {
     }
 
     private static RecordWriter head(RecordWriter to, int kind, About message) {
-        Id id = message.id();
+        CallId id = message.id();
         return to.u8(message.fromCaller() ? kind : kind + 1)
                 .u64(id.session)
                 .u16(id.slot)
@@ -102,13 +102,13 @@ sealed interface CallMessage {
         return from.isComplete() ? message : null;
     }
 
-    private static Id id(RecordReader from) {
-        Id id = new Id(from.u64(), from.u16(), from.u64());
+    private static CallId id(RecordReader from) {
+        CallId id = new CallId(from.u64(), from.u16(), from.u64());
         from.check(id.slot < SLOTS_MAX);
         return id;
     }
 
-    private static Part part(Id id, boolean fromCaller, RecordReader from) {
+    private static Part part(CallId id, boolean fromCaller, RecordReader from) {
         int total = from.u32();
         int index = from.u16();
         from.check(total > index * PART_BYTES && total <= TOTAL_MAX);

@@ -1,7 +1,7 @@
 package io.murmur.protocol.call;
 
 import io.murmur.protocol.call.CallContext.Peer;
-import io.murmur.protocol.call.CallMessage.Id;
+import io.murmur.protocol.call.CallMessage.CallId;
 import io.murmur.protocol.call.CallMessage.Part;
 import io.murmur.protocol.call.CallMessage.Want;
 import io.murmur.protocol.wire.Bytes;
@@ -30,7 +30,7 @@ final class Inflow {
 
     private final CallContext context;
     private final Peer from;
-    private final Id id;
+    private final CallId id;
     private final boolean atCaller;
     private final byte[] bytes;
     private final BitSet missing = new BitSet();

@@ -1,8 +1,8 @@
 package io.murmur.protocol.call;
 
 import io.murmur.protocol.call.CallMessage.About;
+import io.murmur.protocol.call.CallMessage.CallId;
 import io.murmur.protocol.call.CallMessage.Close;
-import io.murmur.protocol.call.CallMessage.Id;
 import io.murmur.protocol.call.CallMessage.Part;
 import io.murmur.protocol.call.CallMessage.Poll;
 import io.murmur.protocol.call.CallMessage.Want;
@@ -32,7 +32,7 @@ final class OutgoingCall {
     private final CallContext context;
 
     /** Null until the request is sent. */
-    private @Nullable Id id;
+    private @Nullable CallId id;
 
     private Bytes request = Bytes.NONE;
     private @Nullable Inflow response;
@@ -70,7 +70,7 @@ final class OutgoingCall {
             end(CallOutcome.BUSY, Bytes.NONE, false);
             return;
         }
-        Id sent = new Id(link.session, slot, context.nextNumber());
+        CallId sent = new CallId(link.session, slot, context.nextNumber());
         id = sent;
         request = call.encode(callee);
         mayRun = context.sendParts(link.peer, new Want(sent, false, 0, Inflow.UNASKED), request);
@@ -156,7 +156,7 @@ final class OutgoingCall {
         return closing || status == Status.LEFT ? POLLS_MAX_IF_LEFT : POLLS_MAX;
     }
 
-    private void poll(Id sent) {
+    private void poll(CallId sent) {
         unanswered++;
         context.send(link.peer, closing ? new Close(sent, true) : new Poll(sent, true));
         pollAfter(Math.max(context.retryNanos(), unanswered > 1 ? POLL_NANOS / 2 : 0));

@@ -2,8 +2,8 @@ package io.murmur.protocol.call;
 
 import io.murmur.protocol.call.CallContext.Peer;
 import io.murmur.protocol.call.CallMessage.About;
+import io.murmur.protocol.call.CallMessage.CallId;
 import io.murmur.protocol.call.CallMessage.Close;
-import io.murmur.protocol.call.CallMessage.Id;
 import io.murmur.protocol.call.CallMessage.Opened;
 import io.murmur.protocol.call.CallMessage.Part;
 import io.murmur.protocol.call.CallMessage.Poll;
@@ -86,7 +86,7 @@ final class Responder {
     }
 
     void receive(Peer from, About message) {
-        Id id = message.id();
+        CallId id = message.id();
         Session session = sessions.get(from.id());
         if (session == null || session.id != id.session()) {
             context.send(from, new Reset(id.session()));
@@ -102,7 +102,7 @@ final class Responder {
     }
 
     private void onNewCall(Session session, About message) {
-        Id id = message.id();
+        CallId id = message.id();
         if (message instanceof Poll) {
             context.send(session.peer, new Want(id, false, 0, Inflow.UNASKED));
             return;

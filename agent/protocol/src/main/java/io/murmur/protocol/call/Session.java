@@ -1,7 +1,7 @@
 package io.murmur.protocol.call;
 
 import io.murmur.protocol.call.CallContext.Peer;
-import io.murmur.protocol.call.CallMessage.Id;
+import io.murmur.protocol.call.CallMessage.CallId;
 import io.murmur.protocol.wire.Bytes;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -21,7 +21,7 @@ final class Session {
     /** One call. It is being received, is running, has a response, or else is closed. */
     static final class IncomingCall {
         final Session session;
-        final Id id;
+        final CallId id;
         final long startNanos;
 
         @Nullable
@@ -36,7 +36,7 @@ final class Session {
         long deadlineNanos = Long.MAX_VALUE;
         long heardNanos;
 
-        IncomingCall(Session session, Id id, long startNanos) {
+        IncomingCall(Session session, CallId id, long startNanos) {
             this.session = session;
             this.id = id;
             this.startNanos = startNanos;

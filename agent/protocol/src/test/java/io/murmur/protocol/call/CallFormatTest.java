@@ -3,7 +3,7 @@ package io.murmur.protocol.call;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.protocol.call.CallMessage.Id;
+import io.murmur.protocol.call.CallMessage.CallId;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.Message;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** The bytes of release 0.4, which later releases must read. */
 class CallFormatTest {
-    private static final Id ID = new Id(1, 2, 3);
+    private static final CallId ID = new CallId(1, 2, 3);
     private static final String HEAD = "0000000000000001" + "0002" + "0000000000000003";
 
     private static String hex(Bytes bytes) {

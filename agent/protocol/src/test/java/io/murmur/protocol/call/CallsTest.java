@@ -148,7 +148,7 @@ class CallsTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void aMebibyteGoesBothWaysOverABadLinkWithoutSuspicion(long seed) {
-        CallSwarm far = CallSwarm.of(3, seed);
+        CallSwarm far = CallSwarm.of(2, seed);
         far.swarm.network().latency(38 * MILLI, 42 * MILLI).loss(0.05);
         assertEquals(
                 body(MIB),
@@ -157,6 +157,7 @@ class CallsTest {
                 .mapToLong(sent -> sent.sent().bytes().length() + SendBudget.OVERHEAD_BYTES)
                 .sum();
         assertTrue(bytes < 1.5 * 2 * MIB, bytes + " bytes");
+        far.run(120 * SECOND);
         assertEquals(0, far.swarm.history().count(Event.MemberChanged.class, _ -> true));
     }
 

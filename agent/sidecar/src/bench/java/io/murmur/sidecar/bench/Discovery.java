@@ -1,9 +1,9 @@
 package io.murmur.sidecar.bench;
 
-import io.murmur.sidecar.feature.application.Applications;
 import io.murmur.config.Config.Signatures;
 import io.murmur.config.ServiceSpec;
 import io.murmur.config.text.ConfigException;
+import io.murmur.sidecar.feature.application.Applications;
 import io.murmur.sidecar.feature.service.Catalogue;
 import io.murmur.sidecar.feature.service.RegistrationException;
 import io.murmur.sidecar.feature.service.Registrations;
@@ -39,7 +39,11 @@ final class Discovery {
         try (Swarm swarm = Swarm.quiet(agents, Signatures.ED25519, i -> List.of(catalogues.get(i)))) {
             List<Services> services = new ArrayList<>();
             for (int i = 0; i < agents; i++) {
-                registrations.add(new Registrations(swarm.nodes().get(i), catalogues.get(i), new Applications(swarm.nodes().get(i)), FeatureSignals.NONE));
+                registrations.add(new Registrations(
+                        swarm.nodes().get(i),
+                        catalogues.get(i),
+                        new Applications(swarm.nodes().get(i)),
+                        FeatureSignals.NONE));
                 services.add(new Services(swarm.nodes().get(i), catalogues.get(i)));
             }
             for (int run = 0; run < WARM_UP_RUNS; run++) {

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.api.http;
 
 import io.murmur.sidecar.api.http.LatestValueStream.Snapshot;
-import io.murmur.sidecar.os.process.Workers;
+import io.murmur.sidecar.os.process.TaskThreads;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +54,7 @@ public final class PolledWatches {
         Poll poll = polls.computeIfAbsent(subject, _ -> new Poll(source));
         poll.listeners.add(listener);
         if (poll.listeners.size() == 1) {
-            Workers.start(poll);
+            TaskThreads.start(poll);
         }
     }
 
@@ -88,7 +88,7 @@ public final class PolledWatches {
                 } catch (ApiException e) {
                     // the agent is overloaded, and the next poll retries
                 } finally {
-                    CompletableFuture.delayedExecutor(INTERVAL_MILLIS, TimeUnit.MILLISECONDS, Workers::start)
+                    CompletableFuture.delayedExecutor(INTERVAL_MILLIS, TimeUnit.MILLISECONDS, TaskThreads::start)
                             .execute(this);
                 }
             }

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.api.http;
 
-import io.murmur.sidecar.os.process.Workers;
+import io.murmur.sidecar.os.process.TaskThreads;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -20,7 +20,7 @@ final class RequestThreads implements AutoCloseable {
     private static final int HEALTH_THREADS = 4;
     private static final int IDLE_SECONDS = 30;
 
-    private final ExecutorService others = Executors.newThreadPerTaskExecutor(Workers.named("murmur-request"));
+    private final ExecutorService others = Executors.newThreadPerTaskExecutor(TaskThreads.named("murmur-request"));
     private final ExecutorService health = health();
 
     /** Has a party for each pending response, and one for {@link #close}. */

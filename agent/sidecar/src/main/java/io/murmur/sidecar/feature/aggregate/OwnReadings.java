@@ -10,7 +10,7 @@ import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.publish.FactPublisher;
-import io.murmur.sidecar.os.process.Workers;
+import io.murmur.sidecar.os.process.TaskThreads;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +77,7 @@ public final class OwnReadings {
             published = due == null ? published : due;
             if (!scheduled && reporter.dueNanos() != Long.MAX_VALUE) {
                 scheduled = true;
-                CompletableFuture.delayedExecutor(reporter.dueNanos() - now, TimeUnit.NANOSECONDS, Workers::start)
+                CompletableFuture.delayedExecutor(reporter.dueNanos() - now, TimeUnit.NANOSECONDS, TaskThreads::start)
                         .execute(node.inTrace(this::publishDeferred));
             }
         }

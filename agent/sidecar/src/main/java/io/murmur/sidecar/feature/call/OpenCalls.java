@@ -13,7 +13,7 @@ import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.feature.call.Callees.Candidates;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
-import io.murmur.sidecar.os.process.Workers;
+import io.murmur.sidecar.os.process.TaskThreads;
 import io.murmur.telemetry.FeatureSignals;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -109,7 +109,7 @@ public final class OpenCalls implements Observer {
 
         void find() {
             CompletableFuture<Candidates> found = new CompletableFuture<>();
-            Workers.start(signals.traced(() -> {
+            TaskThreads.start(signals.traced(() -> {
                 try {
                     found.complete(agent.callees.find(spec));
                 } catch (ApiException | RuntimeException e) {

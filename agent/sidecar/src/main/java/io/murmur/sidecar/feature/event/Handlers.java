@@ -22,7 +22,7 @@ import io.murmur.schema.MurmurAttributes.QueryResponder;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.os.health.Troubles;
-import io.murmur.sidecar.os.process.Workers;
+import io.murmur.sidecar.os.process.TaskThreads;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.telemetry.FeatureSignals;
 import java.nio.charset.StandardCharsets;
@@ -258,7 +258,7 @@ public final class Handlers implements Observer, AutoCloseable {
             return;
         }
         // a built-in response may have to load classes, which must not block the event loop
-        Workers.start(() -> {
+        TaskThreads.start(() -> {
             String answer = builtIn.respond(query.name());
             if (answer != null) {
                 respond.accept(QueryResponder.BUILT_IN, answer.getBytes(StandardCharsets.UTF_8));

@@ -2,7 +2,7 @@ package io.murmur.sidecar.feature.ledger;
 
 import io.murmur.ledger.backup.BackupSource;
 import io.murmur.sidecar.api.http.ChangeStream;
-import io.murmur.sidecar.os.process.Workers;
+import io.murmur.sidecar.os.process.TaskThreads;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -24,7 +24,7 @@ final class BackupStream implements ChangeStream {
     }
 
     BackupStream start() {
-        var _ = channel.closeFuture().addListener(_ -> Workers.start(source::close));
+        var _ = channel.closeFuture().addListener(_ -> TaskThreads.start(source::close));
         sendNext();
         return this;
     }
@@ -38,7 +38,7 @@ final class BackupStream implements ChangeStream {
             var _ = channel.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT).addListener(ChannelFutureListener.CLOSE);
             return;
         }
-        var _ = CompletableFuture.supplyAsync(source::next, Workers::start)
+        var _ = CompletableFuture.supplyAsync(source::next, TaskThreads::start)
                 .whenCompleteAsync(
                         (bytes, failure) -> {
                             if (failure == null) {

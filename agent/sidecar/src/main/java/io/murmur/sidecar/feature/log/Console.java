@@ -3,7 +3,7 @@ package io.murmur.sidecar.feature.log;
 import io.murmur.config.Config;
 import io.murmur.config.Config.LogFormat;
 import io.murmur.config.Config.LogLevel;
-import io.murmur.sidecar.os.process.Workers;
+import io.murmur.sidecar.os.process.TaskThreads;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class Console extends Handler implements AutoCloseable {
     private final LongSupplier nanos;
     private final RepeatFilter repeats = new RepeatFilter();
     private final ScheduledExecutorService executor =
-            Executors.newSingleThreadScheduledExecutor(Workers.named("murmur-log"));
+            Executors.newSingleThreadScheduledExecutor(TaskThreads.named("murmur-log"));
     private final List<Handler> previous = new ArrayList<>();
     private boolean scheduled;
 

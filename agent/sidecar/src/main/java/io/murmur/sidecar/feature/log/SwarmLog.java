@@ -8,7 +8,7 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
-import io.murmur.sidecar.os.process.Workers;
+import io.murmur.sidecar.os.process.TaskThreads;
 import io.murmur.voting.chain.DecisionEvent;
 import io.murmur.voting.chain.DecisionView;
 import java.lang.System.Logger;
@@ -51,7 +51,7 @@ public final class SwarmLog implements Observer, AutoCloseable {
     private volatile Supplier<DecisionView> decisions = () -> DecisionView.NONE;
 
     public SwarmLog() {
-        this(Executors.newSingleThreadScheduledExecutor(Workers.named("murmur-swarm-log")));
+        this(Executors.newSingleThreadScheduledExecutor(TaskThreads.named("murmur-swarm-log")));
     }
 
     SwarmLog(ScheduledExecutorService executor) {

@@ -12,7 +12,7 @@ import io.murmur.hierarchical.query.gather.question.ServiceQuery;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.feature.service.Services.Search;
 import io.murmur.sidecar.host.node.Node;
-import io.murmur.sidecar.os.process.Workers;
+import io.murmur.sidecar.os.process.TaskThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,7 @@ final class GatheredServices {
 
     private final Node node;
     private final AsyncCache<Key, Result<?>> recent = Caffeine.newBuilder()
-            .executor(Workers::start)
+            .executor(TaskThreads::start)
             .maximumWeight(RETAINED_ROWS_MAX)
             .<Key, Result<?>>weigher(
                     (_, result) -> WEIGHT_MIN + result.page.rows().size())

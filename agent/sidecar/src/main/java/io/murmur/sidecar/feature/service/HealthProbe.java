@@ -6,7 +6,7 @@ import io.murmur.config.ServiceSpec;
 import io.murmur.schema.MurmurAttributes.CheckKind;
 import io.murmur.sidecar.os.process.ChildProcess;
 import io.murmur.sidecar.os.process.PosixSignal;
-import io.murmur.sidecar.os.process.Workers;
+import io.murmur.sidecar.os.process.TaskThreads;
 import io.murmur.sidecar.trust.access.TrustedCertificates;
 import io.murmur.telemetry.FeatureSignals;
 import java.io.IOException;
@@ -46,7 +46,7 @@ final class HealthProbe {
     static CheckResult run(ServiceSpec service) throws InterruptedException {
         CheckSpec check = service.check();
         FutureTask<CheckResult> task = new FutureTask<>(() -> probe(service));
-        Workers.start(task);
+        TaskThreads.start(task);
         try {
             return task.get(check.timeout().nanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {

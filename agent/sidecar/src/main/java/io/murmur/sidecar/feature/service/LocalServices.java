@@ -9,7 +9,7 @@ import io.murmur.sidecar.feature.application.Applications;
 import io.murmur.sidecar.feature.service.RegistrationException.Reason;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.publish.FactPublisher;
-import io.murmur.sidecar.os.process.Workers;
+import io.murmur.sidecar.os.process.TaskThreads;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.telemetry.FeatureSignals;
 import java.lang.System.Logger;
@@ -226,7 +226,7 @@ final class LocalServices implements AutoCloseable {
             onResult(registration, UNCHECKED);
         }
         registration.checks = timer().scheduleAtFixedRate(
-                        () -> Workers.start(() -> check(registration)),
+                        () -> TaskThreads.start(() -> check(registration)),
                         0,
                         registration.spec.check().every().nanos(),
                         TimeUnit.NANOSECONDS);
@@ -234,7 +234,7 @@ final class LocalServices implements AutoCloseable {
 
     private ScheduledExecutorService timer() {
         if (timer == null) {
-            timer = new ScheduledThreadPoolExecutor(1, Workers.named("murmur-checks"));
+            timer = new ScheduledThreadPoolExecutor(1, TaskThreads.named("murmur-checks"));
             timer.setRemoveOnCancelPolicy(true); // each heartbeat cancels a timer of up to a day
         }
         return timer;

@@ -178,7 +178,7 @@ public final class Registrations implements Feature {
     }
 
     /** Returns a write that gives a tag the value that it has in {@code source}. */
-    private Applications.Write<?> resetTag(String name, Tags source) {
+    private Applications.Write<CompletableFuture<@Nullable Outcome>> resetTag(String name, Tags source) {
         String value = source.values().get(name);
         return () -> updateTags(now -> value == null ? now.without(name) : withIfRoom(now.without(name), name, value));
     }

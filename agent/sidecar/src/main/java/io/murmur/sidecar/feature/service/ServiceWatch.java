@@ -6,7 +6,7 @@ import io.murmur.sidecar.feature.service.GatheredServices.Result;
 import io.murmur.sidecar.feature.service.ServiceDocuments.InstanceDocument;
 import io.murmur.sidecar.feature.service.ServiceDocuments.InstancesDocument;
 import io.murmur.sidecar.feature.service.Services.Search;
-import io.murmur.sidecar.os.process.Workers;
+import io.murmur.sidecar.os.process.TaskThreads;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -84,7 +84,7 @@ final class ServiceWatch {
     private void notifyAfter(CompletableFuture<?> future) {
         if (future != awaited) {
             awaited = future;
-            var _ = future.thenRunAsync(listener, Workers::start);
+            var _ = future.thenRunAsync(listener, TaskThreads::start);
         }
     }
 }

@@ -5,7 +5,7 @@ import io.murmur.crdt.part.ValueKind;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.sidecar.host.store.Store;
-import io.murmur.sidecar.os.process.Workers;
+import io.murmur.sidecar.os.process.TaskThreads;
 import io.murmur.sidecar.os.transport.Links;
 import java.lang.System.Logger;
 import java.util.concurrent.ScheduledExecutorService;
@@ -59,7 +59,7 @@ final class BackgroundTasks implements Observer {
     }
 
     private static ScheduledExecutorService thread(String name) {
-        ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, Workers.named(name));
+        ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, TaskThreads.named(name));
         executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         return executor;
     }

@@ -8,7 +8,7 @@ import io.murmur.hierarchical.query.gather.question.GatherQuery;
 import io.murmur.hierarchical.query.gather.question.GroupState;
 import io.murmur.hierarchical.query.gather.question.SignedQuery;
 import io.murmur.hierarchical.query.index.IndexEvent;
-import io.murmur.sidecar.os.process.Workers;
+import io.murmur.sidecar.os.process.TaskThreads;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -58,7 +58,7 @@ public final class Gathers {
                                     Coverage.ofGroup(all.roster().live()),
                                     Gathered.Outcome.WHOLE,
                                     0),
-                            Workers::start)
+                            TaskThreads::start)
                     .thenCompose(unsigned -> sign(query, unsigned));
         }
         CompletableFuture<Gathered<?>> result = new CompletableFuture<>();

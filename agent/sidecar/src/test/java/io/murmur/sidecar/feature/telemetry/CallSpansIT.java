@@ -15,11 +15,10 @@ import io.murmur.sidecar.testing.TestSwarm;
 import io.opentelemetry.proto.trace.v1.Status.StatusCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,10 +67,13 @@ class CallSpansIT {
     private List<String> path(String traceparent) {
         Map<String, ReceivedSpan> spans = calls.traces().getOrDefault(traceparent.substring(3, 35), List.of()).stream()
                 .collect(Collectors.toMap(ReceivedSpan::id, span -> span));
-        return Stream.iterate(
-                        spans.get(traceparent.substring(36, 52)), Objects::nonNull, span -> spans.get(span.parent()))
-                .map(span -> span.span().getName() + " " + span.span().getKind())
-                .toList();
+        List<String> path = new ArrayList<>();
+        for (ReceivedSpan span = spans.get(traceparent.substring(36, 52));
+                span != null;
+                span = spans.get(span.parent())) {
+            path.add(span.span().getName() + " " + span.span().getKind());
+        }
+        return path;
     }
 
     @Test

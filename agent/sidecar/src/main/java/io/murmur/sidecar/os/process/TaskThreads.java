@@ -6,10 +6,10 @@ import java.util.concurrent.ThreadFactory;
  * Creates the threads of an agent's blocking work. They are virtual, unless the JVM is an application's: virtual threads
  * are not preempted, so an application that computes on them would stop the agent's renewals, checks and saves.
  */
-public final class Workers {
+public final class TaskThreads {
     private static volatile boolean isGuest;
 
-    private Workers() {}
+    private TaskThreads() {}
 
     /** Makes all further threads platform threads. */
     public static void shareJvmWithApplication() {
@@ -25,6 +25,6 @@ public final class Workers {
 
     /** Runs a task on a new thread. */
     public static void start(Runnable task) {
-        named("murmur-worker").newThread(task).start();
+        named("murmur-task").newThread(task).start();
     }
 }
