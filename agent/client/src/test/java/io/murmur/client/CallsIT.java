@@ -130,6 +130,19 @@ class CallsIT {
     }
 
     @Test
+    void aCallerThatStillListsAReplacedWorkerNeverReachesOneWithOtherTags() {
+        SwarmCalls callee = swarm.client(1).calls();
+        for (int i = 0; i < 5; i++) {
+            LocalSwarm.await(() -> instances(swarm.client(0), "replaced") == 0);
+            listed("replaced", () -> callee.serve("replaced", Map.of("v", "old"), 1, IncomingCall::body))
+                    .close();
+            try (CallWorker next = callee.serve("replaced", Map.of("v", "new"), 1, IncomingCall::body)) {
+                assertFails("no-instance", false, () -> caller.where("v=old").call("replaced", ""));
+            }
+        }
+    }
+
+    @Test
     void eachFailureHasItsOwnKind() {
         assertFails("unknown-agent", false, () -> caller.atAgent("nobody").call("", ""));
         assertFails("no-instance", false, () -> caller.call("nothing", ""));

@@ -20,7 +20,7 @@ public sealed interface CallEvent extends Event.Extended {
             String callerName,
             boolean proven,
             String service,
-            String instance,
+            String selector,
             String traceparent,
             long timeoutNanos,
             Bytes body)

@@ -18,6 +18,9 @@ public record CallRequest(
 
     public static final long TIMEOUT_NANOS_MAX = 3_600_000_000_000L;
 
+    /** An idempotent call may be what kills its callees, so it does not try them all. */
+    public static final int RUNS_MAX = 3;
+
     /** The maximum length of each text, in bytes of UTF-8. */
     static final int TEXT_BYTES_MAX = 128;
 

@@ -12,9 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A call that has no outcome yet. Decides whether it goes to another callee. */
 final class OpenCall {
-    /** An idempotent call may be what kills its callees, so it does not try them all. */
-    private static final int RUNS_MAX = 3;
-
     final long number;
     final long deadlineNanos;
 
@@ -65,7 +62,7 @@ final class OpenCall {
                 .u32((int) Math.ceilDiv(Math.max(0, deadlineNanos - local.nowNanos()), 1_000_000))
                 .text(local.self().name())
                 .text(open.service())
-                .text(callee.instance())
+                .text(callee.selector())
                 .text(open.traceparent())
                 .bytes(open.body())
                 .toBytes();
@@ -86,7 +83,7 @@ final class OpenCall {
         if (failure == null || !outcome.isNotStarted() || (runs == 0 && failure.outcome() != CallOutcome.BUSY)) {
             failure = new Completed(number, outcome, callee, body);
         }
-        boolean mayRepeat = outcome == CallOutcome.UNKNOWN && open.idempotent() && runs < RUNS_MAX;
+        boolean mayRepeat = outcome == CallOutcome.UNKNOWN && open.idempotent() && runs < CallRequest.RUNS_MAX;
         if (hasAlternative() && (outcome.isNotStarted() || mayRepeat)) {
             tryNext();
         } else {

@@ -54,7 +54,7 @@ final class CallSignals {
                         call.callerName(),
                         call.proven(),
                         call.service(),
-                        call.instance(),
+                        call.selector(),
                         own == null ? context(call) : own,
                         call.timeoutNanos(),
                         call.body());

@@ -1,8 +1,8 @@
 package io.murmur.sidecar.feature.call;
 
 import io.murmur.hierarchical.query.facts.Where;
+import io.murmur.protocol.call.CallRequest;
 import io.murmur.protocol.call.Callee;
-import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.sidecar.api.gather.Covered;
@@ -55,7 +55,7 @@ final class Callees {
     @Nullable
     Candidates known(CallSpec call) {
         if (call.agent().isEmpty()) {
-            return workers(services.peek(call.service(), search(call)));
+            return workers(call, services.peek(call.service(), search(call)));
         }
         Member cached = agents.get(call.agent());
         Member listed = cached == null ? null : node.view().roster().find(cached.id());
@@ -75,7 +75,7 @@ final class Callees {
             return only(member);
         }
         Found found = services.lookUp(call.service(), search(call), GatherRequest.SWARM);
-        Candidates workers = workers(found);
+        Candidates workers = workers(call, found);
         if (workers != null) {
             return workers;
         }
@@ -92,16 +92,29 @@ final class Callees {
         return new Search(call.where(), false, true, INSTANCES_MAX);
     }
 
-    /** Agents of one zone count as equally near, so that the load spreads among them. */
-    private @Nullable Candidates workers(Found found) {
+    /**
+     * Agents of one zone count as equally near, so that the load spreads among them. An agent chooses among its own
+     * workers, so it is asked again only if one of them may have died with the call.
+     */
+    private @Nullable Candidates workers(CallSpec call, Found found) {
         Zone here = node.self().zone();
+        int attemptsMax = call.idempotent() ? CallRequest.RUNS_MAX : 1;
         List<Callee> callees = new ArrayList<>();
+        Map<Callee, Integer> attempts = new HashMap<>();
         Map<Long, String> names = new HashMap<>();
         for (Instance instance : found.instances(new Search(List.of(), false, true, Integer.MAX_VALUE))) {
-            if (instance.callPort() != 0 && callees.size() < INSTANCES_MAX) {
-                Address address = Addresses.of(new InetSocketAddress(instance.address(), instance.callPort()));
-                callees.add(
-                        new Callee(instance.owner(), address, instance.spec().id(), -here.shared(instance.zone())));
+            if (instance.callPort() == 0 || callees.size() == INSTANCES_MAX) {
+                continue;
+            }
+            Callee callee = new Callee(
+                    instance.owner(),
+                    Addresses.of(new InetSocketAddress(instance.address(), instance.callPort())),
+                    call.where().isEmpty()
+                            ? ""
+                            : Workers.selector(instance.spec().tags()),
+                    -here.shared(instance.zone()));
+            if (attempts.merge(callee, 1, Integer::sum) <= attemptsMax) {
+                callees.add(callee);
                 names.put(instance.owner(), instance.agent());
             }
         }

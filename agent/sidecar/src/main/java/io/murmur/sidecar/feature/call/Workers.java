@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.call;
 
+import io.murmur.config.Tags;
 import io.murmur.protocol.call.CallEvent;
 import io.murmur.protocol.call.CallEvent.Received;
 import io.murmur.protocol.call.CallOutcome;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /** Passes the calls that arrive to this agent's workers, and their responses back. Thread-safe. */
@@ -45,6 +47,7 @@ public final class Workers implements Observer {
     public final class Attachment {
         private final long id = ThreadLocalRandom.current().nextLong();
         private final String service;
+        private final String selector;
         private final int concurrency;
         private final Registrations.Held instance;
         private final Set<Long> calls = new HashSet<>();
@@ -54,7 +57,8 @@ public final class Workers implements Observer {
 
         private boolean draining;
 
-        private Attachment(String service, int concurrency, Registrations.Held instance) {
+        private Attachment(String service, Tags tags, int concurrency, Registrations.Held instance) {
+            this.selector = selector(tags);
             this.service = service;
             this.concurrency = concurrency;
             this.instance = instance;
@@ -109,8 +113,15 @@ public final class Workers implements Observer {
 
     /** Publishes an instance of a service for a worker, which must then start or close it. */
     public Attachment attach(String service, Map<String, String> tags, int concurrency) throws RegistrationException {
-        return new Attachment(
-                service, concurrency, Objects.requireNonNull(registrations).hold(service, tags));
+        Registrations.Held instance = Objects.requireNonNull(registrations).hold(service, tags);
+        return new Attachment(service, new Tags(tags), concurrency, instance);
+    }
+
+    /** Identifies the workers with these tags. Ids would not do, because a new worker with other tags reuses one. */
+    static String selector(Tags tags) {
+        CRC32 checksum = new CRC32();
+        checksum.update(tags.toString().getBytes(StandardCharsets.UTF_8));
+        return Long.toHexString(checksum.getValue());
     }
 
     /** Leaves the calls of a service to another observer, which must respond to them. */
@@ -181,7 +192,7 @@ public final class Workers implements Observer {
         for (Attachment each : attached.values()) {
             if (!each.draining
                     && (call.service().isEmpty() || call.service().equals(each.service))
-                    && (call.instance().isEmpty() || call.instance().equals(each.instance.id()))) {
+                    && (call.selector().isEmpty() || call.selector().equals(each.selector))) {
                 matching.add(each);
             }
         }
