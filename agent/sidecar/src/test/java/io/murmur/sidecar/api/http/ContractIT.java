@@ -35,7 +35,8 @@ class ContractIT {
             call(api, "POST /v1/maxima/{maximum}");
             call(api, "POST /v1/minima/{minimum}");
             for (String request : Contract.requests()) {
-                if (!request.matches(".*/watch|GET /v1/(events|queries/.*|calls/.*)")) { // streams never finish
+                if (!request.matches(
+                        ".*/watch|GET /v1/(application|events|queries/.*|calls/.*)")) { // streams never finish
                     api.put("/v1/entries/a/key", "value"); // an earlier request may have deleted it
                     api.put("/v1/services/web", SERVICE);
                     api.put("/v1/sets/blocked/elements/a/b", "");
