@@ -47,7 +47,7 @@ public final class CounterWriter {
     /** Creates the writer, which recovers the receipts of earlier runs from their shares. */
     public CounterWriter(AgentContext local, Parts parts) {
         this.local = local;
-        this.receipts = new Receipts(local::nowNanos);
+        this.receipts = new Receipts(local);
         for (String name : parts.names(ValueKind.COUNTER, null, Integer.MAX_VALUE)) {
             parts.all(ValueKind.COUNTER, name).forEach(part -> receipts.recover(part, local.id()));
         }

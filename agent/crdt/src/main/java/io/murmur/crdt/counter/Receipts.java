@@ -1,9 +1,9 @@
 package io.murmur.crdt.counter;
 
 import io.murmur.crdt.part.Part;
+import io.murmur.protocol.host.AgentContext;
 import java.util.LinkedHashMap;
 import java.util.Objects;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The receipts of an agent's latest additions with an id. */
@@ -15,12 +15,12 @@ final class Receipts {
     /** By fingerprint, oldest first. */
     private final LinkedHashMap<Long, Kept> kept = new LinkedHashMap<>();
 
-    private final LongSupplier nowNanos;
+    private final AgentContext local;
     private long completeAfterNanos;
 
-    Receipts(LongSupplier nowNanos) {
-        this.nowNanos = nowNanos;
-        this.completeAfterNanos = nowNanos.getAsLong();
+    Receipts(AgentContext local) {
+        this.local = local;
+        this.completeAfterNanos = local.nowNanos();
     }
 
     /** Returns whether every addition since this time has its receipt here. */
@@ -36,7 +36,7 @@ final class Receipts {
     }
 
     void add(Receipt receipt) {
-        kept.putIfAbsent(receipt.fingerprint(), new Kept(receipt.amount(), nowNanos.getAsLong()));
+        kept.putIfAbsent(receipt.fingerprint(), new Kept(receipt.amount(), local.nowNanos()));
         if (kept.size() > CAPACITY) {
             completeAfterNanos =
                     Objects.requireNonNull(kept.pollFirstEntry()).getValue().sinceNanos();
