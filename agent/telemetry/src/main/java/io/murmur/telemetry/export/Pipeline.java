@@ -30,7 +30,7 @@ public final class Pipeline implements AutoCloseable {
      * The cardinality limit of an instrument: enough for seven statuses of every route of the API. The SDK aggregates
      * further series into one overflow series.
      */
-    public static final int SERIES_MAX = 1_024;
+    public static final int SERIES_MAX = 2_048;
 
     /** How long {@link #close()} waits for the final export. */
     public static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);

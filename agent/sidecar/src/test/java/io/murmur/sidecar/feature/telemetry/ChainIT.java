@@ -1,7 +1,6 @@
 package io.murmur.sidecar.feature.telemetry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -44,7 +43,7 @@ class ChainIT {
     private static final int WRITES = 20;
     /** The metrics of features that this swarm does not use, and of failures that it does not have. */
     private static final Pattern UNUSED = Pattern.compile(
-            "murmur_(ledger|lock|aggregate|census|check|dns|handler|keyring|merging|passport|query|service|swarm|voter)_"
+            "murmur_(ledger|lock|aggregate|call|census|check|dns|handler|keyring|merging|passport|query|service|swarm|voter)_"
                     + "|murmur_hierarchy_lost_groups|murmur_member_faulty");
 
     @TempDir
@@ -234,7 +233,12 @@ class ChainIT {
         assertEquals(NAMES.size() - 1, remaining.size());
         swarm.leave();
         prometheus.program().awaitNone("counts that agree", () -> {
-            assertFalse(instances("murmur_gossip_rounds_total").isEmpty(), "the series ended before they agreed");
+            // a scrape that times out on a busy machine also hides the series, until the next one
+            String ended = "absent(murmur_gossip_rounds_total) and on() (min(up) == 1)";
+            assertTrue(prometheus.query(ended).isEmpty(), "the series ended before they agreed");
+            if (instances("murmur_gossip_rounds_total").isEmpty()) {
+                return List.of("no series");
+            }
             List<String> different = new ArrayList<>();
             for (RedMetric red : RedMetric.ALL) {
                 for (Member member : remaining) {
