@@ -4973,6 +4973,16 @@ paths:
               - "true"
               - "false"
             default: "false"
+        - name: declined
+          in: query
+          required: false
+          description: "Whether the worker has done nothing with the call, which may then go to another instance."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
       requestBody:
         required: true
         content:

@@ -29,7 +29,7 @@ pytestmark = pytest.mark.anyio
 
 COMMAND = [sys.executable, "-m", "murmur.mcp"]
 READING = {
-    *("find_agents", "find_service", "read_state", "list_state", "wait_for_state"),
+    *("find_agents", "find_service", "list_services", "read_state", "list_state", "wait_for_state"),
     *("get_task", "list_tasks", "list_claims", "get_question", "list_questions"),
 }
 WRITING = {
@@ -154,7 +154,7 @@ async def test_a_task_has_one_holder_and_one_result(swarm: Swarm, aclient: murmu
         for model in (first, second):
             refused = await model.call("claim_task", task=name)
             assert (refused["claimed"], refused["holder"]) == (False, holder)
-        assert (await second.call("list_claims", prefix=name))["items"] == [holder]
+        assert (await second.call("list_claims", prefix=name))["items"] == [{**holder, "token": token}]
         assert (await second.error("finish_task", task=name, token=token, result="x")).startswith("claim-lost: ")
 
         await first.call("release_task", task=name, token=token)
@@ -359,6 +359,7 @@ async def test_agents_are_found_and_asked(swarm: Swarm, aclient: murmur.AsyncCli
         assert (await model.call("find_agents", limit=1))["partial"]
         [instance] = (await model.until("items", "find_service", service="murmur-api", limit=1))["items"]
         assert f"http://{instance['address']}:{instance['port']}" in swarm.apis
+        assert "murmur-api" in [each["service"] for each in (await model.call("list_services"))["items"]]
         assert "Known services" in (await model.call("find_service", service=name))["note"]
 
         replies = await model.until("items", "ask_agents", query="version", where=where, wait_seconds=10)

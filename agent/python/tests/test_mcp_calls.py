@@ -88,12 +88,24 @@ async def test_a_cancellation_is_reported_to_the_callee(aclient: murmur.AsyncCli
         assert (await model.error("answer_call", call=taken["call"], response="")).startswith("call-ended: ")
 
 
-async def test_an_absent_model_fails_its_call_and_stops_being_a_worker(
+@pytest.mark.parametrize("skills", [None, ["code", "go"]])
+async def test_a_model_that_restates_its_skills_gets_the_calls_of_its_earlier_wait(
+    aclient: murmur.AsyncClient, name: str, skills: list[str] | None
+) -> None:
+    async with serving(aclient, name, skills=["code"]) as model:
+        response = asyncio.create_task(aclient.calls.call(name, where={"skills": "code"}, timeout=TIMEOUT))
+        await asyncio.sleep(0)
+        call = (await model.call("wait_for_call", service=name, skills=skills))["call"]
+        await model.call("answer_call", call=call, response="done")
+        assert (await response).text == "done"
+
+
+async def test_an_absent_model_declines_its_call_and_stops_being_a_worker(
     aclient: murmur.AsyncClient, name: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async with serving(aclient, name) as model:
         monkeypatch.setattr(calls, "ABSENCE_SECONDS", 0.1)
-        with pytest.raises(murmur.CallFailed, match="no model took the call"):
+        with pytest.raises(murmur.CalleeBusy, match="no model took the call"):
             await aclient.calls.call(name)
         assert name in (await model.call("wait_for_call", service=name, wait_seconds=0))["lost_calls"][0]
         await known(aclient, name, 0)

@@ -10,7 +10,7 @@ import signal
 import threading
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from concurrent.futures import Future
-from typing import Any, Self, TypeAlias
+from typing import Any, Literal, Self, TypeAlias
 
 from ._async.connection import AsyncConnection
 from ._async.runtime import finish
@@ -19,9 +19,10 @@ from ._endpoint import Endpoint
 from ._trace import background
 from ._wire import ServerEvent, Value, query
 from .calls import Call, to_body
-from .errors import CallFailed, MurmurError, OutcomeUnknown, Unavailable
+from .errors import CallFailed, DeclineCall, MurmurError, OutcomeUnknown, Unavailable
 
 Function: TypeAlias = Callable[[Call], Value | Awaitable[Value]]
+_Response: TypeAlias = tuple[bytes, Literal["ok", "failed", "declined"]]
 
 _log = logging.getLogger("murmur")
 _MESSAGE_CHARS_MAX = 1000
@@ -41,7 +42,7 @@ class _Serving(AsyncFeed[None]):
         self._id: str | None = None
         # A function can outlast the stream that delivered its call, and the agent then no longer counts it.
         self._places = asyncio.Semaphore(max(concurrency, 1))
-        self._calls: dict[str, tuple[Call, asyncio.Task[tuple[bytes, bool]]]] = {}
+        self._calls: dict[str, tuple[Call, asyncio.Task[_Response]]] = {}
         self._responding: set[asyncio.Task[None]] = set()
         self._watch = AsyncWatch(connection, self)
 
@@ -102,28 +103,31 @@ class _Serving(AsyncFeed[None]):
             _cancel(*self._calls.popitem()[1])
         return ()
 
-    async def _work(self, call: Call) -> tuple[bytes, bool]:
-        """Returns the response, and whether it is the message of a failure."""
+    async def _work(self, call: Call) -> _Response:
         background.set(False)
         try:
             async with self._places:
                 with call.trace():
                     function = self._function
                     result = function(call) if inspect.iscoroutinefunction(function) else await _thread(function, call)
-                    return to_body(await result if inspect.isawaitable(result) else result, "response"), False
+                    return to_body(await result if inspect.isawaitable(result) else result, "response"), "ok"
+        except DeclineCall as error:
+            return _failure(str(error))[0], "declined"
         except CallFailed as error:
             return _failure(str(error))
         except (Exception, SystemExit) as error:
             _log.warning("a call of /v1/%s failed", self.target, exc_info=True)
             return _failure(f"{type(error).__name__}: {error}")
 
-    async def _respond(self, id: str, work: asyncio.Task[tuple[bytes, bool]]) -> None:
+    async def _respond(self, id: str, work: asyncio.Task[_Response]) -> None:
         """Only a response frees the call's place at the agent, so it is repeated for as long as the stream lasts."""
         await asyncio.wait([work])
-        body, failed = _failure("the worker cancelled it") if work.cancelled() or work.exception() else work.result()
+        body, outcome = _failure("the worker cancelled it") if work.cancelled() or work.exception() else work.result()
         while id in self._calls:
+            failed = outcome != "ok"
+            flags = query(failed=outcome == "failed", declined=outcome == "declined")
             try:
-                await self._connection.send("POST", f"call-responses/{id}" + query(failed=failed), "idempotent", body)
+                await self._connection.send("POST", f"call-responses/{id}" + flags, "idempotent", body)
                 break
             except (Unavailable, OutcomeUnknown) as error:
                 _log.warning("repeating the response to a call: %s", error)
@@ -134,7 +138,7 @@ class _Serving(AsyncFeed[None]):
                 _log.error("the agent refused the response to a call: %s", error)
                 if failed and not body:
                     break
-                body, failed = _failure("" if failed else f"the worker's agent refused the response: {error}")
+                body, outcome = _failure("" if failed else f"the worker's agent refused the response: {error}")
         self._calls.pop(id, None)
 
 
@@ -144,8 +148,8 @@ def _cancel(call: Call, work: asyncio.Task[Any]) -> None:
         work.cancel()
 
 
-def _failure(message: str) -> tuple[bytes, bool]:
-    return message[:_MESSAGE_CHARS_MAX].encode(errors="replace"), True
+def _failure(message: str) -> _Response:
+    return message[:_MESSAGE_CHARS_MAX].encode(errors="replace"), "failed"
 
 
 async def _thread(function: Function, call: Call) -> Any:

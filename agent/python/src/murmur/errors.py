@@ -90,5 +90,9 @@ class CallFailed(MurmurError):
     may_have_run = True
 
 
+class DeclineCall(Exception):
+    """A worker raises it for a call with which it has done nothing. The call may then go to another worker."""
+
+
 class CallTimeout(OutcomeUnknown):
     """The call's deadline passed, and it is cancelled."""

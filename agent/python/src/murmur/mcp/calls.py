@@ -11,7 +11,7 @@ from mcp.server.mcpserver import Context
 from pydantic import Field
 from typing_extensions import TypedDict
 
-from .. import AsyncClient, AsyncWorker, Call, CallFailed, CallResponse, MurmurError
+from .. import AsyncClient, AsyncWorker, Call, CallFailed, CallResponse, DeclineCall, MurmurError
 from .._clock import Deadline
 from ..calls import to_body
 from .discovery import Where
@@ -66,6 +66,11 @@ class _Incoming:
     answer: asyncio.Future[tuple[str, bool]] = field(default_factory=asyncio.Future)
     request: str | None = None
     """The MCP request that took it."""
+
+    def suits(self, service: str, skills: list[str] | None) -> bool:
+        """Whether a model may take it that has added skills since its last wait, or has not repeated them."""
+        has_skills = skills is None or set(self.offer[1]) <= set(skills)
+        return self.offer[0] == service and has_skills and not self.answer.done()
 
 
 @dataclass
@@ -162,7 +167,7 @@ class CallTools:
         try:
             while True:
                 self._arrived.clear()
-                calls = {h: each for h, each in self._incoming.items() if each.offer == key and not each.answer.done()}
+                calls = {h: each for h, each in self._incoming.items() if each.suits(service, skills)}
                 if handle := next((h for h, each in calls.items() if each.request is None), None):
                     calls[handle].request = context.request_id
                     return await self.read_request(handle)
@@ -253,8 +258,8 @@ class CallTools:
             while not (self._closed or incoming.answer.done()):
                 await asyncio.wait([incoming.answer], timeout=ABSENCE_SECONDS)
                 if incoming.request is None and not incoming.answer.done():
-                    self._losses.append(f"A call of {incoming.offer[0]!r} failed, because no model waited for it.")
-                    raise CallFailed(f"no model took the call within {ABSENCE_SECONDS:g} s, so nothing was done")
+                    self._losses.append(f"A call of {incoming.offer[0]!r} was declined: no model waited for it.")
+                    raise DeclineCall(f"no model took the call within {ABSENCE_SECONDS:g} s")
         except asyncio.CancelledError:
             if incoming.request is not None:
                 self._losses.append(f"The call {handle} is cancelled, or its time has run out. Stop working on it.")

@@ -38,6 +38,14 @@ class ServiceInstance(TypedDict):
 class ServiceInstances(Listing[ServiceInstance]): ...
 
 
+class ServiceName(TypedDict):
+    service: str
+    healthy: int
+
+
+class ServiceNames(Listing[ServiceName]): ...
+
+
 class AgentReply(TypedDict):
     agent: str
     reply: str
@@ -51,7 +59,10 @@ class DiscoveryTools:
     client: AsyncClient
 
     async def find_agents(self, where: Where = None, limit: Limit = 50) -> Agents:
-        """List the live agents of the swarm, with their tags. `is_yours` marks the agent that you act through."""
+        """List the live agents of the swarm, with their tags. `is_yours` marks the agent that you act through.
+
+        The skills of workers are tags of their instances, so look for those with `list_services` and `find_service`.
+        """
         members = self.client.members.list(where=where, status="live", partial=True)
         agents = (
             Agent(name=m.name, zone=m.zone, status=m.status, tags=m.tags, is_yours=m.is_self)
@@ -78,6 +89,14 @@ class DiscoveryTools:
         if not result["items"]:
             known = await head(self.client.services.list(partial=True), 50)
             result["note"] = f"Known services include: {preview(', '.join(each.name for each in known)) or 'none'}."
+        if pages.partial:
+            mark_partial(result, _UNREACHED)
+        return result
+
+    async def list_services(self, limit: Limit = 50) -> ServiceNames:
+        """List the swarm's services. `find_service` shows the workers of one, with their skills."""
+        pages = self.client.services.list(partial=True)
+        result = listing((ServiceName(service=s.name, healthy=s.healthy) for s in await head(pages, limit)), limit, "")
         if pages.partial:
             mark_partial(result, _UNREACHED)
         return result

@@ -50,7 +50,8 @@ class SwarmServer(MCPServer[None]):
         self._tasks = tasks = TaskTools(client, claim_ttl)
         self.calls = calls = CallTools(client)
         self.middleware.append(self._undo_cancelled)
-        self._offer(_READS, discovery.find_agents, discovery.find_service, state.read_state, state.list_state)
+        self._offer(_READS, discovery.find_agents, discovery.find_service, discovery.list_services)
+        self._offer(_READS, state.read_state, state.list_state)
         self._offer(_READS, state.wait_for_state, tasks.list_tasks)
         self._offer(_READS, tasks.get_task, tasks.list_claims, voting.get_question, voting.list_questions)
         if read_only_reason is None:

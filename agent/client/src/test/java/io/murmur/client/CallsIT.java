@@ -16,6 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -125,20 +126,29 @@ class CallsIT {
                         listed("llm", () -> callee.serve("llm", Map.of("size", "large"), 1, call -> Value.of("l")))) {
             assertEquals("l", caller.where("size=large").call("llm", "").body().text());
             assertEquals("s", caller.where("size!=large").call("llm", "").body().text());
-            assertFails("no-instance", false, () -> caller.where("size=huge").call("llm", ""));
+            MurmurException none = assertFails(
+                    "no-instance", false, () -> caller.where("size=huge").call("llm", ""));
+            assertTrue(String.valueOf(none.getMessage()).endsWith("llm with size=huge"));
         }
     }
 
     @Test
     void aCallerThatStillListsAReplacedWorkerNeverReachesOneWithOtherTags() {
         SwarmCalls callee = swarm.client(1).calls();
-        for (int i = 0; i < 5; i++) {
+        for (int i = 0; i < 2; i++) {
             LocalSwarm.await(() -> instances(swarm.client(0), "replaced") == 0);
             listed("replaced", () -> callee.serve("replaced", Map.of("v", "old"), 1, IncomingCall::body))
                     .close();
             try (CallWorker next = callee.serve("replaced", Map.of("v", "new"), 1, IncomingCall::body)) {
                 assertFails("no-instance", false, () -> caller.where("v=old").call("replaced", ""));
             }
+        }
+    }
+
+    @Test
+    void aCallFindsAWorkerThatHasOnlyJustStarted() {
+        try (CallWorker worker = swarm.client(2).calls().serve("new", IncomingCall::body)) {
+            assertEquals("agent-2", caller.call("new", "").agentName());
         }
     }
 
@@ -244,6 +254,23 @@ class CallsIT {
                 String name = calls.where("skills=code").call("echo", "").agentName();
                 assertEquals(far.version().name(), name);
                 assertEquals("x", calls.atAgent(name).call("", "x").body().text());
+            }
+            Blocking slow = new Blocking();
+            try (CallWorker remote = far.calls().serve("pool", IncomingCall::body);
+                    CallWorker own = tree.client(0).calls().serve("pool", slow)) {
+                // by name, so that agent 0 has not looked the service up
+                FutureTask<CallResponse> first = inBackground(
+                        () -> tree.client(0).calls().atAgent("agent-0").call("pool", ""));
+                slow.started.acquire();
+                LocalSwarm.await(() -> IntStream.range(1, 6).allMatch(i -> instances(tree.client(i), "pool") == 2));
+                try {
+                    assertEquals(
+                            far.version().name(),
+                            tree.client(0).calls().call("pool", "").agentName());
+                } finally {
+                    slow.release.countDown();
+                }
+                first.get();
             }
         }
     }

@@ -61,11 +61,11 @@ final class Caller {
         context.local.observe(result);
     }
 
-    /** Orders callees: responsive before silent, then near before far, then by this agent's open calls to them. */
+    /** Orders callees: responsive before silent or late, then near before far, then by this agent's open calls to them. */
     Comparator<Callee> preference() {
         return Comparator.comparing((Callee callee) -> {
                     Link link = links.get(callee.id());
-                    return link != null && link.hasMissed(1, context.local.nowNanos());
+                    return link != null && link.isDoubtful();
                 })
                 .thenComparingInt(Callee::distance)
                 .thenComparingInt(callee -> {

@@ -38,6 +38,7 @@ final class Link {
     private long freshUntilNanos;
     private long nextOpenNanos;
     private long usedNanos;
+    private long avoidUntilNanos;
 
     Link(CallContext context, Peer peer) {
         this.context = context;
@@ -74,6 +75,17 @@ final class Link {
     /** Returns whether this many Opens in a row have timed out. */
     boolean hasMissed(int opens, long nowNanos) {
         return unanswered > opens || (unanswered == opens && nowNanos >= nextOpenNanos);
+    }
+
+    /** Notes that a call has timed out. The callee's worker may hang, although its agent responds. */
+    void onLate() {
+        usedNanos = context.local.nowNanos();
+        avoidUntilNanos = usedNanos + IDLE_NANOS;
+    }
+
+    /** Returns whether other callees should be tried first. */
+    boolean isDoubtful() {
+        return hasMissed(1, context.local.nowNanos()) || context.local.nowNanos() < avoidUntilNanos;
     }
 
     int load() {

@@ -72,6 +72,9 @@ final class OpenCall {
     void abort(CallOutcome outcome) {
         untried.clear();
         OutgoingCall current = Objects.requireNonNull(attempt);
+        if (outcome == CallOutcome.TIMED_OUT) {
+            current.link.onLate();
+        }
         boolean neverSent = outcome == CallOutcome.TIMED_OUT && runs == 0 && !current.mayRun();
         current.end(neverSent ? CallOutcome.UNREACHABLE : outcome, Bytes.NONE, true);
     }

@@ -92,6 +92,16 @@ class CallsTest {
     }
 
     @Test
+    void aCalleeWhoseCallTimedOutIsTriedLastForAWhile() {
+        calls.behaviour = _ -> null;
+        calls.await(calls.start(0, body(10), SECOND, false, 1, 2));
+        calls.behaviour = _ -> CallOutcome.OK;
+        assertEquals(Swarm.member(2).id(), calls.call(false, 1, 2).callee().id());
+        calls.run(31 * SECOND);
+        assertEquals(Swarm.member(1).id(), calls.call(false, 1, 2).callee().id());
+    }
+
+    @Test
     void aRestartedCalleeDoesNotRunARequestAgain() {
         calls.behaviour = _ -> null;
         long number = calls.start(0, body(10), 60 * SECOND, false, 1);

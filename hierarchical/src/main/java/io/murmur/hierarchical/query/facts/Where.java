@@ -22,8 +22,8 @@ public record Where(String name, boolean equal, String value) {
         boolean not = equals > 0 && text.charAt(equals - 1) == '!';
         String name = text.substring(0, Math.max(0, not ? equals - 1 : equals)).strip();
         if (name.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "a condition has the form role=worker or role!=worker: \"" + text + "\"");
+            throw new IllegalArgumentException("a condition has the form role=worker or role!=worker: \"" + text
+                    + "\"; give each item of a list its own");
         }
         return new Where(name, !not, text.substring(equals + 1).strip());
     }

@@ -29,6 +29,10 @@ public record Problem(
                 ProblemKind.COPIES.type(), ProblemKind.COPIES.title, ProblemKind.COPIES.status, detail, known);
     }
 
+    public boolean is(ProblemKind kind) {
+        return type.equals(kind.type());
+    }
+
     /** Attributes this problem to one change of a batch. */
     public Problem forChange(int index) {
         return withContext("changes[" + index + "]");

@@ -26,12 +26,13 @@ import picocli.CommandLine.Parameters;
         name = "call",
         description = {
             "Call a service or an agent, and print the response.",
-            "The response is printed unchanged, without a line feed. With exit code 1, 2 or 3 the call did not start; with 5 it ran and failed; with 6 it may have run. Ctrl-C cancels it."
+            "The response is printed unchanged, without a line feed. With exit code 1, 2 or 3 the call did not start; with 5 it ran and failed; with 6 it may have run. Ctrl-C cancels it, with 130."
         },
         footerHeading = "%nExamples:%n",
         footer = {
             "  murmur call summarise 'a long text'",
             "  murmur call llm --where skills=code --timeout 10m < prompt.txt",
+            "  murmur call summarise -- '- a body that starts with a dash'",
             "  murmur call @ben 'how far are you?'"
         })
 public final class CallCommand extends ApiCommand {
@@ -143,13 +144,17 @@ public final class CallCommand extends ApiCommand {
     }
 
     /** Only a problem from the agent can tell that the call did not start. */
-    private static Failure explained(Failure failure) {
+    private Failure explained(Failure failure) {
         String message = String.valueOf(failure.getMessage());
         if (failure.is("call-failed")) {
             return new Failure(Failure.CALL_FAILED, message);
         }
         if (Stream.of("call-timeout", "outcome-unknown", "internal").anyMatch(failure::is)) {
             return new Failure(Failure.CALL_UNKNOWN, message);
+        }
+        if (failure.is("no-instance") && agent == null && !target.startsWith("@")) {
+            return new Failure(
+                    failure.code(), message + "; `murmur service list` shows the services, and @NAME calls an agent");
         }
         if (failure.isProblem()) {
             return failure;

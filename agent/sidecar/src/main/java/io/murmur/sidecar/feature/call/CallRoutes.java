@@ -74,6 +74,9 @@ public final class CallRoutes implements Feature {
     /** Half of a listener's. The others stay free for responses, heartbeats of locks and health checks. */
     private static final int CONNECTIONS_MAX = 512;
 
+    private static final Parameter DECLINED = Parameter.flag(
+            "declined", "Whether the worker has done nothing with the call, which may then go to another instance.");
+
     private final Semaphore connections = new Semaphore(CONNECTIONS_MAX);
     private final Node node;
     private final CallCommands commands;
@@ -131,7 +134,7 @@ public final class CallRoutes implements Feature {
                         .problems(WATCHERS, SERVICES),
                 Route.post("/v1/call-responses/{id}", this::respond)
                         .summary("Responds to a received call. The body is the response, up to 1 MiB.")
-                        .parameters(FAILED)
+                        .parameters(FAILED, DECLINED)
                         .binaryRequestBody()
                         .responds(204, "", null)
                         .problems(CALL_ENDED),
@@ -203,7 +206,8 @@ public final class CallRoutes implements Feature {
 
     private ApiResponse respond(ApiRequest request) throws ApiException {
         CallSpec.requireSize(request.body().length);
-        CallOutcome outcome = request.choice(FAILED).equals("true") ? CallOutcome.FAILED : CallOutcome.OK;
+        CallOutcome ran = request.choice(FAILED).equals("true") ? CallOutcome.FAILED : CallOutcome.OK;
+        CallOutcome outcome = request.choice(DECLINED).equals("true") ? CallOutcome.BUSY : ran;
         if (!workers.respond(id(request), outcome, Bytes.of(request.body()))) {
             throw new ApiException(Problem.of(CALL_ENDED, "respond once, while the worker's stream is open"));
         }

@@ -1,6 +1,5 @@
 package io.murmur.sidecar.feature.call;
 
-import io.murmur.hierarchical.query.facts.Where;
 import io.murmur.protocol.call.CallRequest;
 import io.murmur.protocol.call.Callee;
 import io.murmur.protocol.roster.Member;
@@ -24,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -42,8 +42,11 @@ final class Callees {
     /** In a tree, finding an agent asks every group. So a result is kept for as long as that agent responds. */
     private final Map<String, Member> agents = new ConcurrentHashMap<>();
 
-    /** @param names of the callees, by id */
-    record Candidates(List<Callee> callees, Map<Long, String> names) {}
+    /**
+     * @param names of the callees, by id
+     * @param partial whether other groups have yet to report their instances
+     */
+    record Candidates(List<Callee> callees, Map<Long, String> names, boolean partial) {}
 
     Callees(Node node, Services services) {
         this.node = node;
@@ -55,7 +58,7 @@ final class Callees {
     @Nullable
     Candidates known(CallSpec call) {
         if (call.agent().isEmpty()) {
-            return workers(call, services.peek(call.service(), search(call)));
+            return workers(call, services.peek(call.service(), search(call)), Set.of());
         }
         Member cached = agents.get(call.agent());
         Member listed = cached == null ? null : node.view().roster().find(cached.id());
@@ -63,8 +66,8 @@ final class Callees {
         return member == null || !member.status().live() ? null : only(member);
     }
 
-    /** Returns at least one candidate. May block to ask other groups. */
-    Candidates find(CallSpec call) throws ApiException {
+    /** Returns the candidates that have not been tried. Only a named agent can leave none. May block. */
+    Candidates find(CallSpec call, Set<Callee> tried) throws ApiException {
         if (!call.agent().isEmpty()) {
             agents.remove(call.agent());
             Member member = member(call.agent());
@@ -72,20 +75,22 @@ final class Callees {
                 agents.clear();
             }
             agents.put(call.agent(), member);
-            return only(member);
+            Candidates only = only(member);
+            return tried.containsAll(only.callees) ? new Candidates(List.of(), Map.of(), false) : only;
         }
         Found found = services.lookUp(call.service(), search(call), GatherRequest.SWARM);
-        Candidates workers = workers(call, found);
+        Candidates workers = workers(call, found, tried);
         if (workers != null) {
             return workers;
         }
-        String conditions = call.where().isEmpty()
-                ? ""
-                : call.where().stream().map(Where::toString).collect(Collectors.joining(",", " with ", ""));
+        String conditions = call.where().stream()
+                .map(each -> each.name() + (each.equal() ? "=" : "!=") + each.value())
+                .collect(Collectors.joining(" and "));
         String scope =
                 found.conclusive() && node.hasJoined() ? "" : " in the part of the swarm that this agent reaches";
-        throw new ApiException(
-                Problem.of(ProblemKind.NO_INSTANCE, "no worker serves " + call.service() + conditions + scope));
+        throw new ApiException(Problem.of(
+                ProblemKind.NO_INSTANCE,
+                "no worker serves " + call.service() + (conditions.isEmpty() ? "" : " with " + conditions) + scope));
     }
 
     private static Search search(CallSpec call) {
@@ -96,7 +101,7 @@ final class Callees {
      * Agents of one zone count as equally near, so that the load spreads among them. An agent chooses among its own
      * workers, so it is asked again only if one of them may have died with the call.
      */
-    private @Nullable Candidates workers(CallSpec call, Found found) {
+    private @Nullable Candidates workers(CallSpec call, Found found, Set<Callee> tried) {
         Zone here = node.self().zone();
         int attemptsMax = call.idempotent() ? CallRequest.RUNS_MAX : 1;
         List<Callee> callees = new ArrayList<>();
@@ -113,16 +118,17 @@ final class Callees {
                             ? ""
                             : Workers.selector(instance.spec().tags()),
                     -here.shared(instance.zone()));
-            if (attempts.merge(callee, 1, Integer::sum) <= attemptsMax) {
+            if (!tried.contains(callee) && attempts.merge(callee, 1, Integer::sum) <= attemptsMax) {
                 callees.add(callee);
                 names.put(instance.owner(), instance.agent());
             }
         }
-        return callees.isEmpty() ? null : new Candidates(callees, names);
+        return callees.isEmpty() ? null : new Candidates(callees, names, found.pending() != null);
     }
 
     private static Candidates only(Member member) {
-        return new Candidates(List.of(new Callee(member.id(), member.address())), Map.of(member.id(), member.name()));
+        return new Candidates(
+                List.of(new Callee(member.id(), member.address())), Map.of(member.id(), member.name()), false);
     }
 
     private Member member(String agent) throws ApiException {

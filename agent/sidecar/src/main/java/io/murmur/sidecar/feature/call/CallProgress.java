@@ -1,0 +1,169 @@
+package io.murmur.sidecar.feature.call;
+
+import io.murmur.protocol.call.CallEvent.Completed;
+import io.murmur.protocol.call.CallOutcome;
+import io.murmur.protocol.call.CallRequest;
+import io.murmur.protocol.call.Callee;
+import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.api.http.Problem;
+import io.murmur.sidecar.api.http.ProblemKind;
+import io.murmur.sidecar.feature.call.Callees.Candidates;
+import io.murmur.sidecar.feature.call.OpenCalls.Response;
+import io.murmur.sidecar.feature.call.OpenCalls.Started;
+import io.murmur.sidecar.os.process.TaskThreads;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes one call from the lookup of its callees to its result. It looks for further callees only after the kernel has
+ * reported that the call did not start. Its steps run on any thread, one after another.
+ */
+final class CallProgress {
+    /** The withdrawal of a worker can arrive before the news of its successor. */
+    private static final long WORKER_WAIT_NANOS = 1_000_000_000L;
+
+    private static final long LOOKUP_PAUSE_MILLIS = 100;
+
+    final CompletableFuture<Response> result = new CompletableFuture<>();
+    final long number;
+
+    private final Started agent;
+    private final CallSpec spec;
+    private final CallSignals signals;
+    private final long deadlineNanos;
+    private final long waitUntilNanos;
+    private final Set<Callee> tried = new HashSet<>(0);
+
+    /** Why the call has not started. Null before its first attempt. */
+    private @Nullable Problem refusal;
+
+    CallProgress(Started agent, long number, CallSpec spec, CallSignals signals) {
+        this.agent = agent;
+        this.number = number;
+        this.spec = spec;
+        this.signals = signals;
+        long nowNanos = agent.node().nowNanos();
+        deadlineNanos = nowNanos + spec.timeout().toNanos();
+        waitUntilNanos = nowNanos + Math.min(WORKER_WAIT_NANOS, spec.timeout().toNanos() / 2);
+    }
+
+    void find() {
+        CompletableFuture<Candidates> found = new CompletableFuture<>();
+        TaskThreads.start(signals.traced(() -> {
+            try {
+                found.complete(agent.callees().find(spec, tried));
+            } catch (ApiException | RuntimeException e) {
+                found.completeExceptionally(e);
+            }
+        }));
+        var _ = found.orTimeout(leftNanos(), TimeUnit.NANOSECONDS).whenComplete((candidates, failure) -> {
+            if (failure instanceof TimeoutException) {
+                Problem late = Problem.of(ProblemKind.CALLEE_UNREACHABLE, "no callee was found within the timeout");
+                fail(Objects.requireNonNullElse(refusal, late));
+            } else if (failure != null && !isNoInstance(OpenCalls.problem(failure))) {
+                fail(OpenCalls.problem(failure));
+            } else if (failure != null || candidates.callees().isEmpty()) {
+                failOrWait(refusal == null ? OpenCalls.problem(Objects.requireNonNull(failure)) : refusal);
+            } else {
+                send(candidates);
+            }
+        });
+    }
+
+    private void failOrWait(Problem problem) {
+        if (isNoInstance(problem)
+                && spec.agent().isEmpty()
+                && agent.node().nowNanos() < waitUntilNanos
+                && !result.isDone()) {
+            CompletableFuture.delayedExecutor(LOOKUP_PAUSE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
+                    .execute(this::find);
+        } else {
+            fail(problem);
+        }
+    }
+
+    private static boolean isNoInstance(Problem problem) {
+        return problem.is(ProblemKind.NO_INSTANCE);
+    }
+
+    void send(Candidates candidates) {
+        agent.commands().submit(calls -> {
+            if (!result.isDone()) {
+                agent.attempts().put(number, ended -> onEnded(candidates, ended));
+                calls.start(
+                        number,
+                        new CallRequest(
+                                candidates.callees(),
+                                spec.service(),
+                                spec.body(),
+                                Math.clamp(leftNanos(), 1, CallRequest.TIMEOUT_NANOS_MAX),
+                                spec.idempotent(),
+                                signals.forCallee(spec.traceparent())));
+            }
+        });
+    }
+
+    private long leftNanos() {
+        return deadlineNanos - agent.node().nowNanos();
+    }
+
+    private void onEnded(Candidates candidates, Completed ended) {
+        String name = candidates.names().getOrDefault(ended.callee().id(), "");
+        CallOutcome outcome = ended.outcome();
+        if (outcome == CallOutcome.OK) {
+            result.complete(new Response(ended.callee().id(), name, ended.body()));
+            return;
+        }
+        Problem problem = problem(outcome, name, new String(ended.body().toArray(), StandardCharsets.UTF_8));
+        if (!outcome.isNotStarted()) {
+            fail(problem);
+            return;
+        }
+        tried.addAll(candidates.callees());
+        refusal = refusal != null && refusal.is(ProblemKind.CALLEE_BUSY) ? refusal : problem;
+        // An agent that does not respond may have a new address, or a successor with its name.
+        boolean mayFindMore = spec.agent().isEmpty() ? candidates.partial() : outcome == CallOutcome.UNREACHABLE;
+        if (mayFindMore && leftNanos() > 0) {
+            find();
+        } else {
+            failOrWait(refusal);
+        }
+    }
+
+    /** @param says the callee's message; may be empty */
+    private static Problem problem(CallOutcome outcome, String name, String says) {
+        return switch (outcome) {
+            case OK -> throw new IllegalArgumentException("not a failure");
+            case FAILED -> Problem.of(ProblemKind.CALL_FAILED, "at " + name + ": " + says);
+            case BUSY ->
+                Problem.of(
+                        ProblemKind.CALLEE_BUSY,
+                        says.isEmpty()
+                                ? name + " takes no more calls at once, and no other did"
+                                : "at " + name + ": " + says);
+            case NOT_SERVED -> Problem.of(ProblemKind.NO_INSTANCE, "at " + name + ": " + says);
+            case UNSUPPORTED -> Problem.of(ProblemKind.CALLEE_RELEASE, "upgrade " + name + " to release 0.4 or later");
+            case UNREACHABLE -> Problem.of(ProblemKind.CALLEE_UNREACHABLE, name + " did not respond");
+            case OVERLOADED ->
+                Problem.of(ProblemKind.CALLS, "they are too many or too large; retry when some have ended");
+            case TIMED_OUT ->
+                Problem.of(ProblemKind.CALL_TIMEOUT, "no response from " + name + "; the call may have run");
+            case UNKNOWN -> unknown(name, says.isEmpty() ? "it stopped responding, or has restarted" : says);
+            case CANCELLED -> unknown(name, "this agent is stopping");
+        };
+    }
+
+    private static Problem unknown(String name, String why) {
+        return Problem.of(ProblemKind.OUTCOME_UNKNOWN, "the call may have run at " + name + ": " + why);
+    }
+
+    private void fail(Problem problem) {
+        result.completeExceptionally(new ApiException(problem));
+    }
+}
