@@ -4821,7 +4821,7 @@ paths:
   /v1/calls:
     post:
       operationId: postCalls
-      summary: "Calls an agent or a service, and returns the response. `Murmur-Agent-Id` and `Murmur-Agent-Name` (percent-encoded) tell who responded. A disconnect cancels the call."
+      summary: "Calls an agent or a service, and returns the response. `Murmur-Agent-Id` and `Murmur-Agent-Name` (percent-encoded) identify the callee. A disconnect cancels the call."
       parameters:
         - name: service
           in: query

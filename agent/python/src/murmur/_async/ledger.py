@@ -74,7 +74,7 @@ class _AsyncLedgerFeed(AsyncFeed[Change[LedgerKey]]):
         return await super().handle(event)
 
     def recover(self, error: MurmurError) -> bool:
-        # A ledger that was founded anew or restored refuses the cursor.
+        # A new or restored ledger refuses the cursor.
         if error.kind == "compacted" or (error.kind == "bad-request" and self._resumes):
             self.target = self._start
             return True

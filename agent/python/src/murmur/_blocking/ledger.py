@@ -75,7 +75,7 @@ class _LedgerFeed(Feed[Change[LedgerKey]]):
         return super().handle(event)
 
     def recover(self, error: MurmurError) -> bool:
-        # A ledger that was founded anew or restored refuses the cursor.
+        # A new or restored ledger refuses the cursor.
         if error.kind == "compacted" or (error.kind == "bad-request" and self._resumes):
             self.target = self._start
             return True

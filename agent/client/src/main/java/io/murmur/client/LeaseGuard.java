@@ -62,7 +62,8 @@ final class LeaseGuard {
         try {
             JsonNode now = requests.get(path);
             if (now.path("acts").asBoolean() && now.path("term").equals(first.path("term"))) {
-                endNanos.accumulateAndGet(end(now, nowNanos), (known, told) -> told - known > 0 ? told : known);
+                endNanos.accumulateAndGet(
+                        end(now, nowNanos), (known, reported) -> reported - known > 0 ? reported : known);
             }
         } catch (MurmurException e) {
             // a later request may succeed before the lease ends

@@ -103,7 +103,7 @@ public final class SwarmWatch<T> implements Watch<T> {
                     return event;
                 }
             } catch (MurmurException e) {
-                // A ledger that was founded anew or restored refuses the cursor.
+                // A new or restored ledger refuses the cursor.
                 if (e.kind().equals("compacted") || (e.kind().equals("bad-request") && !lastId.isEmpty())) {
                     lastId = "";
                 } else if (!e.isTemporary()) {

@@ -23,7 +23,7 @@ public final class SwarmCounter {
     /**
      * Adds an amount, and returns the value at this agent. The addition has a random id, so retries count once.
      *
-     * @throws io.murmur.client.OutcomeUnknownException if a response was lost, and the agent cannot tell whether it counted
+     * @throws io.murmur.client.OutcomeUnknownException if a response was lost, and the agent cannot determine whether it counted
      */
     public long add(long amount) {
         return add(amount, UUID.randomUUID().toString());

@@ -5,7 +5,7 @@ import io.murmur.protocol.roster.Address;
 /**
  * An agent that may take a call.
  *
- * @param selector tells its host which of the service's workers may take the call; empty for any
+ * @param selector identifies, for its host, the workers that may take the call; empty for any
  * @param distance nearer callees, which have lower numbers, are tried first
  */
 public record Callee(long id, Address address, String selector, int distance) {

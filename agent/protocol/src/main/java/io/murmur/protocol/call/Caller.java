@@ -74,7 +74,7 @@ final class Caller {
                 });
     }
 
-    OutgoingCall attempt(OpenCall call, Callee callee) {
+    Attempt attempt(OpenCall call, Callee callee) {
         Link link = links.get(callee.id());
         if (link == null || (link.load() == 0 && !link.peer.address().equals(callee.address()))) {
             if (links.size() >= LINKS_MAX) {
@@ -83,7 +83,7 @@ final class Caller {
             link = new Link(context, new Peer(callee.id(), callee.address()));
             links.put(callee.id(), link);
         }
-        return new OutgoingCall(context, call, callee, link);
+        return new Attempt(context, call, callee, link);
     }
 
     void receive(long from, CallMessage message) {
@@ -99,14 +99,14 @@ final class Caller {
             }
         } else if (message instanceof Reset(long session)) {
             link.session = link.session == session ? 0 : link.session;
-            link.sent().stream().filter(call -> call.isIn(session)).forEach(OutgoingCall::onLost);
+            link.sent().stream().filter(attempt -> attempt.isIn(session)).forEach(Attempt::onLost);
         } else if (message instanceof About about) {
             if (about.id().session() == link.session) {
                 onHeard(link);
             }
-            OutgoingCall call = link.at(about.id().slot());
-            if (call != null) {
-                call.receive(about);
+            Attempt attempt = link.at(about.id().slot());
+            if (attempt != null) {
+                attempt.receive(about);
             }
         }
     }
@@ -143,11 +143,11 @@ final class Caller {
             }
         }
         for (Link link : List.copyOf(links.values())) {
-            link.sent().forEach(call -> call.tick(nowNanos));
-            for (OutgoingCall call : List.copyOf(link.waiting)) {
-                int opens = call.call.hasAlternative() ? OPENS_MAX_WITH_ALTERNATIVE : OPENS_MAX;
-                if (link.hasMissed(call.missedBefore + opens, nowNanos)) {
-                    call.onLost();
+            link.sent().forEach(attempt -> attempt.tick(nowNanos));
+            for (Attempt attempt : List.copyOf(link.waiting)) {
+                int opens = attempt.call.hasAlternative() ? OPENS_MAX_WITH_ALTERNATIVE : OPENS_MAX;
+                if (link.hasMissed(attempt.missedBefore + opens, nowNanos)) {
+                    attempt.onLost();
                 }
             }
             if (!link.waiting.isEmpty()) {

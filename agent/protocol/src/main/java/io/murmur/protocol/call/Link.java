@@ -23,10 +23,10 @@ final class Link {
     final long token;
 
     /** The calls that wait for a session. */
-    final SequencedSet<OutgoingCall> waiting = new LinkedHashSet<>(2);
+    final SequencedSet<Attempt> waiting = new LinkedHashSet<>(2);
 
     private final CallContext context;
-    private final Map<Integer, OutgoingCall> bySlot = new LinkedHashMap<>(2);
+    private final Map<Integer, Attempt> bySlot = new LinkedHashMap<>(2);
     private final BitSet usedSlots = new BitSet();
 
     /** 0 while there is none. */
@@ -93,13 +93,13 @@ final class Link {
     }
 
     /** Gives a call the lowest free slot. Returns -1 if there is none. */
-    int occupy(OutgoingCall call) {
+    int occupy(Attempt attempt) {
         int slot = usedSlots.nextClearBit(0);
         if (slot == CallMessage.SLOTS_MAX) {
             return -1;
         }
         usedSlots.set(slot);
-        bySlot.put(slot, call);
+        bySlot.put(slot, attempt);
         usedNanos = context.local.nowNanos();
         return slot;
     }
@@ -110,12 +110,12 @@ final class Link {
     }
 
     @Nullable
-    OutgoingCall at(int slot) {
+    Attempt at(int slot) {
         return bySlot.get(slot);
     }
 
     /** Returns a copy of the calls that have a slot. */
-    List<OutgoingCall> sent() {
+    List<Attempt> sent() {
         return List.copyOf(bySlot.values());
     }
 

@@ -22,7 +22,7 @@ final class OpenCall {
     /** Null once the call has ended, so that attempts that are still closing do not retain the body. */
     private @Nullable CallRequest request;
 
-    private @Nullable OutgoingCall attempt;
+    private @Nullable Attempt attempt;
 
     /** What to report if no callee is left. */
     private @Nullable Completed failure;
@@ -46,7 +46,7 @@ final class OpenCall {
     void tryNext() {
         Callee best = Collections.min(untried, caller.preference());
         untried.remove(best);
-        OutgoingCall next = caller.attempt(this, best);
+        Attempt next = caller.attempt(this, best);
         attempt = next;
         if (next.link.isFresh()) {
             next.send();
@@ -71,7 +71,7 @@ final class OpenCall {
     /** Ends the call here, and at its callee. */
     void abort(CallOutcome outcome) {
         untried.clear();
-        OutgoingCall current = Objects.requireNonNull(attempt);
+        Attempt current = Objects.requireNonNull(attempt);
         if (outcome == CallOutcome.TIMED_OUT) {
             current.link.onLate();
         }
@@ -82,7 +82,7 @@ final class OpenCall {
     void onAttemptEnded(Callee callee, CallOutcome outcome, Bytes body) {
         CallRequest open = Objects.requireNonNull(request);
         runs += outcome.isNotStarted() ? 0 : 1;
-        // "May have run" must never be hidden, and "busy" tells the caller that a retry may succeed.
+        // "May have run" must never be hidden, and "busy" means that a retry may succeed.
         if (failure == null || !outcome.isNotStarted() || (runs == 0 && failure.outcome() != CallOutcome.BUSY)) {
             failure = new Completed(number, outcome, callee, body);
         }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * reported that the call did not start. Its steps run on any thread, one after another.
  */
 final class CallProgress {
-    /** The withdrawal of a worker can arrive before the news of its successor. */
+    /** The withdrawal of a worker can arrive before the registration of its successor. */
     private static final long WORKER_WAIT_NANOS = 1_000_000_000L;
 
     private static final long LOOKUP_PAUSE_MILLIS = 100;
@@ -136,25 +136,25 @@ final class CallProgress {
         }
     }
 
-    /** @param says the callee's message; may be empty */
-    private static Problem problem(CallOutcome outcome, String name, String says) {
+    /** @param message the callee's; may be empty */
+    private static Problem problem(CallOutcome outcome, String name, String message) {
         return switch (outcome) {
             case OK -> throw new IllegalArgumentException("not a failure");
-            case FAILED -> Problem.of(ProblemKind.CALL_FAILED, "at " + name + ": " + says);
+            case FAILED -> Problem.of(ProblemKind.CALL_FAILED, "at " + name + ": " + message);
             case BUSY ->
                 Problem.of(
                         ProblemKind.CALLEE_BUSY,
-                        says.isEmpty()
+                        message.isEmpty()
                                 ? name + " takes no more calls at once, and no other did"
-                                : "at " + name + ": " + says);
-            case NOT_SERVED -> Problem.of(ProblemKind.NO_INSTANCE, "at " + name + ": " + says);
+                                : "at " + name + ": " + message);
+            case NOT_SERVED -> Problem.of(ProblemKind.NO_INSTANCE, "at " + name + ": " + message);
             case UNSUPPORTED -> Problem.of(ProblemKind.CALLEE_RELEASE, "upgrade " + name + " to release 0.4 or later");
             case UNREACHABLE -> Problem.of(ProblemKind.CALLEE_UNREACHABLE, name + " did not respond");
             case OVERLOADED ->
                 Problem.of(ProblemKind.CALLS, "they are too many or too large; retry when some have ended");
             case TIMED_OUT ->
                 Problem.of(ProblemKind.CALL_TIMEOUT, "no response from " + name + "; the call may have run");
-            case UNKNOWN -> unknown(name, says.isEmpty() ? "it stopped responding, or has restarted" : says);
+            case UNKNOWN -> unknown(name, message.isEmpty() ? "it stopped responding, or has restarted" : message);
             case CANCELLED -> unknown(name, "this agent is stopping");
         };
     }

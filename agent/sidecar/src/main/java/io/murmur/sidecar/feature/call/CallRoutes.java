@@ -112,7 +112,7 @@ public final class CallRoutes implements Feature {
                 Route.post("/v1/calls", this::call)
                         .summary(
                                 "Calls an agent or a service, and returns the response. `Murmur-Agent-Id` and"
-                                        + " `Murmur-Agent-Name` (percent-encoded) tell who responded. A disconnect cancels the call.")
+                                        + " `Murmur-Agent-Name` (percent-encoded) identify the callee. A disconnect cancels the call.")
                         .parameters(CallSpec.PARAMETERS.toArray(Parameter[]::new))
                         .binaryRequestBody()
                         .responds(200, "application/octet-stream", null)

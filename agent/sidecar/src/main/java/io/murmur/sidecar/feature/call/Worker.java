@@ -10,6 +10,6 @@ public interface Worker {
     /** Asks it to stop a call. The call counts against its concurrency until it responds. */
     void cancel(long call);
 
-    /** Tells a worker that is draining that its last call has a response. */
+    /** Notifies a draining worker that its last call has a response. */
     void drained();
 }

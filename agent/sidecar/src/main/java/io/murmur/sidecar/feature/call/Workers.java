@@ -75,7 +75,7 @@ public final class Workers implements Observer {
             }
         }
 
-        /** Withdraws the instance. The worker gets no more calls, and is told when it has finished the others. */
+        /** Withdraws the instance. The worker gets no more calls, and is notified when it has finished the others. */
         public void drain() {
             synchronized (Workers.this) {
                 draining = true;

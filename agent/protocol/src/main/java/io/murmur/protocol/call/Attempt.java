@@ -11,7 +11,7 @@ import io.murmur.protocol.wire.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /** One attempt of a call: its exchange with one callee, from the request until the callee has dropped it. */
-final class OutgoingCall {
+final class Attempt {
     private static final long POLL_NANOS = CallContext.SECOND;
 
     /** Silence is counted in polls and not in time, so that this agent's own pause does not end a call. */
@@ -46,7 +46,7 @@ final class OutgoingCall {
     private int unanswered;
     private long pollNanos;
 
-    OutgoingCall(CallContext context, OpenCall call, Callee callee, Link link) {
+    Attempt(CallContext context, OpenCall call, Callee callee, Link link) {
         this.context = context;
         this.call = call;
         this.callee = callee;
@@ -114,7 +114,7 @@ final class OutgoingCall {
         end(mayRun ? CallOutcome.UNKNOWN : CallOutcome.UNREACHABLE, Bytes.NONE, false);
     }
 
-    /** @param notifies whether to tell the callee to drop the call, until it confirms that */
+    /** @param notifies whether to send Close, until the callee acknowledges it */
     void end(CallOutcome outcome, Bytes body, boolean notifies) {
         boolean ended = closing;
         closing = true;
