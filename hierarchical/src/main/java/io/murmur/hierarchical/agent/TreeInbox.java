@@ -6,7 +6,6 @@ import io.murmur.hierarchical.tree.group.RequestServed;
 import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.hierarchical.tree.join.Startup;
 import io.murmur.hierarchical.tree.model.Contact;
-import io.murmur.hierarchical.tree.report.Hellos;
 import io.murmur.hierarchical.tree.wire.DecodeResult;
 import io.murmur.hierarchical.tree.wire.ElectionMessage;
 import io.murmur.hierarchical.tree.wire.ElectionReader;
@@ -57,8 +56,7 @@ record TreeInbox(
             onJoinRequest(seek.self(), datagram.group(), reply);
         } else if (message instanceof TreeMessage.Referral referral && local.group() == 0) {
             onReferral(referral, datagram.sender(), reply);
-        } else if (!(message instanceof TreeMessage.Seek && hidesGroupFrom(datagram))
-                && !Hellos.isReleaseProbe(message)) {
+        } else if (!(message instanceof TreeMessage.Seek && hidesGroupFrom(datagram))) {
             treeProtocol.receive(message, datagram.sender(), reply);
             if (message instanceof TreeMessage.CountRequest) {
                 var _ = RequestServed.report(

@@ -3,7 +3,6 @@ package io.murmur.hierarchical.agent;
 import static io.murmur.protocol.testing.Swarm.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.testing.GrownTree;
 import io.murmur.hierarchical.tree.group.TreeEvent;
@@ -13,7 +12,6 @@ import io.murmur.hierarchical.tree.wire.TopMessage;
 import io.murmur.hierarchical.tree.wire.TreeCodec;
 import io.murmur.hierarchical.tree.wire.TreeMessage;
 import io.murmur.protocol.testing.Swarm;
-import io.murmur.protocol.wire.Family;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,26 +54,5 @@ class TreeSendersTest {
             swarm.run(SECOND / 5);
             assertEquals(1, swarm.history().events(TreeEvent.Counted.class).count(), "step " + step);
         }
-    }
-
-    /** An agent of release 0.3 takes a report without a Hello, or a response to its probe, for a sign of an older one. */
-    @Test
-    void reportsCarryAHelloAndTheReleaseProbeGetsNoResponse() {
-        int member = followerOf(top);
-        swarm.history().clear();
-        tree.inject(member, top, TreeCodec.write(new TreeMessage.Inquiry(0)));
-        swarm.run(10 * SECOND);
-
-        long reports = tree.sent(member, top, Family.TREE).stream()
-                .filter(body -> TreeCodec.read(body) instanceof TreeMessage.Report)
-                .count();
-        assertTrue(reports > 0);
-        assertEquals(
-                reports,
-                tree.sent(member, top, Family.HELLO).stream()
-                        .filter(body -> body.length() == 2)
-                        .count());
-        assertTrue(tree.sent(top, member, Family.TREE).stream()
-                .noneMatch(body -> TreeCodec.read(body) instanceof TreeMessage.Left));
     }
 }

@@ -1,7 +1,7 @@
 /**
  * Expiring keys, which have a TTL or last only as long as their owner.
  *
- * <p>An entry has no expiry field, because agents of release 0.1 would reject it. The writer therefore adds a second
+ * <p>An entry has no expiry field. The writer therefore adds a second
  * entry, an {@link io.murmur.protocol.expiry.ExpiryRecord}, under a key that it owns.
  * {@link io.murmur.protocol.expiry.ExpiryIndex} indexes these records so that readers can hide expired keys.
  * {@link io.murmur.protocol.expiry.KeyExpirer} tracks time and membership, and eventually deletes the keys.

@@ -51,7 +51,7 @@ public final class ContentFetcher {
     private static final int HOLD_INTERVALS = 10;
 
     private static final int TICKS_PER_INTERVAL = 4;
-    /** Sent in place of a part that has yet to arrive. It is too short for a part, so release 0.2 ignores it. */
+    /** Sent in place of a part that has yet to arrive. It is too short to be taken for one. */
     private static final Bytes PLACEHOLDER = Bytes.of(new byte[1]);
 
     private final AgentContext local;

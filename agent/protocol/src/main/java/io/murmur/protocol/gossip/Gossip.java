@@ -188,7 +188,7 @@ public final class Gossip {
     }
 
     private void onHistory(Message.Chunk message, Reply reply, DatagramReader header) {
-        History history = message.total() == 0 ? History.until(local.nowMillis()) : History.read(message.part());
+        History history = History.read(message.part());
         if (history != null) {
             watermarks.onHistory(history, header, reply);
             sync.onHistory(history, header.sender());

@@ -21,7 +21,7 @@ public record History(List<Period> periods) {
     /** The history of a new agent. */
     public static final History NONE = new History(List.of());
 
-    /** The content id under which an agent serves its history. Older releases respond that they do not have it. */
+    /** The content id under which an agent serves its history. */
     static final Hash CONTENT = Hash.of(0, 0, 0, 1);
 
     private static final int PERIODS_MAX = 8;

@@ -11,8 +11,7 @@ import io.murmur.protocol.wire.Bytes;
  * Serves public keys through the large-value fetch protocol. Membership carries only ids, but an owned key needs its
  * writers' full identities.
  *
- * <p>The request uses the agent's id, padded with zeros, in place of a content hash. Agents of release 0.1 respond that
- * they do not have it.
+ * <p>The request uses the agent's id, padded with zeros, in place of a content hash.
  */
 public final class PublicKeyContent {
     /** The length of a public key, in bytes. */

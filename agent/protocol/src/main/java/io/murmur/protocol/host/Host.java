@@ -37,7 +37,7 @@ public interface Host {
         return null;
     }
 
-    /** Returns whether the sender in the header of every datagram is authentic. All members then run release 0.3. */
+    /** Returns whether the sender in the header of every datagram is authentic. */
     default boolean provesSenders() {
         return false;
     }

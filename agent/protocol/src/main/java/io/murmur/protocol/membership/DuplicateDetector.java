@@ -56,7 +56,7 @@ final class DuplicateDetector {
     /** The nonce that a response must echo. Valid for every address challenged since it was drawn. */
     private int nonce = NO_NONCE;
 
-    /** The address that last responded without a valid signature, as release 0.2 does; or null. */
+    /** The address that last responded without a valid signature, or null. */
     private @Nullable Address unproven;
 
     private int refutations;

@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The value of a service or tags entry: a JSON object of scalar fields and tags. Unknown structures are skipped, so
- * later releases can add them. A tag with commas is encoded as an array, which release 0.3 skips: it would discard all
- * tags, or the instance, for a comma.
+ * later releases can add them. A tag with commas is encoded as an array.
  */
 public record EntryFields(Map<String, String> values, Map<String, String> tags) {
     static final String TAGS = "tags";

@@ -28,7 +28,7 @@ final class PeerSampler {
     /** How many children of a full group, unit of level 1, and higher unit are followed. */
     private static final List<Integer> FOLLOWED = List.of(ValueMessage.SAMPLE_MAX, 16, 2);
 
-    // Release 0.3 rejects a new kind of message, so a request's number has a mark, a level and a nonce.
+    // RemotePeers uses the same messages, so a request's number has a mark, a level and a nonce.
     private static final long REQUEST = 0x9EE25AL;
     private static final long RESPONSE = 0x9EE25BL;
     private static final int MARK_SHIFT = 40;
@@ -157,11 +157,7 @@ final class PeerSampler {
             follow(level(sample.number()), agents);
             return true;
         }
-        boolean earlierRelease = pending.remove(sample.number(), from);
-        if (earlierRelease) { // it lists nodes, and then members of its group
-            follow(0, agents.subList(agents.size() / 2, agents.size()));
-        }
-        return earlierRelease;
+        return false;
     }
 
     private void follow(int level, List<Contact> children) {

@@ -85,11 +85,6 @@ public interface ElectionHost {
     /** Reports a member that seems to have failed: a follower that misses heartbeats, or a leader that sends none. */
     default void unresponsive(long member) {}
 
-    /** Returns whether the leader may request long leases, which members of release 0.3 reject. */
-    default boolean extendsLeases() {
-        return true;
-    }
-
     /** Returns whether a member is leaving or has left. It is not observed any more, but may lead until it has a successor. */
     default boolean hasLeft(long member) {
         return false;

@@ -52,15 +52,13 @@ final class LeaderLease {
     /** Returns the length of the lease that suits the current delay and loss. */
     long nanos() {
         ElectionSettings settings = context.settings;
-        if (context.nowNanos < lossUntilNanos && context.host.extendsLeases()) {
+        if (context.nowNanos < lossUntilNanos) {
             return settings.leaseNanosMax();
         }
 
         long neededNanos = settings.heartbeatNanos() + delayNanos;
         boolean suffices = neededNanos + settings.heartbeatNanos() / MARGIN_DIVISOR <= settings.actingNanos();
-        return suffices || !context.host.extendsLeases()
-                ? settings.leaseNanos()
-                : settings.leaseNanos(neededNanos + settings.heartbeatNanos());
+        return suffices ? settings.leaseNanos() : settings.leaseNanos(neededNanos + settings.heartbeatNanos());
     }
 
     /** Returns the length of the lease for a round that starts now. */

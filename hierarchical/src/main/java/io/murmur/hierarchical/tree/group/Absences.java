@@ -8,7 +8,6 @@ import io.murmur.hierarchical.tree.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.roster.Address;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What an agent knows about the parts of the swarm that it cannot reach. Allocates nothing until a part is lost. */
@@ -58,15 +57,6 @@ public final class Absences {
             resolver = new LostGroupResolver(local, groups);
         }
         return resolver;
-    }
-
-    /** Returns the lost groups, with those that only a directory lists because its leader is of release 0.2. */
-    List<MissingGroup> lost() {
-        List<MissingGroup> known = losses == null ? List.of() : losses.lost();
-        Stream<MissingGroup> unlisted = groups.tree().directories().stream()
-                .flatMap(directory -> directory.absent().stream())
-                .filter(absent -> find(absent) == null);
-        return Stream.concat(known.stream(), unlisted).toList();
     }
 
     /** Returns the record that stands for a directory's absent group, or null if there is only an earlier one. */

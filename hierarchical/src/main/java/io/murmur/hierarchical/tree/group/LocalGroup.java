@@ -402,11 +402,6 @@ public final class LocalGroup implements ElectionHost {
     }
 
     @Override
-    public boolean extendsLeases() {
-        return !groups.hasOlderMembers();
-    }
-
-    @Override
     public long lagNanos() {
         return local.lagNanos();
     }

@@ -41,9 +41,6 @@ public final class LocalGroups extends TreeKnowledge {
     private @Nullable GroupPolls polls;
     private boolean expedited;
 
-    /** When an agent of release 0.3 last reported to this one. */
-    private long olderNanos = Long.MIN_VALUE / 2;
-
     /** The live members of the latest roster that was read. */
     private @Nullable LiveMembers live;
 
@@ -81,7 +78,8 @@ public final class LocalGroups extends TreeKnowledge {
 
     /** Returns the lost groups and units of the whole swarm, oldest first. */
     public List<MissingGroup> lost() {
-        return knowsNoLoss() ? List.of() : absences().lost();
+        LostGroups losses = losses();
+        return losses == null ? List.of() : losses.lost();
     }
 
     private boolean knowsNoLoss() {
@@ -123,15 +121,6 @@ public final class LocalGroups extends TreeKnowledge {
         if (proven != null && group == local.group()) {
             proven.add(agent);
         }
-    }
-
-    /** Records a report from an agent of release 0.3. */
-    public void onOlderMember() {
-        olderNanos = local.nowNanos();
-    }
-
-    boolean hasOlderMembers() {
-        return local.nowNanos() - olderNanos < settings.formation().vanishedNanos();
     }
 
     /** Returns whether a live member of the roster counts. If senders are proven, a leader excludes invented ones. */

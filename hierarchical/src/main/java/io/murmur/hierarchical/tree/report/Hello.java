@@ -6,19 +6,18 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The message that states its sender's capabilities: the family and one byte of flags. Unknown flags and
+ * The message that requests or acknowledges a report's receipt: the family and one byte of flags. Unknown flags and
  * further bytes are ignored, so that later releases can extend it.
  *
  * @param asks whether the sender needs a response
- * @param grantsLongLeases whether the sender accepts a lease above its own setting
  */
-record Hello(boolean asks, boolean isResponse, boolean grantsLongLeases) {
+record Hello(boolean asks, boolean isResponse) {
     static final int BYTES = 2;
 
     private static final int ASKS = 2;
     private static final int RESPONSE = 4;
 
-    /** Set from release 0.4 on. */
+    /** Always set: a leader of release 0.4 requests no long lease after a Hello without it. */
     private static final int LONG_LEASES = 8;
 
     /** Returns null if the body is malformed. */
@@ -27,12 +26,12 @@ record Hello(boolean asks, boolean isResponse, boolean grantsLongLeases) {
             return null;
         }
         int flags = datagram.bytes()[datagram.bodyOffset(index) + 1];
-        return new Hello((flags & ASKS) != 0, (flags & RESPONSE) != 0, (flags & LONG_LEASES) != 0);
+        return new Hello((flags & ASKS) != 0, (flags & RESPONSE) != 0);
     }
 
     /** Fills a body of {@value #BYTES} bytes, unless the datagram had no room for one. */
     void write(@Nullable ByteBuffer body) {
-        int flags = (asks ? ASKS : 0) | (isResponse ? RESPONSE : 0) | (grantsLongLeases ? LONG_LEASES : 0);
+        int flags = (asks ? ASKS : 0) | (isResponse ? RESPONSE : 0) | LONG_LEASES;
         if (body != null) {
             body.put((byte) Family.HELLO).put((byte) flags);
         }

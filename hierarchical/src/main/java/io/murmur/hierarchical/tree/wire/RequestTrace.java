@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The trace context of the gather, lookup or count that a datagram requests. It is sent as a Part of a gather with the
- * number 0, which no call awaits, so release 0.3 ignores it.
+ * number 0, which no call awaits.
  *
  * @param spans how many spans the receiver may record, with all agents that it asks in turn
  */

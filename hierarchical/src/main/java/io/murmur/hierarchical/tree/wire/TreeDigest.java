@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 
 /**
  * The digest of a leader's view of the tree, which precedes a heartbeat in its datagram. It is encoded as a Hello with
- * a further flag and field, because release 0.3 ignores those silently.
+ * a further flag and field.
  */
 public final class TreeDigest {
     /** Stands for no digest. */
