@@ -185,6 +185,11 @@
       </dependency>
       <dependency>
         <groupId>io.murmur</groupId>
+        <artifactId>murmur-disk</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.murmur</groupId>
         <artifactId>murmur-sidecar</artifactId>
         <version>${project.version}</version>
       </dependency>

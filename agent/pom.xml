@@ -23,6 +23,7 @@
     <module>config</module>
     <module>program</module>
     <module>bls</module>
+    <module>disk</module>
     <module>ledger</module>
     <module>sidecar</module>
     <module>embedded</module>

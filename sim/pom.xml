@@ -42,6 +42,10 @@
     </dependency>
     <dependency>
       <groupId>io.murmur</groupId>
+      <artifactId>murmur-disk</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.murmur</groupId>
       <artifactId>murmur-bls</artifactId>
     </dependency>
     <dependency>

@@ -21,6 +21,10 @@
       <artifactId>murmur-protocol</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.murmur</groupId>
+      <artifactId>murmur-disk</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-server</artifactId>
       <version>${ratis.version}</version>

@@ -121,6 +121,21 @@ class TidyTest {
         assertNone(List.copyOf(found));
     }
 
+    /** A rename is durable only with the right syncs around it. */
+    @Test
+    void onlyTheDiskModuleRenamesFiles() throws IOException {
+        Pattern rename = Pattern.compile("\\b(Files|FileUtils)\\s*(\\.|::)(move|createLink)|\\brenameTo\\b");
+        List<String> found = new ArrayList<>();
+        for (Path source : sources) {
+            if (name(source).contains("src/main/")
+                    && !source.startsWith(ROOT.resolve("agent/disk"))
+                    && rename.matcher(Files.readString(source)).find()) {
+                found.add(name(source) + ": use DurableFiles or DraftFile");
+            }
+        }
+        assertNone(found);
+    }
+
     @Test
     void theTopLevelHoldsOnlyWhatItNames() throws IOException {
         try (Stream<Path> entries = Files.list(ROOT)) {

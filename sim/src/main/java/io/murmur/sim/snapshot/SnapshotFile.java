@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
+import io.murmur.disk.DraftFile;
+import io.murmur.disk.Readers;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -12,7 +14,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
@@ -31,9 +32,8 @@ public final class SnapshotFile {
      * @param version Murmur's version; only the same version can read the file
      */
     public static void write(Path file, String version, Consumer<Output> content) throws IOException {
-        Path part = file.resolveSibling(file.getFileName() + ".part");
-        try {
-            try (OutputStream bytes = Files.newOutputStream(part)) {
+        try (DraftFile draft = new DraftFile(file, Readers.ALL)) {
+            try (OutputStream bytes = Files.newOutputStream(draft.path())) {
                 CheckedOutputStream summed = new CheckedOutputStream(bytes, new CRC32C());
                 summed.write(MAGIC);
                 new DataOutputStream(summed).writeUTF(version);
@@ -42,9 +42,7 @@ public final class SnapshotFile {
                 output.flush();
                 new DataOutputStream(bytes).writeLong(summed.getChecksum().getValue());
             }
-            Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
-        } finally {
-            Files.deleteIfExists(part);
+            draft.publish();
         }
     }
 

@@ -1,9 +1,6 @@
 package io.murmur.sim.sweep;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
-import static java.nio.file.StandardOpenOption.CREATE_NEW;
-import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -12,10 +9,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.murmur.disk.DurableFiles;
+import io.murmur.disk.Readers;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -136,18 +133,8 @@ public final class SweepFile {
             return;
         }
         result.points().forEach(point -> point.runs().forEach(this::put));
-        // Kubernetes may run two pods for one part, so each write has its own temporary file.
-        Path next = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".new");
         try {
-            try {
-                Files.write(next, MAPPER.writeValueAsBytes(document(result)), CREATE_NEW);
-                try (FileChannel written = FileChannel.open(next, WRITE)) {
-                    written.force(false);
-                }
-                Files.move(next, file, ATOMIC_MOVE);
-            } finally {
-                Files.deleteIfExists(next);
-            }
+            DurableFiles.replace(file, MAPPER.writeValueAsBytes(document(result)), Readers.ALL);
         } catch (IOException failure) {
             throw new UncheckedIOException("cannot write " + file + ": " + failure.getMessage(), failure);
         }

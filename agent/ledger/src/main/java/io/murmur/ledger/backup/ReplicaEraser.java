@@ -195,8 +195,6 @@ final class ReplicaEraser {
     }
 
     private void save(LastErasure erasure) throws IOException {
-        Path draft = directory.resolve(FILE + ".draft");
-        FramedFiles.write(draft, FORMAT, List.of(erasure));
-        FramedFiles.publish(draft, directory.resolve(FILE));
+        FramedFiles.replace(directory.resolve(FILE), FORMAT, List.of(erasure));
     }
 }

@@ -1,18 +1,17 @@
 package io.murmur.ledger.format;
 
-import static java.util.Objects.requireNonNull;
-
+import io.murmur.disk.DraftFile;
+import io.murmur.disk.DurableFiles;
+import io.murmur.disk.Readers;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,17 +23,31 @@ public final class FramedFiles {
 
     private FramedFiles() {}
 
-    /** Writes and syncs a file. A failed write leaves no file. */
+    /** Creates or replaces a file, atomically and durably. */
+    public static <T> void replace(Path file, RecordFormat<T> format, List<T> values) throws IOException {
+        try (DraftFile draft = new DraftFile(file, Readers.ALL)) {
+            writeFrames(draft.path(), format, values);
+            draft.publish();
+        }
+    }
+
+    /** Writes and syncs a file that is renamed later. A failed write leaves no file. */
     public static <T> void write(Path file, RecordFormat<T> format, List<T> values) throws IOException {
+        try {
+            writeFrames(file, format, values);
+            DurableFiles.sync(file);
+        } catch (IOException e) {
+            Files.deleteIfExists(file);
+            throw e;
+        }
+    }
+
+    private static <T> void writeFrames(Path file, RecordFormat<T> format, List<T> values) throws IOException {
         try (OutputStream out = Files.newOutputStream(file)) {
             for (T value : values) {
                 writeFrame(out, format.encode(value));
             }
             writeFrame(out, new byte[0]);
-            force(file);
-        } catch (IOException e) {
-            Files.deleteIfExists(file);
-            throw e;
         }
     }
 
@@ -84,19 +97,6 @@ public final class FramedFiles {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         writeFrame(out, value);
         return out.toByteArray();
-    }
-
-    /** Renames a written file to its final name, atomically and durably. */
-    public static void publish(Path draft, Path file) throws IOException {
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-        force(requireNonNull(file.toAbsolutePath().getParent()));
-    }
-
-    /** Syncs a file or a directory. */
-    public static void force(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
     }
 
     /** Lists the entries of a directory whose names have a prefix. A missing directory counts as empty. */

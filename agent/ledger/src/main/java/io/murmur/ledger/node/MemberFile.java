@@ -1,5 +1,6 @@
 package io.murmur.ledger.node;
 
+import io.murmur.disk.DurableFiles;
 import io.murmur.ledger.api.LedgerSettings;
 import io.murmur.ledger.format.FramedFiles;
 import io.murmur.ledger.format.RecordFormat;
@@ -44,7 +45,7 @@ final class MemberFile implements AutoCloseable {
     private volatile Promises promises;
 
     MemberFile(LedgerSettings settings) throws IOException {
-        directory = Files.createDirectories(settings.directory());
+        directory = DurableFiles.createDirectories(settings.directory());
         lock = FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         LedgerPeer fresh = new LedgerPeer(settings.name() + "~" + randomId(), settings.advertised());
         promises = new Promises(fresh, settings.durable(), "", List.of(), List.of());
@@ -175,14 +176,11 @@ final class MemberFile implements AutoCloseable {
 
     private void makeEmpty(Path replicaDirectory) throws IOException {
         FileUtils.deleteFully(replicaDirectory);
-        Files.createDirectories(replicaDirectory);
-        FramedFiles.force(directory.resolve(RaftHost.SHARDS));
+        DurableFiles.createDirectories(replicaDirectory);
     }
 
     private void save(Promises next) throws IOException {
-        Path draft = directory.resolve("member.draft");
-        FramedFiles.write(draft, FORMAT, List.of(next));
-        FramedFiles.publish(draft, directory.resolve("member"));
+        FramedFiles.replace(directory.resolve("member"), FORMAT, List.of(next));
         promises = next;
     }
 

@@ -1,5 +1,6 @@
 package io.murmur.ledger.raft;
 
+import io.murmur.disk.DurableFiles;
 import io.murmur.ledger.format.FramedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,14 +60,14 @@ final class CrashRepair {
             if (Files.exists(directory.resolve("sm"))) {
                 FileUtils.deleteFully(old);
             } else {
-                FramedFiles.publish(old, directory.resolve("sm"));
+                DurableFiles.rename(old, directory.resolve("sm"));
             }
         }
         return new CrashRepair(directory).run(marks, sole);
     }
 
     private Result run(MarkFiles marks, boolean sole) throws IOException {
-        Files.createDirectories(current);
+        DurableFiles.createDirectories(current);
         TermIndex snapshot = newestIntactSnapshot();
         LogRepair log = new LogRepair(current, snapshot);
         findings.addAll(log.findings());
@@ -148,9 +149,9 @@ final class CrashRepair {
         Path draft = directory.resolve("tmp");
         Files.createDirectory(draft);
         for (Path file : files) {
-            FramedFiles.force(Files.copy(file, draft.resolve(file.toFile().getName())));
+            DurableFiles.sync(Files.copy(file, draft.resolve(file.toFile().getName())));
         }
-        FramedFiles.force(draft);
-        FramedFiles.publish(draft, directory.resolve(DAMAGED));
+        DurableFiles.sync(draft);
+        DurableFiles.rename(draft, directory.resolve(DAMAGED));
     }
 }

@@ -1,6 +1,6 @@
 package io.murmur.ledger.raft;
 
-import io.murmur.ledger.format.FramedFiles;
+import io.murmur.disk.DurableFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -45,10 +45,10 @@ final class LastEntryCopy {
     void appendToLog(long index) throws IOException {
         for (LogSegmentFile segment : LogSegmentFile.list(current)) {
             if (segment.isOpen()) {
-                FramedFiles.publish(segment.file(), current.resolve("log_" + segment.start() + "-" + (index - 1)));
+                DurableFiles.rename(segment.file(), current.resolve("log_" + segment.start() + "-" + (index - 1)));
             }
         }
-        FramedFiles.force(Files.copy(file, current.resolve(LogSegmentFile.OPEN_PREFIX + index)));
-        FramedFiles.force(current);
+        DurableFiles.sync(Files.copy(file, current.resolve(LogSegmentFile.OPEN_PREFIX + index)));
+        DurableFiles.sync(current);
     }
 }

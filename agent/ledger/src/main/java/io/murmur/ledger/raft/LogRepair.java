@@ -1,6 +1,6 @@
 package io.murmur.ledger.raft;
 
-import io.murmur.ledger.format.FramedFiles;
+import io.murmur.disk.DurableFiles;
 import io.murmur.ledger.raft.LogSegmentFile.Scan;
 import io.murmur.ledger.raft.LogSegmentFile.Tail;
 import java.io.IOException;
@@ -69,7 +69,7 @@ final class LogRepair {
         }
         if (ended) {
             // After a kill, the last entries may be in the page cache only.
-            FramedFiles.force(segment.file());
+            DurableFiles.sync(segment.file());
         }
     }
 
@@ -105,7 +105,7 @@ final class LogRepair {
         for (Path file : obsolete) {
             Files.delete(file);
         }
-        FramedFiles.force(current);
+        DurableFiles.sync(current);
     }
 
     private void truncate(LogSegmentFile segment, Scan scan) throws IOException {
@@ -113,7 +113,7 @@ final class LogRepair {
             file.truncate(scan.intactBytes()).force(true);
         }
         if (!segment.isOpen() && segment.end() > position().getIndex()) {
-            Files.move(segment.file(), current.resolve(LogSegmentFile.OPEN_PREFIX + segment.start()));
+            DurableFiles.rename(segment.file(), current.resolve(LogSegmentFile.OPEN_PREFIX + segment.start()));
         }
     }
 }

@@ -2,6 +2,7 @@ package io.murmur.ledger.raft;
 
 import static java.util.Objects.requireNonNull;
 
+import io.murmur.disk.DurableFiles;
 import io.murmur.ledger.format.FramedFiles;
 import io.murmur.ledger.format.RecordFormat;
 import java.io.Closeable;
@@ -86,8 +87,8 @@ final class MarkFiles implements Closeable {
         for (Path path : paths) {
             Path parent = Files.createDirectories(path.resolveSibling(""));
             files.add(new RandomAccessFile(path.toFile(), "rw"));
-            FramedFiles.force(parent);
-            FramedFiles.force(parent.resolve(".."));
+            DurableFiles.sync(parent);
+            DurableFiles.sync(parent.resolve(".."));
         }
         write(mark);
         sync();

@@ -2,7 +2,8 @@ package io.murmur.ledger.raft;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.murmur.ledger.format.FramedFiles;
+import io.murmur.disk.DurableFiles;
+import io.murmur.disk.Readers;
 import io.murmur.protocol.wire.Bytes;
 import java.io.IOException;
 import java.io.StringReader;
@@ -98,8 +99,6 @@ final class RaftMetaFiles {
     }
 
     private static void replace(Path file, byte[] content) throws IOException {
-        Path draft = Files.write(file.resolveSibling(file.toFile().getName() + ".tmp"), content);
-        FramedFiles.force(draft);
-        FramedFiles.publish(draft, file);
+        DurableFiles.replace(file, content, Readers.ALL);
     }
 }

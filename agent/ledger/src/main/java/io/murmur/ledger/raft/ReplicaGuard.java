@@ -2,13 +2,13 @@ package io.murmur.ledger.raft;
 
 import static java.util.Objects.requireNonNull;
 
+import io.murmur.disk.DurableFiles;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.format.FramedFiles;
 import io.murmur.protocol.wire.Bytes;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.AsynchronousFileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -184,7 +184,7 @@ final class ReplicaGuard implements Closeable {
                     requireNonNull(division).getRaftStorage().getMetadataFile().getMetadata();
             ReplicaMark voted = mark.withVote(vote.getTerm(), vote.getVotedFor().toString());
             if (!voted.equals(mark)) {
-                syncDirectory();
+                DurableFiles.sync(current);
                 update(voted);
             }
         });
@@ -199,7 +199,7 @@ final class ReplicaGuard implements Closeable {
             if (RaftMetaFiles.membersIndex(members) < index) {
                 throw new IOException("the list of members is not stored");
             }
-            syncDirectory();
+            DurableFiles.sync(current);
             update(mark.withMembers(members));
         });
     }
@@ -265,14 +265,7 @@ final class ReplicaGuard implements Closeable {
             syncedSegment = FramedFiles.list(current, LogSegmentFile.OPEN_PREFIX).stream()
                     .findAny()
                     .orElse(null);
-            syncDirectory();
-        }
-    }
-
-    /** Unlike a FileChannel, an asynchronous channel does not fail in a thread that Ratis has interrupted. */
-    private void syncDirectory() throws IOException {
-        try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(current)) {
-            channel.force(true);
+            DurableFiles.sync(current);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.murmur.ledger.raft;
 
+import io.murmur.disk.DurableFiles;
 import io.murmur.ledger.format.FramedFiles;
 import io.murmur.ledger.state.SnapshotPiece;
 import java.io.IOException;
@@ -48,7 +49,7 @@ final class ShardSnapshots implements StateMachineStorage {
     /** Reads the newest snapshot. Returns no pieces if there is none. */
     synchronized List<SnapshotPiece> load() throws IOException {
         Files.createDirectories(published);
-        FramedFiles.force(directory);
+        DurableFiles.sync(directory);
         installing = false;
         SingleFileSnapshotInfo newest =
                 newestFirst(directory).stream().findFirst().orElse(null);
@@ -86,7 +87,7 @@ final class ShardSnapshots implements StateMachineStorage {
         }
         List<Path> old = FramedFiles.list(published, "snapshot.");
         Path file = published.resolve(SimpleStateMachineStorage.getSnapshotFileName(at.getTerm(), at.getIndex()));
-        FramedFiles.publish(directory.resolve(DRAFT), file);
+        DurableFiles.rename(directory.resolve(DRAFT), file);
         latest = describe(file);
         for (Path each : old) {
             Files.deleteIfExists(each);
@@ -99,9 +100,9 @@ final class ShardSnapshots implements StateMachineStorage {
         installing = true;
         for (Path transfer : FramedFiles.list(directory.resolve("tmp"), "")) {
             for (Path file : FramedFiles.list(transfer, "")) {
-                FramedFiles.force(file);
+                DurableFiles.sync(file);
             }
-            FramedFiles.force(transfer);
+            DurableFiles.sync(transfer);
         }
     }
 

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.disk.DurableFiles;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerSettings;
 import io.murmur.ledger.api.LedgerStatus;
-import io.murmur.ledger.format.FramedFiles;
 import io.murmur.ledger.raft.ReplicaDamage;
 import io.murmur.ledger.raft.ReplicaDamage.Target;
 import java.io.IOException;
@@ -127,7 +127,7 @@ class LedgerDamageIT {
             cluster.start("a");
             cluster.await("it stops", () -> cluster.reports("a", "the replica is stopped: it holds no entries"));
             assertTrue(cluster.reports("a", "Keep the directory"));
-            FramedFiles.publish(folder.resolve("away"), segment);
+            DurableFiles.rename(folder.resolve("away"), segment);
             assertEquals(text("5"), cluster.at("a").get("n").join().value());
         }
     }

@@ -3,6 +3,7 @@ package io.murmur.ledger.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.disk.DurableFiles;
 import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerSettings;
@@ -10,7 +11,6 @@ import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.api.LedgerStep;
 import io.murmur.ledger.exchange.ExchangeAudit;
 import io.murmur.ledger.exchange.TradingFloor;
-import io.murmur.ledger.format.FramedFiles;
 import io.murmur.protocol.wire.Bytes;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -137,7 +137,7 @@ class LedgerFiguresIT {
                     for (int i = 0; i < keys; i++) {
                         out.write(value);
                     }
-                    FramedFiles.force(folder.resolve("plain" + round));
+                    DurableFiles.sync(folder.resolve("plain" + round));
                 }
                 System.out.printf(
                         "round %d: %.0f MB at %.0f MB/s; a plain file at %.0f MB/s%n",

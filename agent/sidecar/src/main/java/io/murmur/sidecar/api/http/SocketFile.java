@@ -1,6 +1,7 @@
 package io.murmur.sidecar.api.http;
 
 import io.murmur.config.text.FileVersion;
+import io.murmur.disk.DurableFiles;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.net.ConnectException;
@@ -10,7 +11,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -70,7 +70,7 @@ final class SocketFile {
     void publish(Set<PosixFilePermission> permissions) throws IOException {
         Path hidden = directory.resolve(file.getFileName());
         Files.setPosixFilePermissions(hidden, permissions);
-        Files.move(hidden, file, StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.rename(hidden, file);
         published = FileVersion.of(file);
         Files.delete(directory);
     }

@@ -1,18 +1,18 @@
 package io.murmur.sidecar.cli.admin;
 
 import io.murmur.config.Config;
+import io.murmur.disk.DurableFiles;
+import io.murmur.disk.Readers;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.trust.security.KeyFile;
 import io.murmur.sidecar.trust.security.Keyring;
 import java.io.IOException;
 import java.lang.System.Logger;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -93,42 +93,17 @@ public final class Keys {
         }
     }
 
-    private static boolean posix(Path file) {
-        return file.getFileSystem().supportedFileAttributeViews().contains("posix");
-    }
-
     /** Creates a development key unless one exists. Agents that start concurrently all get the same key. */
     static void createDevKey(Path file) throws IOException {
         if (Files.exists(file)) {
             return;
         }
-        Files.createDirectories(file.getParent());
-        FileAttribute<?>[] ownerOnly = posix(file)
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-                }
-                : new FileAttribute<?>[0];
-        Path temporary = Files.createTempFile(file.getParent(), "dev", ".key", ownerOnly);
+        DurableFiles.createDirectories(DurableFiles.parent(file));
+        String key = Keyring.generate(new SecureRandom()) + "\n";
         try {
-            Files.writeString(temporary, Keyring.generate(new SecureRandom()) + "\n");
-            publish(temporary, file);
-        } finally {
-            Files.deleteIfExists(temporary);
-        }
-    }
-
-    /**
-     * Publishes a complete file with a hard link, which fails if the target exists. A move could overwrite a key that
-     * another agent has just created.
-     */
-    private static void publish(Path temporary, Path file) throws IOException {
-        try {
-            Files.createLink(file, temporary);
+            DurableFiles.create(file, key.getBytes(StandardCharsets.UTF_8), Readers.OWNER);
         } catch (FileAlreadyExistsException e) {
             LOG.log(Logger.Level.DEBUG, "another agent created {0} first", file);
-        } catch (UnsupportedOperationException | FileSystemException e) {
-            // Without hard links, agents that start concurrently may get different keys.
-            Files.move(temporary, file);
         }
     }
 }

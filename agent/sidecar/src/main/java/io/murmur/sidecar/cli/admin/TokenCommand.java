@@ -1,6 +1,8 @@
 package io.murmur.sidecar.cli.admin;
 
 import io.murmur.config.text.TextFile;
+import io.murmur.disk.DurableFiles;
+import io.murmur.disk.Readers;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.OutputFile;
 import io.murmur.sidecar.trust.access.AccessRole;
@@ -10,8 +12,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -70,26 +70,19 @@ public final class TokenCommand implements Callable<Integer> {
     private void add(String line) {
         try {
             if (Files.notExists(file)) {
-                Files.createFile(file, permissions());
+                // Whatever the umask, because agents reject a file that others can write.
+                DurableFiles.create(file, new byte[0], Readers.GROUP);
             }
             var _ = Tokens.read(file);
             byte[] content = Files.readAllBytes(file);
             String before = TextFile.decode(content);
             String separator = before.isEmpty() || before.endsWith("\n") ? "" : "\n";
             Files.writeString(file, separator + line + "\n", TextFile.charset(content), StandardOpenOption.APPEND);
+            DurableFiles.sync(file);
         } catch (FileSystemException e) {
             throw new Failure(Failure.MISUSE, "cannot write " + file + ": " + OutputFile.reason(e));
         } catch (IOException e) {
             throw new Failure(Failure.MISUSE, String.valueOf(e.getMessage()));
         }
-    }
-
-    /** Sets permissions regardless of the umask, because agents reject a file that others can write. */
-    private FileAttribute<?>[] permissions() {
-        return file.getFileSystem().supportedFileAttributeViews().contains("posix")
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----"))
-                }
-                : new FileAttribute<?>[0];
     }
 }

@@ -1,11 +1,10 @@
 package io.murmur.sidecar.cli.ledger;
 
-import static java.util.Objects.requireNonNull;
-
+import io.murmur.disk.DraftFile;
+import io.murmur.disk.Readers;
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.backup.BackupFrame;
 import io.murmur.ledger.backup.BackupReader;
-import io.murmur.ledger.format.FramedFiles;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import java.io.IOException;
@@ -65,18 +64,11 @@ final class BackupFile {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             throw new Failure(Failure.MISUSE, file + " is not a regular file");
         }
-        try {
-            Path directory = requireNonNull(file.toAbsolutePath().getParent());
-            Path temporary = Files.createTempFile(directory, "." + file.getFileName() + ".", ".draft");
-            temporary.toFile().deleteOnExit();
-            try {
-                Written<T> written = writeAndVerify(temporary, content);
-                FramedFiles.force(temporary);
-                FramedFiles.publish(temporary, file);
-                return written;
-            } finally {
-                Files.deleteIfExists(temporary);
-            }
+        try (DraftFile draft = new DraftFile(file, Readers.OWNER)) {
+            draft.path().toFile().deleteOnExit();
+            Written<T> written = writeAndVerify(draft.path(), content);
+            draft.publish();
+            return written;
         } catch (BackupReader.DamagedException e) {
             throw new Failure(Failure.UNREACHABLE, file + " was not written, because the backup " + e.getMessage());
         } catch (LedgerException e) {

@@ -1,9 +1,9 @@
 package io.murmur.sidecar.cli.observe;
 
+import io.murmur.disk.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -52,7 +52,8 @@ final class ViewerBundle {
         try {
             Path partial = Files.createTempDirectory(Files.createDirectories(cache()), "viewer.");
             copyFiles(bundle, partial);
-            return Files.move(partial, cached, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.rename(partial, cached);
+            return cached;
         } catch (IOException e) {
             return bundle;
         }
@@ -80,7 +81,7 @@ final class ViewerBundle {
     static void copyFiles(Path from, Path to) throws IOException {
         Files.createDirectories(to);
         for (Path file : files(from)) {
-            Files.copy(file, to.resolve(from.relativize(file)));
+            DurableFiles.sync(Files.copy(file, to.resolve(from.relativize(file))));
         }
     }
 

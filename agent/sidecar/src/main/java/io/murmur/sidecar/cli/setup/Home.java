@@ -1,6 +1,8 @@
 package io.murmur.sidecar.cli.setup;
 
 import io.murmur.config.ConfigTemplate;
+import io.murmur.disk.DurableFiles;
+import io.murmur.disk.Readers;
 import io.murmur.sidecar.feature.enrol.Grant;
 import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.host.store.DiskStore;
@@ -12,9 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -92,7 +91,7 @@ record Home(Path config, Path data, Path authorityKey) {
             settings.put(
                     "security.delegation", data.resolve(DelegationFile.NAME).toString());
         }
-        Path parent = Files.createDirectories(data.getParent());
+        Path parent = DurableFiles.createDirectories(DurableFiles.parent(data));
         try (DirectoryStream<Path> interrupted = Files.newDirectoryStream(parent, DRAFT + "*")) {
             for (Path left : interrupted) {
                 delete(left);
@@ -101,12 +100,12 @@ record Home(Path config, Path data, Path authorityKey) {
         Path draft = Files.createTempDirectory(parent, DRAFT);
         try {
             write(membership, draft);
-            Files.createDirectories(config.getParent());
+            DurableFiles.createDirectories(DurableFiles.parent(config));
             if (Files.exists(config)) {
-                Files.move(config, config.resolveSibling("murmur.yaml.old"), StandardCopyOption.REPLACE_EXISTING);
+                DurableFiles.rename(config, config.resolveSibling("murmur.yaml.old"));
             }
-            Files.writeString(config, text(settings), StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
-            Files.move(draft, data, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.create(config, text(settings).getBytes(StandardCharsets.UTF_8), Readers.ALL);
+            DurableFiles.rename(draft, data);
         } finally {
             delete(draft);
         }
@@ -135,8 +134,7 @@ record Home(Path config, Path data, Path authorityKey) {
 
     /** Creates a file that only its owner can read. */
     static void writeSecret(Path file, String text) throws IOException {
-        Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.writeString(file, text, StandardOpenOption.SYNC);
+        DurableFiles.create(file, text.getBytes(StandardCharsets.UTF_8), Readers.OWNER);
     }
 
     private static void delete(Path directory) throws IOException {

@@ -2,6 +2,7 @@ package io.murmur.sidecar.cli.setup;
 
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
+import io.murmur.disk.DurableFiles;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.LedgerJar;
 import io.murmur.sidecar.feature.enrol.JoinToken;
@@ -138,7 +139,7 @@ public final class InitCommand extends SetupCommand {
         }
         NewSwarm swarm = new NewSwarm(seeds(), returnWithin(), null);
         withKey(swarm, keyFile, () -> {
-            Files.createDirectories(directory);
+            DurableFiles.createDirectories(directory);
             Home.writeSecret(directory.resolve("join.token"), swarm.token().text() + "\n");
             for (int i = 0; i < issuers; i++) {
                 Home.writeSecret(

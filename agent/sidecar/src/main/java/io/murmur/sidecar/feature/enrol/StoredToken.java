@@ -1,5 +1,7 @@
 package io.murmur.sidecar.feature.enrol;
 
+import io.murmur.disk.DurableFiles;
+import io.murmur.disk.Readers;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
@@ -10,7 +12,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,8 +50,7 @@ final class StoredToken {
     }
 
     static StoredToken create(Path directory, TokenRecord record) throws IOException {
-        Files.createDirectories(directory);
-        sync(directory.resolve(".."));
+        DurableFiles.createDirectories(directory);
         StoredToken token = new StoredToken(directory, record);
         // The snapshot comes first: a log alone is a token of release 0.3, which is bound to no authority.
         token.save(record);
@@ -179,7 +179,7 @@ final class StoredToken {
 
     void erase() throws IOException {
         Files.deleteIfExists(file(LOG));
-        sync(directory);
+        DurableFiles.sync(directory); // a log without its snapshot would bring the token back
         Files.deleteIfExists(file(SNAPSHOT));
     }
 
@@ -200,27 +200,10 @@ final class StoredToken {
     }
 
     private void replace(String suffix, RecordWriter content) throws IOException {
-        Path temporary = directory.resolve("new");
-        Files.write(
-                temporary,
-                content.toArray(),
-                StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.SYNC);
-        Files.move(temporary, file(suffix), StandardCopyOption.ATOMIC_MOVE);
-        sync(directory);
+        DurableFiles.replace(file(suffix), content.toArray(), Readers.ALL);
     }
 
     private Path file(String suffix) {
         return directory.resolve(name + suffix);
-    }
-
-    /** Without this, a power failure could bring back a deleted token. Not every system can sync a directory. */
-    private static void sync(Path directory) {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        } catch (IOException unsupported) {
-            return;
-        }
     }
 }

@@ -1,5 +1,8 @@
 package io.murmur.sidecar.feature.kv;
 
+import io.murmur.disk.DraftFile;
+import io.murmur.disk.DurableFiles;
+import io.murmur.disk.Readers;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Kind;
 import io.murmur.sidecar.api.http.Json;
@@ -13,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Saves discarded entries in a directory, as files that {@code murmur batch} reads. Each file is one batch. Not
@@ -68,14 +72,19 @@ record DiscardedEntries(Path directory) {
                 null);
     }
 
-    /** A temporary file is readable only by its owner, as the store is. */
+    /** The file is readable only by its owner, as the store is. */
     private void write(List<byte[]> lines, long nowMillis) throws IOException {
-        Files.createDirectories(directory);
-        try (OutputStream out = Files.newOutputStream(Files.createTempFile(directory, nowMillis + "-", ".jsonl"))) {
-            for (byte[] line : lines) {
-                out.write(line);
-                out.write('\n');
+        DurableFiles.createDirectories(directory);
+        Path file = directory.resolve(nowMillis + "-"
+                + Long.toUnsignedString(ThreadLocalRandom.current().nextLong()) + ".jsonl");
+        try (DraftFile draft = new DraftFile(file, Readers.OWNER)) {
+            try (OutputStream out = Files.newOutputStream(draft.path())) {
+                for (byte[] line : lines) {
+                    out.write(line);
+                    out.write('\n');
+                }
             }
+            draft.publish();
         }
     }
 
@@ -99,7 +108,8 @@ record DiscardedEntries(Path directory) {
     private List<Path> files() throws IOException {
         List<Path> files = new ArrayList<>();
         if (Files.isDirectory(directory)) {
-            try (DirectoryStream<Path> all = Files.newDirectoryStream(directory, "*.jsonl")) {
+            // The draft that a crash has left must be erased too.
+            try (DirectoryStream<Path> all = Files.newDirectoryStream(directory, "*.{jsonl,draft}")) {
                 all.forEach(files::add);
             }
         }

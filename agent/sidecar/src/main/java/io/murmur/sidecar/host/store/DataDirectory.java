@@ -1,5 +1,7 @@
 package io.murmur.sidecar.host.store;
 
+import io.murmur.disk.DurableFiles;
+import io.murmur.disk.Readers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -7,7 +9,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -52,8 +53,7 @@ record DataDirectory(Path path, String scheme) {
     /** Creates an empty file that only its owner can read, because it will contain a secret. */
     static void touch(Path file) throws IOException {
         Files.deleteIfExists(file);
-        Files.createFile(file);
-        restrict(file);
+        Files.createFile(file, Readers.OWNER.attributes(file));
     }
 
     static void restrict(Path file) throws IOException {
@@ -64,18 +64,10 @@ record DataDirectory(Path path, String scheme) {
 
     /** Atomically renames the temporary file to its final name. */
     void publish() throws IOException {
-        Files.deleteIfExists(versionFile());
-        Files.move(temporaryFile(), file(), StandardCopyOption.ATOMIC_MOVE);
-        sync();
-    }
-
-    /** Syncs the directory, or a new file might be missing after a power failure. Not every system supports this. */
-    private void sync() {
-        try (FileChannel directory = FileChannel.open(path, StandardOpenOption.READ)) {
-            directory.force(true);
-        } catch (IOException unsupported) {
-            return;
+        if (Files.deleteIfExists(versionFile())) {
+            DurableFiles.sync(path); // beside the old version, the new file would count as truncated
         }
+        DurableFiles.rename(temporaryFile(), file());
     }
 
     /**

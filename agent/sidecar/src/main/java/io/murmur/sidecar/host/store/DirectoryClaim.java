@@ -1,7 +1,7 @@
 package io.murmur.sidecar.host.store;
 
+import io.murmur.disk.DurableFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,7 +23,7 @@ final class DirectoryClaim {
     static DirectoryClaim of(Path directory) throws StoreException {
         try {
             DirectoryClaim claim =
-                    new DirectoryClaim(Files.createDirectories(directory).toRealPath());
+                    new DirectoryClaim(DurableFiles.createDirectories(directory).toRealPath());
             if (HELD.putIfAbsent(claim.path, claim) != null) {
                 throw StoreException.inUse(directory, null);
             }

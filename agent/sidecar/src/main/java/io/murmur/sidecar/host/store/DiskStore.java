@@ -1,5 +1,6 @@
 package io.murmur.sidecar.host.store;
 
+import io.murmur.disk.DurableFiles;
 import io.murmur.hierarchical.tree.group.ElectionStore;
 import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.merkle.Hasher;
@@ -169,7 +170,7 @@ public final class DiskStore implements Store, Saver.Source {
     }
 
     private static StoreFile openFile(DataDirectory dataDir) throws StoreException, IOException, CorruptException {
-        Files.createDirectories(dataDir.path());
+        DurableFiles.createDirectories(dataDir.path());
         Path path = dataDir.file();
         if (!Files.exists(path)) {
             return Saver.create(dataDir, new InitialData(OwnerKey.generate(new SecureRandom(), new Hasher())));

@@ -1,11 +1,11 @@
 package io.murmur.sidecar.host.store;
 
+import io.murmur.disk.DurableFiles;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.nio.file.Files;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -251,7 +251,7 @@ final class Saver {
                 if (!damaged || !source.isComplete()) {
                     throw e;
                 }
-                Files.move(dataDir.file(), dataDir.damaged(), StandardCopyOption.REPLACE_EXISTING);
+                DurableFiles.rename(dataDir.file(), dataDir.damaged());
             }
         }
         return create(dataDir, source);

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.trust.access;
 
+import io.murmur.disk.DurableFiles;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
 import java.io.IOException;
@@ -8,7 +9,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -116,7 +116,7 @@ public final class AuditLog implements AutoCloseable {
         for (int i = files - 1; i > 0; i--) {
             Path newer = i == 1 ? file : numbered(i - 1);
             if (Files.exists(newer)) {
-                Files.move(newer, numbered(i), StandardCopyOption.REPLACE_EXISTING);
+                DurableFiles.rename(newer, numbered(i));
             }
         }
         Files.deleteIfExists(file);

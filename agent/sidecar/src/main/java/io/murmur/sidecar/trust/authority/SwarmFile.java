@@ -1,5 +1,7 @@
 package io.murmur.sidecar.trust.authority;
 
+import io.murmur.disk.DurableFiles;
+import io.murmur.disk.Readers;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.trust.security.OwnerKey;
@@ -17,8 +19,6 @@ import io.murmur.voting.proof.EpochTrail;
 import io.murmur.voting.proof.EquivocationProof;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -26,10 +26,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -284,13 +280,7 @@ public final class SwarmFile<T> {
      * @throws FileAlreadyExistsException if the file exists; it is left unchanged
      */
     public void createPrivate(Path file, T content) throws FileAlreadyExistsException, SwarmFileException {
-        boolean posix = file.getFileSystem().supportedFileAttributeViews().contains("posix");
-        FileAttribute<?>[] attributes = posix
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-                }
-                : new FileAttribute<?>[0];
-        write(file, text(content), attributes);
+        write(file, text(content), Readers.OWNER);
     }
 
     /**
@@ -299,7 +289,7 @@ public final class SwarmFile<T> {
      * @throws FileAlreadyExistsException if the file exists; it is left unchanged
      */
     public void create(Path file, T content) throws FileAlreadyExistsException, SwarmFileException {
-        write(file, text(content));
+        write(file, text(content), Readers.ALL);
     }
 
     /** Creates or atomically replaces a file. */
@@ -310,24 +300,18 @@ public final class SwarmFile<T> {
     /** Creates or atomically replaces a file of several blocks. */
     static void replaceText(Path file, String content) throws SwarmFileException {
         try {
-            Path temporary = file.resolveSibling(file.getFileName() + ".new");
-            Files.deleteIfExists(temporary);
-            write(temporary, content);
-            Files.move(temporary, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.createDirectories(DurableFiles.parent(file));
+            DurableFiles.replace(file, content.getBytes(StandardCharsets.UTF_8), Readers.ALL);
         } catch (IOException e) {
             throw writeFailure(file, e);
         }
     }
 
-    private static void write(Path file, String content, FileAttribute<?>... attributes)
+    private static void write(Path file, String content, Readers readers)
             throws FileAlreadyExistsException, SwarmFileException {
         try {
-            Path directory = file.toAbsolutePath().getParent();
-            if (directory != null) {
-                Files.createDirectories(directory);
-            }
-            Files.createFile(file, attributes);
-            fill(file, content);
+            DurableFiles.createDirectories(DurableFiles.parent(file));
+            DurableFiles.create(file, content.getBytes(StandardCharsets.UTF_8), readers);
         } catch (FileAlreadyExistsException e) {
             throw e;
         } catch (IOException e) {
@@ -335,24 +319,8 @@ public final class SwarmFile<T> {
         }
     }
 
-    private static void fill(Path file, String content) throws IOException {
-        ByteBuffer text = ByteBuffer.wrap(content.getBytes(StandardCharsets.UTF_8));
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            while (text.hasRemaining()) {
-                channel.write(text);
-            }
-            channel.force(true);
-        } catch (IOException e) {
-            // A partial file would block the next attempt.
-            Files.deleteIfExists(file);
-            throw e;
-        }
-    }
-
     private static SwarmFileException writeFailure(Path file, IOException cause) {
-        return cause instanceof SwarmFileException known
-                ? known
-                : new SwarmFileException(false, "cannot write " + file + reason(cause));
+        return new SwarmFileException(false, "cannot write " + file + reason(cause));
     }
 
     /** The messages of these exceptions usually contain only the file name. */

@@ -1,6 +1,8 @@
 package io.murmur.sidecar.trust.roll;
 
 import io.murmur.bls.BlsPublicKey;
+import io.murmur.disk.DraftFile;
+import io.murmur.disk.Readers;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
@@ -22,14 +24,10 @@ import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -68,17 +66,11 @@ public final class RollFile {
         long weight = sorted.stream().mapToLong(RollRow::weight).sum();
         Hash subject = RollHeader.subject(tree.root(), sorted.size(), weight, new Hasher());
         RollHeader header = new RollHeader(tree.root(), sorted.size(), weight, authority.sign(subject));
-        Path temporary = file.resolveSibling(file.getFileName() + ".new");
-        try {
-            try (FileChannel channel = FileChannel.open(
-                    temporary,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.WRITE)) {
-                write(Channels.newOutputStream(channel), header, sorted, authority);
-                channel.force(true);
+        try (DraftFile draft = new DraftFile(file, Readers.ALL)) {
+            try (OutputStream out = Files.newOutputStream(draft.path())) {
+                write(out, header, sorted, authority);
             }
-            Files.move(temporary, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            draft.publish();
         } catch (IOException e) {
             throw new SwarmFileException(false, "cannot write " + file + SwarmFile.reason(e));
         }

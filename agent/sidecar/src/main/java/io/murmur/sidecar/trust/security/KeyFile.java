@@ -1,6 +1,8 @@
 package io.murmur.sidecar.trust.security;
 
 import io.murmur.config.text.TextFile;
+import io.murmur.disk.DraftFile;
+import io.murmur.disk.Readers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -8,12 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,19 +49,15 @@ public record KeyFile(Path path) {
             replace(file, text);
         } catch (FileSystemException e) {
             // Write in place if the directory is not writable, the owner cannot be set, or the file is a bind mount.
-            save(file, text);
+            writeInPlace(file, text);
         }
     }
 
     private static void replace(Path file, byte[] text) throws IOException {
-        Path temporary =
-                Files.createTempFile(file.getParent(), file.getFileName().toString(), ".new", ownerOnly(file));
-        try {
-            save(temporary, text);
-            copyPermissions(file, temporary); // afterwards, because they may forbid writing
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(temporary);
+        try (DraftFile draft = new DraftFile(file, Readers.OWNER)) {
+            Files.write(draft.path(), text);
+            copyPermissions(file, draft.path()); // afterwards, because they may forbid writing
+            draft.publish();
         }
     }
 
@@ -83,15 +78,6 @@ public record KeyFile(Path path) {
         return text.append(String.join("", comment)).toString();
     }
 
-    private static FileAttribute<?>[] ownerOnly(Path file) {
-        boolean posix = file.getFileSystem().supportedFileAttributeViews().contains("posix");
-        return posix
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-                }
-                : new FileAttribute<?>[0];
-    }
-
     /** Copies a file's owner, group and permissions. */
     private static void copyPermissions(Path file, Path temporary) throws IOException {
         PosixFileAttributeView next = Files.getFileAttributeView(temporary, PosixFileAttributeView.class);
@@ -103,7 +89,7 @@ public record KeyFile(Path path) {
         }
     }
 
-    private static void save(Path file, byte[] text) throws IOException {
+    private static void writeInPlace(Path file, byte[] text) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             ByteBuffer remaining = ByteBuffer.wrap(text);
             while (remaining.hasRemaining()) {

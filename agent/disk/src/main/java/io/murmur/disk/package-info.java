@@ -1,0 +1,5 @@
+/** Changes to files that survive a crash or a power cut. No other code renames a file. */
+@NullMarked
+package io.murmur.disk;
+
+import org.jspecify.annotations.NullMarked;
