@@ -9,12 +9,20 @@ import org.jspecify.annotations.Nullable;
 final class OwnShare {
     private final String name;
 
-    /** Includes the additions that are not written yet. Null until this run has added to the counter. */
+    /**
+     * Includes the additions that are not written yet. Null until this run has added to the counter.
+     *
+     * <p>Invariant: after a refresh, a share without such additions is in the state. Continuing one that was deleted or
+     * folded would bring its additions back.
+     */
     private @Nullable Share share;
 
     private long writtenNanos;
 
-    /** Identifies the parts that {@link #others} and {@link #base} were read from. */
+    /**
+     * Identifies the parts that {@link #others} and {@link #base} were read from; null if they must be read again. A
+     * write clears it, because the write and its deletion together may leave the revision as it was.
+     */
     private @Nullable Object revision;
 
     private Total others = Total.ZERO;
@@ -32,21 +40,27 @@ final class OwnShare {
     @SuppressWarnings("ReferenceEquality") // a revision has only an identity
     void refresh(Parts parts, boolean isWritten) {
         Object current = parts.revision(ValueKind.COUNTER, name);
-        if (current == revision) {
-            return;
+        if (revision == null || current != revision) {
+            revision = current;
+            read(Counter.read(parts, name), isWritten);
         }
-        Counter counter = Counter.read(parts, name);
-        revision = current;
+        assert share == null
+                        || !isWritten
+                        || !parts.of(ValueKind.COUNTER, name, share.element()).isEmpty()
+                : "the share of " + name + " has outlived its entry";
+    }
+
+    private void read(Counter counter, boolean isWritten) {
         base = counter.base();
         others = base.total();
         boolean isStored = false;
         for (Share stored : counter.shares()) {
-            boolean isOwn = share != null && stored.tag() == share.tag() && stored.writer() == share.writer();
+            boolean isOwn = share != null && stored.hasKeyOf(share);
             isStored |= isOwn;
             others = isOwn ? others : others.plus(stored.total());
         }
         if (isWritten && !isStored) {
-            share = null; // it was folded or deleted, and writing it again would bring its additions back
+            share = null;
         }
     }
 
@@ -79,6 +93,7 @@ final class OwnShare {
 
     void written(long nowNanos) {
         writtenNanos = nowNanos;
+        revision = null;
     }
 
     long writtenNanos() {

@@ -51,6 +51,10 @@ record Share(long endMillis, long writer, long tag, Total total, List<Receipt> r
         return new Share(endMillis, writer, tag, total.plus(amount), latest);
     }
 
+    boolean hasKeyOf(Share other) {
+        return tag == other.tag && writer == other.writer && endMillis == other.endMillis;
+    }
+
     /** Returns the rest of the key. */
     Bytes element() {
         return new RecordWriter().u8(TYPE).u64(endMillis).u64(writer).u64(tag).toBytes();

@@ -66,6 +66,30 @@ class CounterWriterTest {
     }
 
     @Test
+    void aFirstAdditionStaysDeletedWhoeverDeletesIt() {
+        for (int deleter = 0; deleter < 2; deleter++) {
+            String name = "jobs-" + deleter;
+            counting.add(0, name, 10, null);
+            swarm.run(SECOND);
+            swarm.act(
+                    deleter,
+                    agent -> MergingValues.of(agent)
+                            .apply(agent, swarm.nowNanos(), new ValueChange.DeleteCounter(name)));
+            swarm.run(SECOND);
+            assertEquals(new AddOutcome.Added(total(1, 7)), counting.add(0, name, 7, null));
+        }
+    }
+
+    @Test
+    void aRetryDoesNotBringADeletedAdditionBack() {
+        counting.add(0, "jobs", 10, "id");
+        swarm.act(
+                0,
+                agent -> MergingValues.of(agent).apply(agent, swarm.nowNanos(), new ValueChange.DeleteCounter("jobs")));
+        assertEquals(new AddOutcome.Repeated(Total.ZERO), counting.add(0, "jobs", 10, "id"));
+    }
+
+    @Test
     void theAdditionsOfAnAgentThatStartsLateCountOnce() {
         counting.add(0, 1);
         swarm.run(5 * SECOND);
