@@ -13,9 +13,11 @@ import io.murmur.protocol.state.Verdict;
 import io.murmur.protocol.state.Version;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,9 @@ public final class KeyExpirer {
 
     /** The keys whose deletion waits for the writes of absent members, by the time of their tombstones. */
     private final TreeSet<Due> postponed = new TreeSet<>();
+
+    /** The keys that were restored or received after their TTL. They are hidden at once; the event waits for their check. */
+    private final Set<Hash> unannounced = new HashSet<>();
 
     private final Map<Hash, Due> queued = new HashMap<>();
     private final OwnerLiveness owners;
@@ -151,10 +156,14 @@ public final class KeyExpirer {
         Hash key = KeyExpiry.key(ExpiryRecord.position(entry), entry.owner());
         KeyExpiry known = expiries.at(key);
         if (expiry != null && entry.equals(local.state().get(entry.key()))) {
-            expiries = expiries.with(
-                    known == null
-                            ? expiry
-                            : expiry.succeeding(known, local.state().get(expiry.position())));
+            KeyExpiry next = known == null
+                    ? expiry
+                    : expiry.succeeding(known, local.state().get(expiry.position()));
+            if (!next.isExpired() && next.hasPassed(local.nowMillis())) {
+                next = next.withExpired(true);
+                unannounced.add(key);
+            }
+            expiries = expiries.with(next);
             if (expiry.withOwner()) {
                 owners.add(expiry);
             }
@@ -240,12 +249,13 @@ public final class KeyExpirer {
         }
         if (current == null && !hasRecord) {
             expiries = expiries.without(expiry.key());
+            unannounced.remove(expiry.key());
             owners.remove(expiry);
             return Long.MAX_VALUE;
         }
         long ownerUntil = expiry.withOwner() ? owners.liveUntilMillis(expiry) : Long.MAX_VALUE;
         boolean ownerLive = ownerUntil > now;
-        boolean passed = expiry.expiryMillis() > 0 && expiry.expiryMillis() <= now;
+        boolean passed = expiry.hasPassed(now);
         setExpired(expiry, passed || !ownerLive, current);
         if (expiry.owner() == local.id() && (hasRecord || expiry.expiryMillis() == 0) && !passed) {
             long renewal = hasRecord ? Version.millis(expiry.recordEntry().version()) + timing.renewalMillis() : now;
@@ -295,7 +305,8 @@ public final class KeyExpirer {
     }
 
     private void setExpired(KeyExpiry expiry, boolean expired, @Nullable Entry current) {
-        if (expiry.isExpired() != expired) {
+        boolean isNews = unannounced.remove(expiry.key()) && expired;
+        if (isNews || expiry.isExpired() != expired) {
             expiries = expiries.with(expiry.withExpired(expired));
             if (current != null) {
                 local.observe(expired ? new Event.EntryExpired(current) : new Event.EntryRevived(current));

@@ -107,6 +107,11 @@ final class KeyExpiry implements Trie.Leaf {
         return fields.expiryMillis();
     }
 
+    /** Returns whether there is a TTL, and it has run out. */
+    boolean hasPassed(long nowMillis) {
+        return expiryMillis() > 0 && expiryMillis() <= nowMillis;
+    }
+
     boolean isExpired() {
         return expired;
     }

@@ -32,6 +32,24 @@ class KeyExpiryTest {
     }
 
     @Test
+    void keysThatExpiredDuringARestartAreNeverShownAndAreAnnouncedOnce() {
+        int count = 2 * KeyExpirer.BATCH_MAX;
+        for (int i = 0; i < count; i++) {
+            keys.put(3, "session-" + i, "on", seconds(5));
+        }
+        keys.agree();
+        swarm.crash(0);
+        swarm.run(6 * SECOND);
+        swarm.reboot(0, true, 1);
+        for (int i = 0; i < count; i++) {
+            assertEquals(null, keys.read(0, "session-" + i));
+        }
+        swarm.run(SECOND);
+        assertEquals(
+                10L * count, swarm.history().events(Event.EntryExpired.class).count());
+    }
+
+    @Test
     void theKeyIsDeletedEvenIfItsWriterIsGone() {
         keys.put(3, "session", "on", seconds(30));
         keys.agree();
