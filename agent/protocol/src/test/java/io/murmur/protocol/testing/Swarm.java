@@ -222,10 +222,23 @@ public final class Swarm {
 
     /** Restarts a stopped agent as a host does: with all that it has saved, or as a new agent under the same id. */
     public void reboot(int index, boolean withDisk, int... seeds) {
+        Agent before = agent(index);
+        reboot(
+                index,
+                withDisk ? before.stateToSave() : emptyState(),
+                withDisk ? before.lastVersion() : 0,
+                withDisk,
+                seeds);
+    }
+
+    /** Restarts a stopped agent with all that it has saved, but with the state and last version from a store. */
+    public void reboot(int index, State state, long last, int... seeds) {
+        reboot(index, state, last, true, seeds);
+    }
+
+    private void reboot(int index, State state, long last, boolean withDisk, int... seeds) {
         Node before = nodes.get(index);
         Member member = member(index).with(before.local.self().incarnation() + 1, Status.ALIVE);
-        State state = withDisk ? before.agent.stateToSave() : emptyState();
-        long last = withDisk ? before.agent.lastVersion() : 0;
         nodes.set(index, create(member, Roster.of(List.of(member)), state, before.life + 1, 0, last));
         act(index, agent -> {
             if (withDisk) {

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** States for tests of the store. */
-final class SavedStates {
+public final class SavedStates {
     static final State EMPTY = State.empty(Limits.DEFAULT);
 
     private SavedStates() {}
 
-    static SavedState of(State state, long lastVersion) {
+    public static SavedState of(State state, long lastVersion) {
         return new SavedState(state, EMPTY, Roster.empty(), List.of(), false, List.of(), lastVersion, History.NONE);
     }
 
