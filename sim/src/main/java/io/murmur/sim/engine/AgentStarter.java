@@ -163,6 +163,8 @@ final class AgentStarter {
         disks.restore(index, copy);
     }
 
+int diskLosses(int index) { return disks.losses(index); }
+
     /** Fills or frees an agent's disk. */
     void disk(int index, Agent agent, boolean full, boolean running) {
         if (full) {
@@ -222,33 +224,26 @@ final class AgentStarter {
     }
 
     /**
-     * Creates an agent that joins or restarts.
-     *
-     * @param before the agent before the restart, or null if it never ran
-     * @param kept whether its entries, group and election state survive
-     */
-    Agent next(Shard shard, int index, @Nullable Agent before, boolean kept) {
-        long incarnation = 0;
-        long lastVersion = Version.NEVER;
-        State state = initial;
-        History history = History.NONE;
-        ElectionStore store = store(shard);
-        if (before != null) {
-            Disks.Saved saved = disks.saved(index, before);
-            incarnation = Member.following(saved.incarnation());
-            lastVersion = saved.lastVersion();
-            if (kept) {
-                state = saved.state();
-                history = saved.history();
-                store = disks.wrap(store(index, before, saved), shard);
-            }
-        }
-        Roster alone = Roster.of(List.of(population.member(index, incarnation)));
-        Agent agent =
-                agent(shard, index, incarnation, lastVersion, alone, state, extension(index, KnownTree.NONE, store));
-        agent.sync().restore(history);
-        return agent;
-    }
+ * Returns what a stopped agent finds on its disk.
+ *
+ * @param kept whether its entries, members, group and election state survive
+ */
+Disks.Saved disk(int index, Agent before, boolean kept) {
+Disks.Saved saved = disks.saved(index, before);
+if (kept) { return saved; }
+Disks.Saved erased = saved.erased(initial);
+disks.replace(index, erased);
+restartedStores.remove(index);
+return erased; }
+
+/** Creates an agent that restarts from a disk, or joins without one. */
+Agent next(Shard shard, int index, Disks.@Nullable Saved disk) {
+long incarnation = disk == null ? 0 : Member.following(disk.incarnation());
+ElectionStore store = disk == null ? store(shard) : disks.wrap(store(index, disk), shard);
+Agent agent = agent(shard, index, incarnation, disk == null ? Version.NEVER : disk.lastVersion(),
+ Roster.of(List.of(population.member(index, incarnation))), disk == null ? initial : disk.state(), extension(index, KnownTree.NONE, store));
+agent.sync().restore(disk == null ? History.NONE : disk.history());
+return agent; }
 
     private Agent agent(
             Shard shard,
@@ -267,8 +262,7 @@ final class AgentStarter {
     }
 
     /** Returns a store with an agent's persisted group and election state. */
-    private ElectionStore store(int index, Agent before, Disks.Saved saved) {
-        if (!(before.extension() instanceof Hierarchy)) {
+    private ElectionStore store(int index, Disks.Saved saved) { if (plan.hierarchy() == null) {
             return ElectionStore.FORGETFUL;
         }
         InMemoryElectionStore memory = restartedStores.computeIfAbsent(index, first -> new InMemoryElectionStore());

@@ -8,4 +8,7 @@ public final class Backup {
     final Map<Integer, Disks.Saved> disks = new HashMap<>();
 
     Backup() {}
+
+/** Drops the copy of one agent's disk. */
+public void discard(int index) { disks.remove(index); }
 }

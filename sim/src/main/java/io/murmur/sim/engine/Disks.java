@@ -1,5 +1,9 @@
 package io.murmur.sim.engine;
 
+import io.murmur.sim.store.InMemoryElectionStore;
+import java.util.List;
+import io.murmur.protocol.membership.Departure;
+import io.murmur.protocol.roster.Address;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.tree.election.Configuration;
 import io.murmur.hierarchical.tree.election.HardState;
@@ -21,6 +25,9 @@ final class Disks {
     /** The stale contents of disks that were freed while their agent was stopped. */
     private final Map<Integer, Saved> stale = new HashMap<>();
 
+/** How often each agent has restarted with less than it had when it stopped. */
+private final Map<Integer, Integer> losses = new HashMap<>();
+
     /**
      * The contents of a disk.
      *
@@ -35,7 +42,7 @@ final class Disks {
             long lastVersion,
             Map<Long, HardState> elections,
             long group,
-            SwarmTerm term) {
+            SwarmTerm term, List<Address> peers, List<Departure> dead) {
         /** Returns what a working disk contains for an agent. */
         static Saved of(Agent agent) {
             Hierarchy hierarchy = agent.extension() instanceof Hierarchy tree ? tree : null;
@@ -48,20 +55,23 @@ final class Disks {
                     hierarchy == null ? 0 : hierarchy.persistedGroup(),
                     hierarchy == null
                             ? SwarmTerm.NONE
-                            : hierarchy.view().leader().term());
-        }
+                            : hierarchy.view().leader().term(), InMemoryElectionStore.peers(agent), agent.dead()); }
+
+/** Returns an empty disk, with only what an agent needs to keep its identity. */
+Saved erased(State initial) {
+return new Saved(initial, History.NONE, incarnation, lastVersion, Map.of(), 0, SwarmTerm.NONE, List.of(), List.of()); }
     }
 
     /** The checkpointed state: the full disks and the stale ones. */
-    record Content(Map<Integer, Saved> full, Map<Integer, Saved> stale) {}
+    record Content(Map<Integer, Saved> full, Map<Integer, Saved> stale, Map<Integer, Integer> losses) {}
 
     Content content() {
-        return new Content(full, stale);
+        return new Content(full, stale, losses);
     }
 
     void restore(Content content) {
         full.putAll(content.full);
-        stale.putAll(content.stale);
+        stale.putAll(content.stale); losses.putAll(content.losses);
     }
 
     /** Fills an agent's disk, unless it is already full. */
@@ -85,8 +95,13 @@ final class Disks {
     /** Returns what a stopped agent finds on its disk when it restarts. */
     Saved saved(int index, Agent last) {
         Saved old = full.containsKey(index) ? full.get(index) : stale.remove(index);
-        return old == null ? Saved.of(last) : old;
+        if (old == null) { return Saved.of(last); } losses.merge(index, 1, Integer::sum); return old;
     }
+
+/** Replaces a stopped agent's disk. A full one stays full. */
+void replace(int index, Saved empty) { full.replace(index, empty); losses.merge(index, 1, Integer::sum); }
+
+int losses(int index) { return losses.getOrDefault(index, 0); }
 
     /** Wraps a store so that writes fail while the disk of the shard's current agent is full. */
     ElectionStore wrap(ElectionStore store, Shard shard) {

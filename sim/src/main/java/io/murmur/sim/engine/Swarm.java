@@ -283,6 +283,9 @@ public final class Swarm implements AutoCloseable {
         }
     }
 
+/** Returns a number that grows whenever an agent restarts with an empty or outdated disk. */
+public int diskLosses(int index) { return starter.diskLosses(index); }
+
     /** Delivers a datagram that no agent sent. With pair keys it fails authentication instead. */
     public void inject(int index, int allegedSender, byte[] bytes) {
         Address from = population.currentAddress(allegedSender);
@@ -301,6 +304,9 @@ public final class Swarm implements AutoCloseable {
         population.move(index);
     }
 
+/** Gives a stopped agent a new identity, with which it must start on an empty disk. */
+public void renew(int index) { population.renew(index); }
+
     /** Starts an agent that knows only its seeds. A restarted agent retains only its incarnation and last version. */
     public void start(int index, List<Integer> seeds) {
         start(index, seeds, false);
@@ -314,8 +320,8 @@ public final class Swarm implements AutoCloseable {
     public void start(int index, List<Integer> seeds, boolean kept) {
         Shard shard = shardOf(index);
         Agent before = shard.agent(localIndex(index));
-        Agent resumed = kept ? before : null;
-        shard.install(localIndex(index), starter.next(shard, index, before, kept));
+        Disks.Saved disk = before == null ? null : starter.disk(index, before, kept);
+shard.install(localIndex(index), starter.next(shard, index, disk));
         if (!kept) {
             shard.contents().clear(localIndex(index));
         }
@@ -325,8 +331,8 @@ public final class Swarm implements AutoCloseable {
         SeedList addresses = new SeedList(
                 seeds.stream().map(population::currentAddress).toList(),
                 false,
-                resumed == null ? List.of() : InMemoryElectionStore.peers(resumed));
-        List<Departure> dead = resumed == null ? List.of() : resumed.dead();
+                disk == null ? List.of() : disk.peers());
+        List<Departure> dead = disk == null ? List.of() : disk.dead();
         command(index, agent -> {
             agent.start(nowNanos(), addresses);
             agent.restoreDead(nowNanos(), dead);
@@ -523,11 +529,11 @@ public final class Swarm implements AutoCloseable {
             NetworkConditions conditions,
             long startRound,
             BitSet dishonest,
-            Map<Integer, Address> moved,
+            Map<Integer, Address> moved, Map<Integer, Long> renewed,
             @Nullable Clocks clocks) {}
 
     Globals globals() {
-        return new Globals(conditions, startRound, dishonest, population.moved(), clocks);
+        return new Globals(conditions, startRound, dishonest, population.moved(), population.renewed(), clocks);
     }
 
     void globals(Globals kept) {
@@ -535,7 +541,7 @@ public final class Swarm implements AutoCloseable {
         timing.conditions(conditions);
         startRound = kept.startRound;
         dishonest = kept.dishonest;
-        population.moved().putAll(kept.moved);
+        population.moved().putAll(kept.moved); population.renewed().putAll(kept.renewed);
         clocks = kept.clocks;
         for (Shard shard : shards) {
             shard.setClocks(kept.clocks);

@@ -44,7 +44,9 @@ import org.jspecify.annotations.Nullable;
  * @param members its honest members
  */
 record Usurpation(Turn turn, KnownTree tree, Descriptor group, Contact leader, List<Agent> members) {
-    private static final long LEASE_NANOS = ElectionMessage.LEASE_NANOS_MAX;
+    /** The default lease. Followers reject one of more than twice that. */
+private static final long LEASE_NANOS = 1_300_000_000L;
+
     private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final int KINDS = 14;
     /** Jumps in the term, from one that an election could cause to the last term. */

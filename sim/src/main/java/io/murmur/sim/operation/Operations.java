@@ -42,7 +42,8 @@ public final class Operations {
     private final Lookups lookups;
     private final OperationChecks checks;
     private final int groupMax;
-    private @Nullable RollupDriver rollup;
+    private final @Nullable OmissionChecker omissions;
+private @Nullable RollupDriver rollup;
     private final List<Run> runs = new ArrayList<>();
     private final List<Measurement> measurements = new ArrayList<>();
     private final List<Footprint> footprints = new ArrayList<>();
@@ -68,7 +69,7 @@ public final class Operations {
         gathers = new Gathers(swarm, judge);
         publications = new Publications(swarm, truth, judge);
         censuses = new CensusDriver(scenario, swarm);
-        checks = new OperationChecks(swarm);
+        checks = new OperationChecks(swarm); omissions = scenario.expectations().omittedRoundsMax() > 0 ? new OmissionChecker(scenario, swarm, checks) : null;
         lookups = new Lookups(swarm, truth, new LookupJudge(swarm, truth, facts), checks, runs);
         counted = swarm.counters();
         if (!inPlace) {
@@ -106,7 +107,8 @@ public final class Operations {
         if (rollup != null) {
             rollup.flush();
         }
-        boolean counting = censuses.vote();
+        if (omissions != null) { omissions.ask(); }
+boolean counting = censuses.vote();
         boolean defined = publications.define();
         return facts.flush() || defined || counting;
     }
@@ -183,7 +185,7 @@ public final class Operations {
         }
         for (OperationEvents.Seen each : seen) {
             if (each.event() instanceof GatherEvent.Completed<?> completed) {
-                gathers.complete(each.agent(), completed);
+                gathers.complete(each.agent(), completed); if (omissions != null) { omissions.complete(each.agent(), completed); }
             } else if (each.event() instanceof IndexEvent event) {
                 lookups.onEvent(each.agent(), each.nanos(), event);
             } else if (each.event() instanceof CensusEvent event) {

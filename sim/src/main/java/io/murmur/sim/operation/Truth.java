@@ -29,10 +29,10 @@ final class Truth {
     /** The live agents that a peer has declared dead, and that have not refuted it yet. */
     private final BitSet buried = new BitSet();
 
-    /** The agents that have started during the current partition. The other side cannot know of them. */
+    /** The agents that are new, or back from a leave, in the current partition. The other side cannot know of them. */
     private final BitSet unmet = new BitSet();
 
-    /** Whether any live agent has been declared dead, as in every partition. */
+    /** Whether a live agent may be listed as dead, as after any partition or restart. */
     private boolean divided;
 
     private final @Nullable Agent[] processes;
@@ -81,7 +81,10 @@ final class Truth {
                     && agent.lifecycle() == Lifecycle.READY;
             boolean fresh = up && agent != processes[index];
             if (fresh) {
-                started.set(index);
+                Agent before = processes[index];
+if (before == null || before.lifecycle().leaving() || swarm.diskLosses(index) > 0) { unmet.set(index); }
+divided |= before != null;
+started.set(index);
                 processes[index] = agent;
             }
             upRounds[index] = fresh || (up && !live.get(index)) ? round : upRounds[index];
@@ -89,7 +92,7 @@ final class Truth {
             live.set(index, up);
         }
         buried.and(live);
-        unmet.or(started);
+        
         if (swarm.isPartitioned()) {
             unmet.stream().forEach(index -> doubtedRounds[index] = round);
         } else {

@@ -1,5 +1,6 @@
 package io.murmur.sim.run;
 
+import io.murmur.protocol.roster.Member;
 import static io.murmur.protocol.random.SplitMix64.mix;
 
 import io.murmur.hierarchical.agent.Hierarchy;
@@ -240,11 +241,12 @@ final class FaultInjector {
         if (restart.moved()) {
             seedRefresher.move(Set.copyOf(chosen));
         }
-        boolean any = choice.member(randomBits) >= 0;
+        boolean any = !restart.staleSeeds() && choice.member(randomBits) >= 0;
         for (int index : chosen) {
             if (backup != null) {
                 swarm.restore(index, backup);
             }
+if (restart.renewed()) { swarm.renew(index); backups.values().forEach(copies -> copies.discard(index)); }
             List<Integer> seeds = any ? choice.members(mix(randomBits, index), SEEDS) : first();
             seedRefresher.start(index, seeds, restart.kept());
             crashed.remove(index);
@@ -259,7 +261,7 @@ final class FaultInjector {
             swarm.command(index, agent -> {
                 agent.dead().stream()
                         .map(Departure::member)
-                        .filter(member -> crashed.contains(Population.indexOf(member.address())))
+                        .filter(member -> !isRunning(member))
                         .forEach(member -> agent.dismiss(swarm.nowNanos(), member.id()));
                 if (agent.extension() instanceof Hierarchy tree) {
                     tree.view().lost().forEach(lost -> tree.forgetGroup(swarm.nowNanos(), lost.group()));
@@ -269,6 +271,10 @@ final class FaultInjector {
         }
         return crashed.size();
     }
+
+private boolean isRunning(Member member) {
+int index = Population.indexOf(member.address());
+return index < swarm.capacity() && swarm.running(index) && swarm.population().id(index) == member.id(); }
 
     private int join(Fault.Join join, long randomBits) {
         int joining = join.joining(running(), joined, scenario.places());

@@ -104,8 +104,12 @@ final class HealthCheck {
         if (!tree.isOneTree() || (swarm.allHonest() && !tree.isCounted())) {
             return "the agents are not one tree whose leader counts them all";
         }
-        return injector.crashed().isEmpty() && keepsAllDisks() && tree.isAnyLost() ? "a group is lost" : null;
+        boolean accounted = endsWithForget() || (injector.crashed().isEmpty() && keepsAllDisks());
+return accounted && tree.isAnyLost() ? "a group is lost" : null;
     }
+
+private boolean endsWithForget() {
+return scenario.faults().stream().anyMatch(fault -> fault instanceof Fault.Forget && fault.to() == scenario.faultsEnd()); }
 
     /** An agent that returns without its disk cannot tell which group it was in. */
     private boolean keepsAllDisks() {

@@ -27,6 +27,9 @@ package io.murmur.sim.scenario;
  * @param leaderlessRoundsMax the total rounds for which such a group or unit may lack an acting leader
  * @param datagramsPerSecondMax on machines, the datagrams per running agent in any second of the run
  * @param healthyWithinRounds from the last fault or write until the swarm is as good as new
+ * @param deletionsSurvive at the end, no live agent has a value whose deletion has reached the disk of a live agent
+ * @param collectsWithinRounds until no absence holds the collection of tombstones back
+ * @param omittedRoundsMax in a row, for which whole answers may omit a running member without listing it as dead
  */
 public record Expectations(
         boolean heldByAllLive,
@@ -47,7 +50,7 @@ public record Expectations(
         boolean noGroupDivided,
         int leaderlessRoundsMax,
         int datagramsPerSecondMax,
-        int healthyWithinRounds) {
+        int healthyWithinRounds, boolean deletionsSurvive, int collectsWithinRounds, int omittedRoundsMax) {
     /** Disables the check of patterns. */
     public static final String ANY = "any";
 
@@ -89,11 +92,7 @@ public record Expectations(
                 noWriteLost,
                 0,
                 false,
-                ANY,
-                false,
-                0,
-                0,
-                0);
+                ANY, false, 0, 0, 0, false, 0, 0);
     }
 
     /** Expects only that all writes reach all live agents. */

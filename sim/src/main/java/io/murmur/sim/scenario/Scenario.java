@@ -343,7 +343,7 @@ public record Scenario(
 
     /** Returns whether agents publish facts, or are asked to do anything. */
     public boolean hasOperations() {
-        return facts.perAgent() > 0 || !operations.isEmpty();
+        return facts.perAgent() > 0 || !operations.isEmpty() || expectations.omittedRoundsMax() > 0;
     }
 
     /** Returns whether latencies are set, but the timing ignores them. */

@@ -24,6 +24,10 @@ public final class RandomScenario {
     private static final int CALL_SECONDS = 35;
 
     private static final int FORM_ROUNDS = 150;
+
+/** The 5 s for which a whole answer may omit a running member. */
+private static final int OMITTED_ROUNDS = 25;
+
     /** In a flat swarm every agent stores the facts of all. */
     private static final int FLAT_FACTS_AGENTS_MAX = 30;
 
@@ -81,8 +85,11 @@ public final class RandomScenario {
         }
         int first = start + draws.below(span) - 5;
         int calm = Math.max(faults.end(), workload(first, faults));
-        int tail = faults.recoversSlowly() ? LONG_TAIL_ROUNDS : TAIL_ROUNDS;
-        expectations.put("healthyWithinRounds", tail);
+        int tail = faults.recoversSlowly() || (ages && !faults.allReturn()) ? LONG_TAIL_ROUNDS : TAIL_ROUNDS;
+        if (!faults.staysApart()) { expectations.put("healthyWithinRounds", tail); }
+// a liar may falsify its part of an answer, and invent dead members
+if (!faults.has("lie")) {
+expectations.putAll(keys("omittedRoundsMax", OMITTED_ROUNDS, "collectsWithinRounds", faults.staysApart() ? 0 : tail)); }
         root.put("roundsMax", calm + tail + END_ROUNDS);
         // flat agents renew their facts several times in a retention, so a compressed one is never calm
         if (tree || (agents <= FLAT_FACTS_AGENTS_MAX && !settings.containsKey("tombstoneMillis"))) {
@@ -90,7 +97,7 @@ public final class RandomScenario {
         }
         // drawn last, so that it changes nothing else of a seed's scenario; a liar may falsify a response
         boolean hasProgram = space.overrides().keySet().stream().anyMatch(key -> key.startsWith("program"));
-        if (draws.chance(0.3) && !faults.has("lie") && !hasProgram) {
+        if (draws.chance(0.15) && !faults.has("lie") && !faults.staysApart() && !hasProgram) {
             root.put("program", keys("class", RandomCalls.class.getName(), "duration", calm / 5 + CALL_SECONDS + "s"));
         }
         return root;
@@ -105,9 +112,8 @@ public final class RandomScenario {
                             ? draws.oneOf(8, 8, 16, 128)
                             : agents < 140 ? draws.oneOf(8, 16, 32, 64, 128) : draws.oneOf(32, 64, 128, 128, 128));
         }
-        if (draws.chance(0.45)) {
-            drawn.put("tombstoneMillis", RETENTION_MILLIS);
-            if (draws.chance(0.5)) {
+        if (draws.chance(0.6)) {
+            drawn.put("tombstoneMillis", RETENTION_MILLIS); if (draws.chance(0.3)) {
                 drawn.put("forgetMillis", FORGET_MILLIS);
             }
         }
@@ -118,7 +124,7 @@ public final class RandomScenario {
     private List<String> network(boolean timed) {
         Map<String, Object> network = draws.chance(0.15) ? keys("duplication", 0.05) : keys();
         root.put("network", network);
-        if (!draws.chance(0.3)) {
+        if (!draws.chance(0.45)) {
             return List.of();
         }
         List<String> names = List.of("a", "b", "c");
@@ -140,8 +146,8 @@ public final class RandomScenario {
             workload.putAll(keys("from", first, "to", first + 150, "perRound", 1, "keys", 100, "deletes", 0.6));
             return first + 150;
         }
-        boolean large = draws.chance(0.15);
-        int last = first + (large ? 5 : agents < 140 ? draws.oneOf(5, 30, 100) : draws.oneOf(5, 20));
+        boolean large = draws.chance(0.15) && !faults.staysApart();
+        int last = first + (large ? 5 : agents < 140 ? draws.oneOf(5, 30, 100, 100) : draws.oneOf(5, 20));
         workload.putAll(keys("from", first, "to", last, "perRound", 1));
         if (large) {
             // in lockstep a round trip outlasts the timeout of a large value's fetch
@@ -150,13 +156,12 @@ public final class RandomScenario {
         }
         boolean overwrites = draws.chance(collects ? 0.7 : 0.3);
         if (overwrites) {
-            workload.putAll(keys("keys", draws.oneOf(3, 20), "deletes", collects || draws.chance(0.5) ? 0.3 : 0));
+            workload.putAll(keys("keys", draws.oneOf(3, 20, 100), "deletes", collects || draws.chance(0.5) ? 0.3 : 0));
         }
-        // a write from just before an absence that the swarm does not wait for may undo a deletion
-        boolean awaited = !settings.containsKey("forgetMillis") && !faults.has("leave") && !faults.has("rolling");
-        if (collects && overwrites && awaited && faults.allReturn() && !faults.has("lie") && !faults.has("clock")) {
-            expectations.putAll(keys("keysGoneWithinRounds", TAIL_ROUNDS, "keysStayGoneForRounds", 50));
-        }
+        if (faults.staysApart()) { return last; }
+if (collects && overwrites && faults.awaitsAll()) {
+expectations.put("deletionsSurvive", true);
+if (faults.losesNothing()) { expectations.putAll(keys("keysGoneWithinRounds", TAIL_ROUNDS, "keysStayGoneForRounds", 50)); } }
         boolean expires = draws.chance(0.15);
         if (expires) {
             workload.putAll(keys("ending", 0.5, "ttlMillis", draws.oneOf(2_000, 20_000)));
@@ -178,17 +183,17 @@ public final class RandomScenario {
             questions.add(draws.oneOf(
                     List.of(keys("kind", "members", "where", "tag0=1"), keys("kind", "choose", "count", 3))));
             // a count needs a write, which needs a running agent
-            questions.add(keys("kind", tree && !faults.has("crash") && draws.chance(0.7) ? "count" : "aggregate"));
+            questions.add(keys("kind", tree && faults.keepsAllRunning() && draws.chance(0.7) ? "count" : "aggregate"));
             if (tree) {
                 questions.add(keys("kind", "lookup", "service", "service1"));
             }
-            if (tree && draws.chance(0.5) && !faults.has("lie") && !faults.stepsAllClocks()) {
+            if (tree && draws.chance(0.5) && !faults.staysApart() && !faults.has("lie") && !faults.stepsAllClocks()) {
                 operations.add(keys("kind", "lookup", "at", start - 2, "service", "service0", "watch", true));
                 operations.add(keys("kind", "register", "at", end, "service", "service0"));
             }
         }
         Map<String, Object> last =
-                faults.allReturn() ? keys("at", end, "expect", keys("exact", true)) : keys("at", end);
+                faults.staysApart() ? keys("at", end) : keys("at", end, "expect", keys("exact", true));
         for (Map<String, Object> question : questions) {
             // a liar may falsify its part of an answer, and facts are withdrawn while their versions are repaired
             if (!faults.has("lie") && !faults.stepsAllClocks()) {
@@ -202,10 +207,11 @@ public final class RandomScenario {
             }
             operations.add(merged(question, last));
         }
-        if (tree && draws.chance(0.25) && !faults.has("join")) {
+        if (tree && draws.chance(0.25) && !faults.has("join") && !faults.renewsIdentities()) {
             operations.add(merged(keys("kind", "census", "openMillis", 10_000), last));
         }
-        return operations;
+        if (tree && draws.chance(0.2)) { operations.add(keys("kind", "rollup", "at", first, "every", 10, "rounds", calm + 100 - first)); }
+return operations;
     }
 
     private static Map<String, Object> merged(Map<String, Object> one, Map<String, Object> other) {
