@@ -22,6 +22,7 @@ import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.hierarchical.tree.join.Startup;
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.model.KnownTree;
+import io.murmur.hierarchical.tree.model.SavedTree;
 import io.murmur.hierarchical.tree.reshape.LeaderDuties;
 import io.murmur.hierarchical.tree.spread.TreeDissemination;
 import io.murmur.hierarchical.tree.wire.RequestTrace;
@@ -216,6 +217,11 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
     public long persistedGroup() {
         LocalGroup membership = groups.at(0);
         return membership == null ? 0 : membership.group();
+    }
+
+    /** Returns what the host saves with the state, and returns from {@link ElectionStore#tree} after a restart. */
+    public SavedTree savedTree() {
+        return groups.saved();
     }
 
     @Override
@@ -455,6 +461,9 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
             values.tick();
         }
         boolean leadsSwarm = SwarmLeader.holdsLease(local, groups);
+        if (StrayMembers.isDue(local, groups, treeProtocol.reach())) {
+            queries().findStrays();
+        }
         if (leadsSwarm || queries != null) {
             queries().tick(leadsSwarm);
         }

@@ -23,6 +23,7 @@ final class SwarmQueries {
     private @Nullable Gather gather;
     private @Nullable ServiceIndex index;
     private @Nullable TotalPublisher totals;
+    private @Nullable StrayMembers strays;
 
     SwarmQueries(
             AgentContext local, HierarchySettings settings, LocalGroups groups, FactIndex facts, TreeProtocol tree) {
@@ -54,6 +55,12 @@ final class SwarmQueries {
         totals.tick(this::gather);
     }
 
+    void findStrays() {
+        if (strays == null) {
+            strays = new StrayMembers(context.local(), gather());
+        }
+    }
+
     ServiceIndex.Usage usage() {
         return index == null ? ServiceIndex.Usage.NONE : index.usage();
     }
@@ -83,6 +90,9 @@ final class SwarmQueries {
         if (index != null) {
             index.advance();
             index = index.isIdle() ? null : index;
+        }
+        if (strays != null && strays.finish()) {
+            strays = null;
         }
         return gather != null || index != null || totals != null;
     }

@@ -15,6 +15,7 @@ import io.murmur.hierarchical.tree.reshape.TreeMerge;
 import io.murmur.hierarchical.tree.top.TopProtocol;
 import io.murmur.hierarchical.tree.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
@@ -75,7 +76,7 @@ final class TreeChanges {
     void receive(TreeMessage message, long from, Reply reply) {
         switch (message) {
             case TreeMessage.Inquiry inquiry -> onInquiry(inquiry, from, reply);
-            case TreeMessage.Left left -> accepts(moves.onLeft(left, from), from);
+            case TreeMessage.Left left -> accepts(moves.onLeft(left, from, reply.to()), from);
             case TreeMessage.Split founding -> onSplit(founding, from);
             case TreeMessage.Merge merger -> onMerge(merger, from);
             case TreeMessage.Referral referral -> moves.onReferral(referral, from);
@@ -96,7 +97,7 @@ final class TreeChanges {
     private void onGroupResponse(TreeMessage.GroupResponse response, long from, Reply reply) {
         reply.flush();
         groups.heardFrom(from, response.group());
-        if (groups.losses() != null) {
+        if (groups.losses() != null || !AwaitedMembers.list(local).isEmpty()) {
             groups.absences().onResponse(response, from, reply.to());
         }
         for (GroupPolls.Claim claim : groups.onResponse(response, from)) {

@@ -40,6 +40,9 @@ record TreeInbox(
                 boolean expired = message instanceof ElectionMessage.Relayable
                         && !(message instanceof ElectionMessage.Transfer)
                         && local.isStale();
+                if (own != null && message.group() == own.group()) {
+                    treeProtocol.onElectionMessage(from);
+                }
                 if (!expired && !groups.receive(from, message)) {
                     reject(from, TreeEvent.Reason.FOREIGN_GROUP);
                 }

@@ -1,6 +1,7 @@
 package io.murmur.hierarchical.agent;
 
 import io.murmur.hierarchical.tree.election.HardState;
+import io.murmur.hierarchical.tree.group.FormerView;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.group.KnownTerm;
 import io.murmur.hierarchical.tree.group.LocalGroup;
@@ -55,6 +56,7 @@ final class TreeProtocol {
             return;
         }
         new KnownTerm(local, groups).observeElection();
+        groups.account(reports.reach());
         maintain(streaming);
         if (reports.reach() >= groups.tree().top()) {
             groups.markReached();
@@ -146,6 +148,7 @@ final class TreeProtocol {
 
     /** Handles a datagram from another group. Either side may have missed a split, a merge or a departure. */
     void onForeignDatagram(DatagramReader datagram, boolean hasExtension, Reply reply) {
+        FormerView.onForeignDatagram(local, datagram, reply);
         if (local.group() == 0
                 || redirectIfDissolved(datagram.group(), datagram.sender(), reply)
                 || (changes != null && changes.moves().joinIfOrphaned(datagram))) {
@@ -160,6 +163,12 @@ final class TreeProtocol {
 
     boolean isDissolving(long group) {
         return changes != null && changes.moves().isDissolving(group);
+    }
+
+    void onElectionMessage(long from) {
+        if (changes != null) {
+            changes.moves().onElectionMessage(from);
+        }
     }
 
     private boolean redirectIfDissolved(long group, long sender, Reply reply) {

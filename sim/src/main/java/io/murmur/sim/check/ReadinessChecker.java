@@ -81,7 +81,11 @@ public final class ReadinessChecker implements Checker {
     /** Returns the earlier and present states of the running peers, or none if one of them was not ready then. */
     private static List<State> statesOfPeers(ObservedSwarm view, Starting each, Roster roster) {
         List<Integer> peers = new ArrayList<>();
-        roster.forEach(member -> peers.add(view.indexOf(member)));
+        roster.forEach(member -> {
+            if (member.status().live()) {
+                peers.add(view.indexOf(member));
+            }
+        });
         List<State> states = new ArrayList<>();
         for (int peer : peers) {
             if (peer != each.agent && view.running(peer)) {

@@ -2,7 +2,6 @@ package io.murmur.sim.engine;
 
 import com.github.benmanes.caffeine.cache.Interner;
 import io.murmur.hierarchical.agent.AgentFactory;
-import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.tree.group.ElectionStore;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.model.KnownTree;
@@ -163,7 +162,9 @@ final class AgentStarter {
         disks.restore(index, copy);
     }
 
-int diskLosses(int index) { return disks.losses(index); }
+    int diskLosses(int index) {
+        return disks.losses(index);
+    }
 
     /** Fills or frees an agent's disk. */
     void disk(int index, Agent agent, boolean full, boolean running) {
@@ -224,26 +225,39 @@ int diskLosses(int index) { return disks.losses(index); }
     }
 
     /**
- * Returns what a stopped agent finds on its disk.
- *
- * @param kept whether its entries, members, group and election state survive
- */
-Disks.Saved disk(int index, Agent before, boolean kept) {
-Disks.Saved saved = disks.saved(index, before);
-if (kept) { return saved; }
-Disks.Saved erased = saved.erased(initial);
-disks.replace(index, erased);
-restartedStores.remove(index);
-return erased; }
+     * Returns what a stopped agent finds on its disk.
+     *
+     * @param kept whether its entries, members, group and election state survive
+     */
+    Disks.Saved disk(int index, Agent before, boolean kept) {
+        Disks.Saved saved = disks.saved(index, before);
+        if (kept) {
+            return saved;
+        }
+        Disks.Saved erased = saved.erased(initial);
+        disks.replace(index, erased);
+        restartedStores.remove(index);
+        return erased;
+    }
 
-/** Creates an agent that restarts from a disk, or joins without one. */
-Agent next(Shard shard, int index, Disks.@Nullable Saved disk) {
-long incarnation = disk == null ? 0 : Member.following(disk.incarnation());
-ElectionStore store = disk == null ? store(shard) : disks.wrap(store(index, disk), shard);
-Agent agent = agent(shard, index, incarnation, disk == null ? Version.NEVER : disk.lastVersion(),
- Roster.of(List.of(population.member(index, incarnation))), disk == null ? initial : disk.state(), extension(index, KnownTree.NONE, store));
-agent.sync().restore(disk == null ? History.NONE : disk.history());
-return agent; }
+    /** Creates an agent that restarts from a disk, or joins without one. */
+    Agent next(Shard shard, int index, Disks.@Nullable Saved disk) {
+        long incarnation = disk == null ? 0 : Member.following(disk.incarnation());
+        ElectionStore store = disk == null ? store(shard) : disks.wrap(store(index, disk), shard);
+        Agent agent = agent(
+                shard,
+                index,
+                incarnation,
+                disk == null ? Version.NEVER : disk.lastVersion(),
+                Roster.of(List.of(population.member(index, incarnation))),
+                disk == null ? initial : disk.state(),
+                extension(index, KnownTree.NONE, store));
+        agent.sync().restore(disk == null ? History.NONE : disk.history());
+        if (disk != null) {
+            agent.restorePeers(disk.peers());
+        }
+        return agent;
+    }
 
     private Agent agent(
             Shard shard,
@@ -262,11 +276,12 @@ return agent; }
     }
 
     /** Returns a store with an agent's persisted group and election state. */
-    private ElectionStore store(int index, Disks.Saved saved) { if (plan.hierarchy() == null) {
+    private ElectionStore store(int index, Disks.Saved saved) {
+        if (plan.hierarchy() == null) {
             return ElectionStore.FORGETFUL;
         }
         InMemoryElectionStore memory = restartedStores.computeIfAbsent(index, first -> new InMemoryElectionStore());
-        memory.restore(saved.elections(), saved.group(), saved.term());
+        memory.restore(saved.elections(), saved.group(), saved.term(), saved.tree());
         return memory;
     }
 

@@ -9,6 +9,8 @@ public final class Backup {
 
     Backup() {}
 
-/** Drops the copy of one agent's disk. */
-public void discard(int index) { disks.remove(index); }
+    /** Drops the copy of one agent's disk. */
+    public void discard(int index) {
+        disks.remove(index);
+    }
 }

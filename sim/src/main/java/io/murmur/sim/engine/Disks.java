@@ -1,32 +1,41 @@
 package io.murmur.sim.engine;
 
-import io.murmur.sim.store.InMemoryElectionStore;
-import java.util.List;
-import io.murmur.protocol.membership.Departure;
-import io.murmur.protocol.roster.Address;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.tree.election.Configuration;
 import io.murmur.hierarchical.tree.election.HardState;
 import io.murmur.hierarchical.tree.group.ElectionStore;
+import io.murmur.hierarchical.tree.model.Contact;
+import io.murmur.hierarchical.tree.model.SavedTree;
 import io.murmur.hierarchical.tree.model.SwarmTerm;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.gossip.History;
+import io.murmur.protocol.host.AwaitedMembers;
+import io.murmur.protocol.membership.Departure;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.State;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Simulates full disks. While its disk is full an agent cannot persist a vote, and a restart restores the state from
  * when the disk filled up. Changes only between intervals.
  */
 final class Disks {
+    /** As in the sidecar's store. */
+    private static final int PEERS_MAX = 64;
+
+    private static final int CONTACTS_MAX = 3;
+
     private final Map<Integer, Saved> full = new HashMap<>();
     /** The stale contents of disks that were freed while their agent was stopped. */
     private final Map<Integer, Saved> stale = new HashMap<>();
 
-/** How often each agent has restarted with less than it had when it stopped. */
-private final Map<Integer, Integer> losses = new HashMap<>();
+    /** How often each agent has restarted with less than it had when it stopped. */
+    private final Map<Integer, Integer> losses = new HashMap<>();
 
     /**
      * The contents of a disk.
@@ -42,7 +51,10 @@ private final Map<Integer, Integer> losses = new HashMap<>();
             long lastVersion,
             Map<Long, HardState> elections,
             long group,
-            SwarmTerm term, List<Address> peers, List<Departure> dead) {
+            SwarmTerm term,
+            SavedTree tree,
+            List<Member> peers,
+            List<Departure> dead) {
         /** Returns what a working disk contains for an agent. */
         static Saved of(Agent agent) {
             Hierarchy hierarchy = agent.extension() instanceof Hierarchy tree ? tree : null;
@@ -55,11 +67,40 @@ private final Map<Integer, Integer> losses = new HashMap<>();
                     hierarchy == null ? 0 : hierarchy.persistedGroup(),
                     hierarchy == null
                             ? SwarmTerm.NONE
-                            : hierarchy.view().leader().term(), InMemoryElectionStore.peers(agent), agent.dead()); }
+                            : hierarchy.view().leader().term(),
+                    hierarchy == null ? SavedTree.NONE : hierarchy.savedTree(),
+                    AwaitedMembers.toSave(agent.id(), agent.roster(), agent.awaited()),
+                    agent.dead());
+        }
 
-/** Returns an empty disk, with only what an agent needs to keep its identity. */
-Saved erased(State initial) {
-return new Saved(initial, History.NONE, incarnation, lastVersion, Map.of(), 0, SwarmTerm.NONE, List.of(), List.of()); }
+        /** Returns an empty disk, with only what an agent needs to keep its identity. */
+        Saved erased(State initial) {
+            return new Saved(
+                    initial,
+                    History.NONE,
+                    incarnation,
+                    lastVersion,
+                    Map.of(),
+                    0,
+                    SwarmTerm.NONE,
+                    SavedTree.NONE,
+                    List.of(),
+                    List.of());
+        }
+
+        /** Returns the addresses that serve as further seeds. */
+        List<Address> addresses() {
+            List<Address> near =
+                    peers.stream().map(Member::address).limit(PEERS_MAX).toList();
+            Stream<Address> far = tree.view().chain().reversed().stream()
+                    .filter(unit -> unit.level() > 0)
+                    .flatMap(unit -> unit.nodes().stream())
+                    .map(Contact::address)
+                    .filter(address -> !near.contains(address))
+                    .distinct()
+                    .limit(CONTACTS_MAX);
+            return Stream.concat(near.stream(), far).toList();
+        }
     }
 
     /** The checkpointed state: the full disks and the stale ones. */
@@ -71,7 +112,8 @@ return new Saved(initial, History.NONE, incarnation, lastVersion, Map.of(), 0, S
 
     void restore(Content content) {
         full.putAll(content.full);
-        stale.putAll(content.stale); losses.putAll(content.losses);
+        stale.putAll(content.stale);
+        losses.putAll(content.losses);
     }
 
     /** Fills an agent's disk, unless it is already full. */
@@ -95,13 +137,22 @@ return new Saved(initial, History.NONE, incarnation, lastVersion, Map.of(), 0, S
     /** Returns what a stopped agent finds on its disk when it restarts. */
     Saved saved(int index, Agent last) {
         Saved old = full.containsKey(index) ? full.get(index) : stale.remove(index);
-        if (old == null) { return Saved.of(last); } losses.merge(index, 1, Integer::sum); return old;
+        if (old == null) {
+            return Saved.of(last);
+        }
+        losses.merge(index, 1, Integer::sum);
+        return old;
     }
 
-/** Replaces a stopped agent's disk. A full one stays full. */
-void replace(int index, Saved empty) { full.replace(index, empty); losses.merge(index, 1, Integer::sum); }
+    /** Replaces a stopped agent's disk. A full one stays full. */
+    void replace(int index, Saved empty) {
+        full.replace(index, empty);
+        losses.merge(index, 1, Integer::sum);
+    }
 
-int losses(int index) { return losses.getOrDefault(index, 0); }
+    int losses(int index) {
+        return losses.getOrDefault(index, 0);
+    }
 
     /** Wraps a store so that writes fail while the disk of the shard's current agent is full. */
     ElectionStore wrap(ElectionStore store, Shard shard) {
@@ -136,6 +187,11 @@ int losses(int index) { return losses.getOrDefault(index, 0); }
             @Override
             public SwarmTerm swarmTerm() {
                 return store.swarmTerm();
+            }
+
+            @Override
+            public SavedTree tree() {
+                return store.tree();
             }
 
             private boolean writable() {

@@ -37,8 +37,8 @@ public final class Population {
     /** The addresses of the agents that have moved, by index. Changes only between intervals. */
     private final Map<Integer, Address> moved = new HashMap<>();
 
-/** The ids of the agents that have restarted with a new identity, by index. Changes only between intervals. */
-private final Map<Integer, Long> renewed = new HashMap<>();
+    /** The ids of the agents that have restarted with a new identity, by index. Changes only between intervals. */
+    private final Map<Integer, Long> renewed = new HashMap<>();
 
     Population(long seed, Regions regions, IntToLongFunction ids) {
         this.seed = seed;
@@ -47,14 +47,26 @@ private final Map<Integer, Long> renewed = new HashMap<>();
     }
 
     /** Returns an agent's unique id. */
-public long id(int index) {
-Long id = renewed.isEmpty() ? null : renewed.get(index);
-return id == null ? ids.applyAsLong(index) : id; }
+    public long id(int index) {
+        Long id = renewed.isEmpty() ? null : renewed.get(index);
+        return id == null ? ids.applyAsLong(index) : id;
+    }
 
-/** Gives an agent another id. */
-void renew(int index) { renewed.put(index, mix(id(index))); }
+    /** Gives an agent another id. */
+    void renew(int index) {
+        renewed.put(index, mix(id(index)));
+    }
 
-Map<Integer, Long> renewed() { return renewed; }
+    /** Returns all ids that an agent has had. */
+    public LongStream identities(int index) {
+        return LongStream.concat(
+                LongStream.iterate(ids.applyAsLong(index), former -> former != id(index), former -> mix(former)),
+                LongStream.of(id(index)));
+    }
+
+    Map<Integer, Long> renewed() {
+        return renewed;
+    }
 
     /** Returns the ids of a swarm's agents by index. If they vote, the ids are derived from their keys, not the seed. */
     public static IntToLongFunction ids(long seed, int capacity, boolean voting) {

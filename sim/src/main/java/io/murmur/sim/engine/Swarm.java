@@ -19,7 +19,6 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.network.ZoneRange;
 import io.murmur.sim.snapshot.ObjectGraph;
-import io.murmur.sim.store.InMemoryElectionStore;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -283,8 +282,10 @@ public final class Swarm implements AutoCloseable {
         }
     }
 
-/** Returns a number that grows whenever an agent restarts with an empty or outdated disk. */
-public int diskLosses(int index) { return starter.diskLosses(index); }
+    /** Returns a number that grows whenever an agent restarts with an empty or outdated disk. */
+    public int diskLosses(int index) {
+        return starter.diskLosses(index);
+    }
 
     /** Delivers a datagram that no agent sent. With pair keys it fails authentication instead. */
     public void inject(int index, int allegedSender, byte[] bytes) {
@@ -304,8 +305,10 @@ public int diskLosses(int index) { return starter.diskLosses(index); }
         population.move(index);
     }
 
-/** Gives a stopped agent a new identity, with which it must start on an empty disk. */
-public void renew(int index) { population.renew(index); }
+    /** Gives a stopped agent a new identity, with which it must start on an empty disk. */
+    public void renew(int index) {
+        population.renew(index);
+    }
 
     /** Starts an agent that knows only its seeds. A restarted agent retains only its incarnation and last version. */
     public void start(int index, List<Integer> seeds) {
@@ -321,7 +324,7 @@ public void renew(int index) { population.renew(index); }
         Shard shard = shardOf(index);
         Agent before = shard.agent(localIndex(index));
         Disks.Saved disk = before == null ? null : starter.disk(index, before, kept);
-shard.install(localIndex(index), starter.next(shard, index, disk));
+        shard.install(localIndex(index), starter.next(shard, index, disk));
         if (!kept) {
             shard.contents().clear(localIndex(index));
         }
@@ -331,7 +334,7 @@ shard.install(localIndex(index), starter.next(shard, index, disk));
         SeedList addresses = new SeedList(
                 seeds.stream().map(population::currentAddress).toList(),
                 false,
-                disk == null ? List.of() : disk.peers());
+                disk == null ? List.of() : disk.addresses());
         List<Departure> dead = disk == null ? List.of() : disk.dead();
         command(index, agent -> {
             agent.start(nowNanos(), addresses);
@@ -529,7 +532,8 @@ shard.install(localIndex(index), starter.next(shard, index, disk));
             NetworkConditions conditions,
             long startRound,
             BitSet dishonest,
-            Map<Integer, Address> moved, Map<Integer, Long> renewed,
+            Map<Integer, Address> moved,
+            Map<Integer, Long> renewed,
             @Nullable Clocks clocks) {}
 
     Globals globals() {
@@ -541,7 +545,8 @@ shard.install(localIndex(index), starter.next(shard, index, disk));
         timing.conditions(conditions);
         startRound = kept.startRound;
         dishonest = kept.dishonest;
-        population.moved().putAll(kept.moved); population.renewed().putAll(kept.renewed);
+        population.moved().putAll(kept.moved);
+        population.renewed().putAll(kept.renewed);
         clocks = kept.clocks;
         for (Shard shard : shards) {
             shard.setClocks(kept.clocks);

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Usurpation(Turn turn, KnownTree tree, Descriptor group, Contact leader, List<Agent> members) {
     /** The default lease. Followers reject one of more than twice that. */
-private static final long LEASE_NANOS = 1_300_000_000L;
+    private static final long LEASE_NANOS = 1_300_000_000L;
 
     private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final int KINDS = 14;

@@ -39,6 +39,7 @@ final class Gathers {
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final Swarm swarm;
+    private final Truth truth;
     private final GatherJudge judge;
     private final Map<Long, Pending> pending = new HashMap<>();
     private long numbers;
@@ -46,7 +47,8 @@ final class Gathers {
     /** A gather without a result. {@code holders} had the entry that it counts when it started. */
     private record Pending(Run run, BitSet holders) {}
 
-    Gathers(Swarm swarm, GatherJudge judge) {
+    Gathers(Swarm swarm, Truth truth, GatherJudge judge) {
+        this.truth = truth;
         this.swarm = swarm;
         this.judge = judge;
         this.numbers = swarm.age() << Integer.SIZE; // unlike those of an earlier scenario
@@ -85,6 +87,7 @@ final class Gathers {
         Facts facts = new FactIndex(ValueInterner.NONE).current(agent.state());
         A answer = query.answer(new GroupState(0, agent.roster(), facts, agent.state()));
         int agents = agent.roster().live();
+        truth.doubtDead(agent.roster());
         if (query instanceof SignedQuery<A> signed) {
             answer = ((FlatSwarm) agent.extension()).sign(swarm.nowNanos(), signed, answer, agents);
         }

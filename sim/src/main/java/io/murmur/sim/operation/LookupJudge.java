@@ -16,6 +16,8 @@ final class LookupJudge {
     /** The agents that have, or had, an instance of each service that was looked up. */
     private final Map<String, Owners> services = new HashMap<>();
 
+    private int renewals;
+
     /** Agents by index, and their indices by id. */
     private record Owners(BitSet agents, Map<Long, Integer> indices) {}
 
@@ -26,10 +28,16 @@ final class LookupJudge {
     }
 
     private Owners owners(String service) {
+        if (renewals != truth.renewals()) {
+            renewals = truth.renewals();
+            services.clear();
+        }
+
         return services.computeIfAbsent(service, _ -> {
             Owners owners = new Owners(facts.owners(service), new HashMap<>());
             owners.agents.stream()
-                    .forEach(index -> owners.indices.put(swarm.population().id(index), index));
+                    .forEach(
+                            index -> swarm.population().identities(index).forEach(id -> owners.indices.put(id, index)));
             return owners;
         });
     }
@@ -67,7 +75,7 @@ final class LookupJudge {
         BitSet owners = owners(service).agents;
         BitSet listed = listed(service, answer);
         int known = listed.cardinality();
-        judgement.count("rows", answer.rows().size(), new Truth.Range(known, known, known));
+        judgement.count("rows", answer.rows().size(), new Truth.Range(known, known, known + truth.replaced(asked)));
         listed.stream().filter(index -> !truth.isLive(index)).forEach(index -> judgement.lists(index, true));
         if (status.partial()) {
             return judgement;

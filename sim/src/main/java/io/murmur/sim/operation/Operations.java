@@ -43,7 +43,7 @@ public final class Operations {
     private final OperationChecks checks;
     private final int groupMax;
     private final @Nullable OmissionChecker omissions;
-private @Nullable RollupDriver rollup;
+    private @Nullable RollupDriver rollup;
     private final List<Run> runs = new ArrayList<>();
     private final List<Measurement> measurements = new ArrayList<>();
     private final List<Footprint> footprints = new ArrayList<>();
@@ -66,10 +66,12 @@ private @Nullable RollupDriver rollup;
         truth = new Truth(swarm, bounds.deathRounds(), settled);
         facts = new FactPublisher(swarm, scenario.facts());
         GatherJudge judge = new GatherJudge(swarm, truth, facts);
-        gathers = new Gathers(swarm, judge);
+        gathers = new Gathers(swarm, truth, judge);
         publications = new Publications(swarm, truth, judge);
         censuses = new CensusDriver(scenario, swarm);
-        checks = new OperationChecks(swarm); omissions = scenario.expectations().omittedRoundsMax() > 0 ? new OmissionChecker(scenario, swarm, checks) : null;
+        checks = new OperationChecks(swarm);
+        omissions =
+                scenario.expectations().omittedRoundsMax() > 0 ? new OmissionChecker(scenario, swarm, checks) : null;
         lookups = new Lookups(swarm, truth, new LookupJudge(swarm, truth, facts), checks, runs);
         counted = swarm.counters();
         if (!inPlace) {
@@ -107,8 +109,10 @@ private @Nullable RollupDriver rollup;
         if (rollup != null) {
             rollup.flush();
         }
-        if (omissions != null) { omissions.ask(); }
-boolean counting = censuses.vote();
+        if (omissions != null) {
+            omissions.ask();
+        }
+        boolean counting = censuses.vote();
         boolean defined = publications.define();
         return facts.flush() || defined || counting;
     }
@@ -133,7 +137,7 @@ boolean counting = censuses.vote();
             case Operation.Register register ->
                 register(register, startAt(register.agent(), randomBits).agent());
             case Operation.Rollup added -> {
-                rollup = new RollupDriver(swarm, added);
+                rollup = new RollupDriver(swarm, added, scenario.faults());
                 runs.add(rollup.run);
             }
             case Operation.Measure measure ->
@@ -185,7 +189,10 @@ boolean counting = censuses.vote();
         }
         for (OperationEvents.Seen each : seen) {
             if (each.event() instanceof GatherEvent.Completed<?> completed) {
-                gathers.complete(each.agent(), completed); if (omissions != null) { omissions.complete(each.agent(), completed); }
+                gathers.complete(each.agent(), completed);
+                if (omissions != null) {
+                    omissions.complete(each.agent(), completed);
+                }
             } else if (each.event() instanceof IndexEvent event) {
                 lookups.onEvent(each.agent(), each.nanos(), event);
             } else if (each.event() instanceof CensusEvent event) {

@@ -5,8 +5,10 @@ import io.murmur.hierarchical.query.rollup.Figures;
 import io.murmur.protocol.wire.Family;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.operation.OperationResult.Verdict;
+import io.murmur.sim.scenario.Fault;
 import io.murmur.sim.scenario.Operation;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
@@ -20,16 +22,24 @@ final class RollupDriver {
     /** An exporter that stops can lose or repeat the counts of one interval. */
     private static final double TOLERANCE = .01;
 
+    /** The flushes for which a report awaits its receipt. */
+    private static final int RECEIPT_FLUSHES = 5;
+
     final Run run;
 
     private final Swarm swarm;
     private final Operation.Rollup operation;
+    private final List<Fault> faults;
     private final int[] flushed;
     private final BitSet exporters = new BitSet();
     private long counted;
     private long exported;
 
-    RollupDriver(Swarm swarm, Operation.Rollup operation) {
+    /** The counts whose receipts a fault may have kept from arriving. They may be exported twice. */
+    private long repeatable;
+
+    RollupDriver(Swarm swarm, Operation.Rollup operation, List<Fault> faults) {
+        this.faults = faults;
         this.swarm = swarm;
         this.operation = operation;
         this.flushed = IntStream.range(0, swarm.capacity()).map(swarm::sent).toArray();
@@ -64,6 +74,7 @@ final class RollupDriver {
             if (counting && sent > 0) {
                 own.counts().put(SERIES, (long) sent);
                 counted += sent;
+                repeatable += isNearFault() ? sent : 0;
             }
             flushed[index] = swarm.sent(index);
             Figures export =
@@ -75,11 +86,17 @@ final class RollupDriver {
         });
     }
 
+    private boolean isNearFault() {
+        long margin = (long) RECEIPT_FLUSHES * operation.every();
+        return faults.stream()
+                .anyMatch(fault -> swarm.rounds() + margin >= fault.from() && swarm.rounds() - margin <= fault.to());
+    }
+
     private void finish() {
         Verdict verdict;
         if (exported == counted) {
             verdict = Verdict.EXACT;
-        } else if (Math.abs(exported - counted) <= TOLERANCE * counted) {
+        } else if (Math.abs(exported - counted) <= TOLERANCE * counted + (exported > counted ? repeatable : 0)) {
             verdict = Verdict.STALE;
         } else {
             verdict = exported < counted ? Verdict.PARTIAL : Verdict.WRONG;

@@ -8,9 +8,11 @@ import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
 import io.murmur.sim.engine.Population;
 import io.murmur.sim.engine.Swarm;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,9 @@ final class Truth {
     private final int[] downRounds;
     /** When each agent was last wrongly taken for dead, or left a group. */
     private final int[] doubtedRounds;
+
+    /** The rounds in which agents returned with new identities. */
+    private final List<Integer> renewals = new ArrayList<>();
 
     /**
      * Records the running agents.
@@ -82,9 +87,14 @@ final class Truth {
             boolean fresh = up && agent != processes[index];
             if (fresh) {
                 Agent before = processes[index];
-if (before == null || before.lifecycle().leaving() || swarm.diskLosses(index) > 0) { unmet.set(index); }
-divided |= before != null;
-started.set(index);
+                if (before == null || before.lifecycle().leaving() || swarm.diskLosses(index) > 0) {
+                    unmet.set(index);
+                }
+                divided |= before != null;
+                if (before != null && agent != null && before.id() != agent.id()) {
+                    renewals.add(round);
+                }
+                started.set(index);
                 processes[index] = agent;
             }
             upRounds[index] = fresh || (up && !live.get(index)) ? round : upRounds[index];
@@ -92,7 +102,7 @@ started.set(index);
             live.set(index, up);
         }
         buried.and(live);
-        
+
         if (swarm.isPartitioned()) {
             unmet.stream().forEach(index -> doubtedRounds[index] = round);
         } else {
@@ -116,12 +126,7 @@ started.set(index);
                     && agent.extension() instanceof Hierarchy tree
                     && tree.led(swarm.nowNanos()).contains(tree.persistedGroup())) {
                 led.put(tree.persistedGroup(), agent.roster());
-                agent.roster().forEach(member -> {
-                    int listed = Population.indexOf(member.address());
-                    if (member.status() == Status.DEAD && isLive(listed)) {
-                        doubtedRounds[listed] = round;
-                    }
-                });
+                doubtDead(agent.roster());
             }
         }
         live.stream().forEach(index -> {
@@ -133,6 +138,16 @@ started.set(index);
                     roster == null ? null : roster.find(swarm.population().id(index));
             if (roster != null && (listed == null || !listed.status().live())) {
                 doubtedRounds[index] = round;
+            }
+        });
+    }
+
+    /** Records the live agents that a roster lists as dead. An answer from it need not cover them. */
+    void doubtDead(Roster roster) {
+        roster.forEach(member -> {
+            int listed = Population.indexOf(member.address());
+            if (member.status() == Status.DEAD && isLive(listed)) {
+                doubtedRounds[listed] = (int) swarm.rounds();
             }
         });
     }
@@ -159,6 +174,15 @@ started.set(index);
 
     int boundRounds() {
         return boundRounds;
+    }
+
+    int renewals() {
+        return renewals.size();
+    }
+
+    /** Returns how many former identities an answer may still count beside their successors. */
+    int replaced(long asked) {
+        return (int) renewals.stream().filter(round -> isRecent(round, asked)).count();
     }
 
     boolean isLive(int index) {
@@ -224,7 +248,7 @@ started.set(index);
                 most += match || unsure || isNew(index, asked) ? 1 : 0;
             }
         }
-        return new Range(least, exact, most);
+        return new Range(least, exact, most + replaced(asked));
     }
 
     /** A true count, and the bounds within which a whole answer must be. */

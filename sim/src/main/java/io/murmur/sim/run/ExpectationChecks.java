@@ -30,7 +30,7 @@ final class ExpectationChecks {
     private static final String KEYS_GONE = "keysGoneWithinRounds";
     private static final String KEYS_STAY_GONE = "keysStayGoneForRounds";
     private static final String COLLECTS = "collectsWithinRounds";
-private static final String NO_WRITE_LOST = "noWriteLost";
+    private static final String NO_WRITE_LOST = "noWriteLost";
     private static final String WRITES_SURVIVE = "writesSurvive";
 
     private final Expectations expectations;
@@ -47,7 +47,7 @@ private static final String NO_WRITE_LOST = "noWriteLost";
     private final List<StabilityCheck> stabilityChecks = new ArrayList<>();
     private final @Nullable ResurrectionChecker resurrections;
     private final @Nullable DeletionChecker deletions;
-private final @Nullable ExpiryChecker expiries;
+    private final @Nullable ExpiryChecker expiries;
     private final @Nullable HealthCheck health;
     private final boolean single;
     private final boolean writes;
@@ -78,12 +78,13 @@ private final @Nullable ExpiryChecker expiries;
                 && scenario.workload().distinct()
                 && scenario.quiescentFrom() == scenario.workload().from();
         this.writes = scenario.workload().perRound() > 0;
-        this.faultsOver = scenario.faultsEnd(); this.deletions = expectations.deletionsSurvive() ? new DeletionChecker(swarm) : null;
+        this.faultsOver = scenario.faultsEnd();
+        this.deletions = expectations.deletionsSurvive() ? new DeletionChecker(swarm) : null;
         await(ALL_KNOWN, faultsOver, expectations.allKnownWithinRounds(), membership::allKnown);
         await(GROUPS, faultsOver, expectations.groupsWithinRounds(), shape::areGroups);
         await(ONE_TREE, faultsOver, expectations.oneTreeWithinRounds(), shape::isOneTree);
         await(COLLECTS, faultsOver, expectations.collectsWithinRounds(), this::collects);
-await(KEYS_GONE, scenario.quiescentFrom(), expectations.keysGoneWithinRounds(), this::keysGone);
+        await(KEYS_GONE, scenario.quiescentFrom(), expectations.keysGoneWithinRounds(), this::keysGone);
         int rounds = expectations.keysStayGoneForRounds();
         resurrections = rounds > 0 ? new ResurrectionChecker(swarm) : null;
         if (resurrections != null) {
@@ -108,8 +109,10 @@ await(KEYS_GONE, scenario.quiescentFrom(), expectations.keysGoneWithinRounds(), 
         if (resurrections != null) {
             resurrections.check(writers.deletions());
         }
-        if (deletions != null) { deletions.check(writers.deletions()); }
-if (expiries != null) {
+        if (deletions != null) {
+            deletions.check(writers.deletions());
+        }
+        if (expiries != null) {
             expiries.check();
         }
         if (health != null) {
@@ -160,8 +163,12 @@ if (expiries != null) {
         return ConvergenceChecker.disagreeing(view) == 0;
     }
 
-private boolean collects() {
-return judged().mapToObj(swarm::agent).allMatch(agent -> agent != null && agent.roster().dead() == 0 && agent.extension().allGroupsReachable()); }
+    private boolean collects() {
+        return judged().mapToObj(swarm::agent)
+                .allMatch(agent -> agent != null
+                        && agent.roster().dead() == 0
+                        && agent.extension().allGroupsReachable());
+    }
 
     /** Returns whether a check has just written to the swarm. */
     boolean wrote() {
@@ -201,7 +208,7 @@ return judged().mapToObj(swarm::agent).allMatch(agent -> agent != null && agent.
         all.addAll(writers.merging().violations(judged()));
         all.addAll(writers.largeValues().violations());
         all.addAll(deletions == null ? List.of() : deletions.violations());
-all.addAll(groups.violations());
+        all.addAll(groups.violations());
         all.addAll(recovery.violations());
         all.addAll(health == null ? List.of() : health.violations());
         for (Deadline deadline : deadlines) {

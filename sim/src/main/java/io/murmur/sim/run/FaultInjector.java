@@ -1,6 +1,5 @@
 package io.murmur.sim.run;
 
-import io.murmur.protocol.roster.Member;
 import static io.murmur.protocol.random.SplitMix64.mix;
 
 import io.murmur.hierarchical.agent.Hierarchy;
@@ -8,6 +7,7 @@ import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.random.SplitMix64;
+import io.murmur.protocol.roster.Member;
 import io.murmur.sim.engine.Backup;
 import io.murmur.sim.engine.Population;
 import io.murmur.sim.engine.Swarm;
@@ -246,7 +246,10 @@ final class FaultInjector {
             if (backup != null) {
                 swarm.restore(index, backup);
             }
-if (restart.renewed()) { swarm.renew(index); backups.values().forEach(copies -> copies.discard(index)); }
+            if (restart.renewed()) {
+                swarm.renew(index);
+                backups.values().forEach(copies -> copies.discard(index));
+            }
             List<Integer> seeds = any ? choice.members(mix(randomBits, index), SEEDS) : first();
             seedRefresher.start(index, seeds, restart.kept());
             crashed.remove(index);
@@ -272,9 +275,12 @@ if (restart.renewed()) { swarm.renew(index); backups.values().forEach(copies -> 
         return crashed.size();
     }
 
-private boolean isRunning(Member member) {
-int index = Population.indexOf(member.address());
-return index < swarm.capacity() && swarm.running(index) && swarm.population().id(index) == member.id(); }
+    private boolean isRunning(Member member) {
+        int index = Population.indexOf(member.address());
+        return index < swarm.capacity()
+                && swarm.running(index)
+                && swarm.population().id(index) == member.id();
+    }
 
     private int join(Fault.Join join, long randomBits) {
         int joining = join.joining(running(), joined, scenario.places());

@@ -105,11 +105,13 @@ final class HealthCheck {
             return "the agents are not one tree whose leader counts them all";
         }
         boolean accounted = endsWithForget() || (injector.crashed().isEmpty() && keepsAllDisks());
-return accounted && tree.isAnyLost() ? "a group is lost" : null;
+        return accounted && tree.isAnyLost() ? "a group is lost" : null;
     }
 
-private boolean endsWithForget() {
-return scenario.faults().stream().anyMatch(fault -> fault instanceof Fault.Forget && fault.to() == scenario.faultsEnd()); }
+    private boolean endsWithForget() {
+        return scenario.faults().stream()
+                .anyMatch(fault -> fault instanceof Fault.Forget && fault.to() == scenario.faultsEnd());
+    }
 
     /** An agent that returns without its disk cannot tell which group it was in. */
     private boolean keepsAllDisks() {

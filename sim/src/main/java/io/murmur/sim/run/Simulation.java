@@ -98,7 +98,11 @@ public final class Simulation {
         view = new SwarmView(swarm, (LongSupplier & Serializable) () -> disturbed);
         checks = new ExpectationChecks(scenario, view, swarm, tracker, writers, expiries);
         Settings settings = swarm.plan().settings();
-        boolean faults = !scenario.faults().isEmpty() || scenario.bootstrap() == Bootstrap.SEEDS;
+        // each agent collects in a round of its own, and those of a quiet swarm are seconds apart
+        boolean collects = scenario.workload().deletes() + scenario.workload().ending() > 0
+                && roundsMax * settings.gossip().intervalNanos()
+                        > settings.gossip().tombstoneNanos();
+        boolean faults = collects || !scenario.faults().isEmpty() || scenario.bootstrap() == Bootstrap.SEEDS;
         sendRate = scenario.hierarchy() == null ? null : new SendRateChecker(settings.allowance());
         checkers = new Checkers(
                 Bounds.of(

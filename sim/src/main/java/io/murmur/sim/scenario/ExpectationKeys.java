@@ -60,9 +60,16 @@ final class ExpectationKeys {
                     "healthyWithinRounds",
                     0,
                     "from the last fault or write: for 50 rounds, all agents are ready, know their members, form one tree without a lost group and are idle; they then agree, and one of two writes spreads as in a new swarm"),
-Key.flag("deletionsSurvive", false, "at the end, no live agent has a value whose deletion has reached the disk of a live agent"),
-Key.integer("collectsWithinRounds", 0, "no dead member or lost group holds the collection of tombstones back"),
-Key.integer("omittedRoundsMax", 0, "every acting leader of the swarm is asked for its members each second; the rounds in a row for which whole answers may omit a running member without listing it as dead"));
+            Key.flag(
+                    "deletionsSurvive",
+                    false,
+                    "at the end, no live agent has a value whose deletion has reached the disk of a live agent"),
+            Key.integer(
+                    "collectsWithinRounds", 0, "no dead member or lost group holds the collection of tombstones back"),
+            Key.integer(
+                    "omittedRoundsMax",
+                    0,
+                    "every acting leader of the swarm is asked for its members each second; the rounds in a row for which whole answers may omit a running member without listing it as dead"));
 
     private ExpectationKeys() {}
 }

@@ -50,7 +50,10 @@ public record Expectations(
         boolean noGroupDivided,
         int leaderlessRoundsMax,
         int datagramsPerSecondMax,
-        int healthyWithinRounds, boolean deletionsSurvive, int collectsWithinRounds, int omittedRoundsMax) {
+        int healthyWithinRounds,
+        boolean deletionsSurvive,
+        int collectsWithinRounds,
+        int omittedRoundsMax) {
     /** Disables the check of patterns. */
     public static final String ANY = "any";
 
@@ -92,7 +95,14 @@ public record Expectations(
                 noWriteLost,
                 0,
                 false,
-                ANY, false, 0, 0, 0, false, 0, 0);
+                ANY,
+                false,
+                0,
+                0,
+                0,
+                false,
+                0,
+                0);
     }
 
     /** Expects only that all writes reach all live agents. */

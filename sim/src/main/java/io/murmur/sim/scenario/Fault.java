@@ -81,7 +81,15 @@ public sealed interface Fault {
         return switch (this) {
             case Crash crash -> new Crash(start, end, crash.share, crash.count, crash.of, crash.regions);
             case CutOff _ -> new CutOff(start, end);
-            case Restart restart -> new Restart(start, restart.kept, restart.count, restart.backupAge, restart.moved, restart.renewed, restart.staleSeeds);
+            case Restart restart ->
+                new Restart(
+                        start,
+                        restart.kept,
+                        restart.count,
+                        restart.backupAge,
+                        restart.moved,
+                        restart.renewed,
+                        restart.staleSeeds);
             case Forget _ -> new Forget(start);
             case Partition cut -> new Partition(start, end, cut.share, cut.oneWay, cut.regions);
             case Loss loss -> new Loss(start, end, loss.share, loss.regions);
@@ -165,8 +173,12 @@ public sealed interface Fault {
      * @param renewed whether they get new identities, as real agents do on empty disks
      * @param staleSeeds whether their seeds are the first agents, running or not
      */
-    record Restart(int at, boolean kept, int count, int backupAge, boolean moved, boolean renewed, boolean staleSeeds) implements Fault { public Restart {
-if (renewed && kept) { throw new IllegalArgumentException("renewed and kept exclude each other"); }
+    record Restart(int at, boolean kept, int count, int backupAge, boolean moved, boolean renewed, boolean staleSeeds)
+            implements Fault {
+        public Restart {
+            if (renewed && kept) {
+                throw new IllegalArgumentException("renewed and kept exclude each other");
+            }
             if (backupAge > 0 && !kept) {
                 throw new IllegalArgumentException("backupAge needs kept");
             }

@@ -84,8 +84,12 @@ final class FaultKeys {
                     Key.flag(
                             "moved",
                             false,
-                            "whether they get new IP addresses, as pods do; nothing responds at the old ones"), Key.flag("renewed", false, "without `kept`, whether they get new identities, as real agents do"),
-Key.flag("staleSeeds", false, "whether their seeds are the first three agents, instead of running ones")),
+                            "whether they get new IP addresses, as pods do; nothing responds at the old ones"),
+                    Key.flag("renewed", false, "without `kept`, whether they get new identities, as real agents do"),
+                    Key.flag(
+                            "staleSeeds",
+                            false,
+                            "whether their seeds are the first three agents, instead of running ones")),
             kind(
                     "forget",
                     Fault.Forget.class,

@@ -115,7 +115,7 @@ final class ScenarioValidator {
         require(expected.deadKnownWithinRounds() > 0, "deadKnownWithinRounds", crashes, "no fault crashes an agent");
         require(expected.keysGoneWithinRounds() > 0, "keysGoneWithinRounds", deletes, "workload deletes nothing");
         require(expected.deletionsSurvive(), "deletionsSurvive", deletes, "workload deletes nothing");
-require(expected.convergedWithinRounds() > 0, "convergedWithinRounds", writes(), "workload writes nothing");
+        require(expected.convergedWithinRounds() > 0, "convergedWithinRounds", writes(), "workload writes nothing");
         require(expected.heldWithinRounds() > 0, "heldWithinRounds", writes(), "workload writes nothing");
         boolean faults = !scenario.faults().isEmpty();
         require(expected.recoveredWithinRounds() > 0, "recoveredWithinRounds", faults, "there are no faults");

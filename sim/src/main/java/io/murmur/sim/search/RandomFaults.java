@@ -1,12 +1,13 @@
 package io.murmur.sim.search;
 
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
 import static io.murmur.sim.search.Draws.keys;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Draws the faults of a scenario, and notes what they imply for its expectations. */
 final class RandomFaults {
@@ -17,7 +18,11 @@ final class RandomFaults {
             "loss",
             "crash",
             "crash",
-            "powerCut", "powerCut", "restartBehind", "reshape", "leave",
+            "powerCut",
+            "powerCut",
+            "restartBehind",
+            "reshape",
+            "leave",
             "rolling",
             "join",
             "sleep",
@@ -46,13 +51,13 @@ final class RandomFaults {
 
     private static final int CUT_ROUNDS = 15;
 
-/** Three short retentions, after the minute that restarted agents wait for an established peer. */
-private static final int LONG_ROUNDS = 800;
+    /** Three short retentions, after the minute that restarted agents wait for an established peer. */
+    private static final int LONG_ROUNDS = 800;
 
-/** By then the swarm has noticed every absence. */
-private static final int FORGET_AFTER_ROUNDS = 400;
+    /** By then the swarm has noticed every absence. */
+    private static final int FORGET_AFTER_ROUNDS = 400;
 
-private static final int NEVER = 1_000_000;
+    private static final int NEVER = 1_000_000;
 
     private final Draws draws;
     private final Shape shape;
@@ -63,7 +68,8 @@ private static final int NEVER = 1_000_000;
     private int lastRestart = -1;
     private boolean losesDisks;
     private boolean staysApart;
-private boolean absentForLong;
+    private @Nullable Span divided;
+    private boolean absentForLong;
     private boolean stepsAllClocks;
     private boolean groupsReturnLate;
 
@@ -76,6 +82,8 @@ private boolean absentForLong;
      */
     record Shape(int agents, boolean tree, List<String> regions, boolean machines, boolean ages, boolean mayLie) {}
 
+    record Span(int from, int to) {}
+
     /** Draws faults that begin in the {@code span} rounds from {@code start}. */
     RandomFaults(Draws draws, Shape shape, int start, int span) {
         this.draws = draws;
@@ -87,27 +95,38 @@ private boolean absentForLong;
                 // both sides of a partition must remember each other, or nothing reunites them
                 int rounds = shape.ages ? draws.oneOf(3, 10, 30, 60) : draws.oneOf(3, 10, 30, 60, 100, 150, 350);
                 int from = start + draws.below(span);
-                draw(kind, from, from + rounds); } }
-if (!shape.ages && !has("lie") && draws.chance(0.04)) {
-staysApart = true;
-int from = start + draws.below(span);
-inRegionOr(add(keys("kind", "partition", "from", from, "to", NEVER), from + 1), "share", 0.5);
-} else if (!allReturn() && !shape.ages) {
-at("forget", end + FORGET_AFTER_ROUNDS);
-} }
+                draw(kind, from, from + rounds);
+            }
+        }
+        if (!shape.ages && !has("lie") && draws.chance(0.04)) {
+            staysApart = true;
+            int from = start + draws.below(span);
+            inRegionOr(add(keys("kind", "partition", "from", from, "to", NEVER), from + 1), "share", 0.5);
+        } else if (leavesAbsences() && !shape.ages) {
+            at("forget", end + FORGET_AFTER_ROUNDS);
+        }
+    }
 
     private void draw(String kind, int from, int to) {
         double share = draws.oneOf(10, 20, 33, 50) / 100.0;
         int count = Math.max(1, (int) (shape.agents * share));
         switch (kind) {
             case "partition", "oneWay" ->
-                inRegionOr(during("partition", from, draws.chance(0.15) ? outlast(to) : to, "oneWay", kind.equals("oneWay")), "share", share);
+                inRegionOr(
+                        during(
+                                "partition",
+                                from,
+                                draws.chance(0.15) ? outlast(to) : to,
+                                "oneWay",
+                                kind.equals("oneWay")),
+                        "share",
+                        share);
             case "loss" -> during(kind, from, to, "share", draws.oneOf(5, 20, 50, 100) / 100.0);
             case "load" -> during(kind, from, to, "share", draws.oneOf(50, 80, 95) / 100.0);
             case "crash" -> crash(from, to, count);
-case "powerCut" -> cutPower(from, to);
-case "restartBehind" -> restartBehindPartition(from, to, share);
-case "reshape" -> crashWhileReshaping(from, to, count);
+            case "powerCut" -> cutPower(from, to);
+            case "restartBehind" -> restartBehindPartition(from, to, share);
+            case "reshape" -> crashWhileReshaping(from, to, count);
             case "leave" -> {
                 at(kind, from, "count", Math.max(1, count / 2));
                 if (draws.chance(0.5)) {
@@ -152,46 +171,70 @@ case "reshape" -> crashWhileReshaping(from, to, count);
             restart(back).put("count", 1);
             back += draws.oneOf(5, 50);
         }
-        restartAll(back); }
+        restartAll(back);
+    }
 
-/** All agents stop. They return at once or in turns, and perhaps before the link between two sites does. */
-private void cutPower(int from, int to) {
-at("crash", from, "share", 1);
-lastCrash = Math.max(lastCrash, from);
-int back = Math.min(to, from + 60);
-int turns = draws.oneOf(1, 1, 2, 3, 5);
-int apart = shape.ages ? 10 : draws.oneOf(5, 40, 150, 400);
-for (int turn = 1; turn < turns; turn++, back += apart) { restart(back).put("count", Math.max(1, shape.agents / turns)); }
-restartAll(back);
-if (draws.chance(0.4)) { inRegionOr(during("partition", from, outlast(back)), "share", 0.5); } }
+    /** All agents stop. They return at once or in turns, and perhaps before the link between two sites does. */
+    private void cutPower(int from, int to) {
+        at("crash", from, "share", 1);
+        lastCrash = Math.max(lastCrash, from);
+        int back = Math.min(to, from + 60);
+        int turns = draws.oneOf(1, 1, 2, 3, 5);
+        int apart = shape.ages ? 10 : draws.oneOf(5, 40, 150, 400);
+        for (int turn = 1; turn < turns; turn++, back += apart) {
+            restart(back).put("count", Math.max(1, shape.agents / turns));
+        }
+        restartAll(back);
+        if (draws.chance(0.4)) {
+            inRegionOr(during("partition", from, outlast(back)), "share", 0.5);
+            divided = new Span(from, Math.min(back, from + 150));
+        }
+    }
 
-/** One side of a partition restarts, or agents on both. */
-private void restartBehindPartition(int from, int to, double share) {
-int crash = Math.min(to, from + 100);
-Map<String, Object> partition = during("partition", from, outlast(crash));
-inRegionOr(partition, "share", share);
-Object region = partition.get("region");
-at("crash", crash).putAll(region == null ? keys("share", draws.oneOf(50, 90) / 100.0) : keys("region", region));
-lastCrash = Math.max(lastCrash, crash);
-restartAll(crash + 10); }
+    /** One side of a partition restarts, or agents on both. */
+    private void restartBehindPartition(int from, int to, double share) {
+        int crash = Math.min(to, from + 100);
+        Map<String, Object> partition = during("partition", from, outlast(crash));
+        inRegionOr(partition, "share", share);
+        Object region = partition.get("region");
+        at("crash", crash).putAll(region == null ? keys("share", draws.oneOf(50, 90) / 100.0) : keys("region", region));
+        lastCrash = Math.max(lastCrash, crash);
+        restartAll(crash + 10);
+        divided = new Span(from, crash + 10);
+    }
 
-/** Groups split within seconds of many joins, and merge 5 s after many leaves. */
-private void crashWhileReshaping(int from, int to, int count) {
-boolean splits = draws.chance(0.5);
-kinds.add(splits ? "join" : "leave");
-if (splits) { during("join", from, from + 1, "perRound", Math.min(shape.agents, 100)); } else { at("leave", from, "count", shape.agents / 2); }
-int delay = (splits ? 2 : 28) + draws.below(15);
-if (draws.chance(0.3)) { cutPower(from + delay, to + delay); } else { crash(from + delay, to + delay, count); } }
+    /** Groups split within seconds of many joins, and merge 5 s after many leaves. */
+    private void crashWhileReshaping(int from, int to, int count) {
+        boolean splits = draws.chance(0.5);
+        kinds.add(splits ? "join" : "leave");
+        if (splits) {
+            during("join", from, from + 1, "perRound", Math.min(shape.agents, 100));
+        } else {
+            at("leave", from, "count", shape.agents / 2);
+        }
+        int delay = (splits ? 2 : 28) + draws.below(15);
+        if (draws.chance(0.3)) {
+            cutPower(from + delay, to + delay);
+        } else {
+            crash(from + delay, to + delay, count);
+        }
+    }
 
-/** Returns the end of a partition that goes on after a round. Its sides must not forget each other. */
-private int outlast(int round) { return round + (shape.ages ? 30 : draws.oneOf(100, LONG_ROUNDS, LONG_ROUNDS)); }
+    /** Returns the end of a partition that goes on after a round. Its sides must not forget each other. */
+    private int outlast(int round) {
+        return round + (shape.ages ? 30 : draws.oneOf(100, LONG_ROUNDS, LONG_ROUNDS));
+    }
 
-private void restartAll(int round) { restart(round); lastRestart = Math.max(lastRestart, round); }
+    private void restartAll(int round) {
+        restart(round);
+        lastRestart = Math.max(lastRestart, round);
+    }
 
-private int returnAfter(int round) {
-boolean late = shape.ages && draws.chance(0.5);
-absentForLong |= late;
-return late ? round + ABSENCE_ROUNDS : round; }
+    private int returnAfter(int round) {
+        boolean late = shape.ages && draws.chance(0.5);
+        absentForLong |= late;
+        return late ? round + ABSENCE_ROUNDS : round;
+    }
 
     private void roll(int from) {
         int times = 2 + draws.below(4);
@@ -204,8 +247,8 @@ return late ? round + ABSENCE_ROUNDS : round; }
 
     private Map<String, Object> restart(int round) {
         boolean kept = draws.chance(0.88);
-Map<String, Object> restart = at("restart", round, "kept", kept, "renewed", !kept, "moved", draws.chance(0.2));
-restart.put("staleSeeds", draws.chance(0.4));
+        Map<String, Object> restart = at("restart", round, "kept", kept, "renewed", !kept, "moved", draws.chance(0.2));
+        restart.put("staleSeeds", draws.chance(0.4));
         if (kept && draws.chance(0.1)) {
             restart.put("backupAge", Math.min(round - 1, draws.oneOf(20, 100, 400)));
         }
@@ -261,30 +304,59 @@ restart.put("staleSeeds", draws.chance(0.4));
         return stepsAllClocks;
     }
 
-boolean keepsAllRunning() { return lastCrash < 0 && Stream.of("leave", "rolling", "sleep", "pause", "slow").noneMatch(this::has); }
+    boolean keepsAllRunning() {
+        return lastCrash < 0
+                && Stream.of("leave", "rolling", "sleep", "pause", "slow").noneMatch(this::has);
+    }
 
-boolean renewsIdentities() { return faults.stream().anyMatch(fault -> Boolean.TRUE.equals(fault.get("renewed"))); }
+    boolean renewsIdentities() {
+        return faults.stream().anyMatch(fault -> Boolean.TRUE.equals(fault.get("renewed")));
+    }
 
     /** Returns whether the swarm ends partitioned. */
-boolean staysApart() { return staysApart; }
+    boolean staysApart() {
+        return staysApart;
+    }
 
-/** Returns whether no agent can take a write with it. */
-boolean losesNothing() {
-return allReturn() && !has("lie") && !absentForLong && faults.stream().noneMatch(this::leavesForGood); }
+    /** Returns whether members may stay dead until they are forgotten. So does one whose leave a fault conceals. */
+    boolean leavesAbsences() {
+        return !allReturn() || (kinds.size() > 1 && (has("leave") || has("rolling")));
+    }
 
-/** Returns whether the swarm waits for every agent that returns. It does not for one that has left. */
-boolean awaitsAll() {
-return !absentForLong && !has("lie") && !has("clock") && !(has("leave") && rounds("restart").findAny().isPresent())
- && faults.stream().noneMatch(fault -> fault.containsKey("backupAge")); }
+    /** Returns the rounds from a partition until its sides have restarted, or null if there is none like that. */
+    @Nullable
+    Span divided() {
+        return divided;
+    }
 
-private boolean leavesForGood(Map<String, Object> fault) {
-return "leave".equals(fault.get("kind")) && fault.get("at") instanceof Integer at && rounds("restart").noneMatch(back -> back >= at + 30); }
+    /** Returns whether no agent can take a write with it. */
+    boolean losesNothing() {
+        return allReturn() && !has("lie") && !absentForLong && faults.stream().noneMatch(this::leavesForGood);
+    }
 
-private IntStream rounds(String kind) {
-return faults.stream().filter(fault -> kind.equals(fault.get("kind"))).mapToInt(fault -> (Integer) fault.getOrDefault("at", 0)); }
+    /** Returns whether the swarm waits for every agent that returns. It does not for one that has left. */
+    boolean awaitsAll() {
+        return !absentForLong
+                && !has("lie")
+                && !has("clock")
+                && !(has("leave") && rounds("restart").findAny().isPresent())
+                && faults.stream().noneMatch(fault -> fault.containsKey("backupAge"));
+    }
 
-    /** Returns whether every crashed agent returns with all that it had, so that an operator has nothing to forget. */
-boolean allReturn() {
-boolean outdated = has("disk") && rounds("restart").findAny().isPresent();
-return !losesDisks && !outdated && (lastCrash < 0 || lastRestart > lastCrash); }
+    private boolean leavesForGood(Map<String, Object> fault) {
+        return "leave".equals(fault.get("kind"))
+                && fault.get("at") instanceof Integer at
+                && rounds("restart").noneMatch(back -> back >= at + 30);
+    }
+
+    private IntStream rounds(String kind) {
+        return faults.stream().filter(fault -> kind.equals(fault.get("kind"))).mapToInt(fault ->
+                (Integer) fault.getOrDefault("at", 0));
+    }
+
+    /** Returns whether every crashed agent returns with all that it had. */
+    private boolean allReturn() {
+        boolean outdated = has("disk") && rounds("restart").findAny().isPresent();
+        return !losesDisks && !outdated && (lastCrash < 0 || lastRestart > lastCrash);
+    }
 }

@@ -25,8 +25,8 @@ public final class RandomScenario {
 
     private static final int FORM_ROUNDS = 150;
 
-/** The 5 s for which a whole answer may omit a running member. */
-private static final int OMITTED_ROUNDS = 25;
+    /** The 5 s for which a whole answer may omit a running member. */
+    private static final int OMITTED_ROUNDS = 25;
 
     /** In a flat swarm every agent stores the facts of all. */
     private static final int FLAT_FACTS_AGENTS_MAX = 30;
@@ -83,13 +83,19 @@ private static final int OMITTED_ROUNDS = 25;
         if (faults.has("lie")) {
             settings.put("pairKeys", true);
         }
-        int first = start + draws.below(span) - 5;
+        // deletions are most at risk if both sides have the keys, and write on after a restart
+        RandomFaults.Span divided = faults.divided();
+        int first = divided == null ? start + draws.below(span) - 5 : Math.max(start - 5, divided.from() - 30);
         int calm = Math.max(faults.end(), workload(first, faults));
-        int tail = faults.recoversSlowly() || (ages && !faults.allReturn()) ? LONG_TAIL_ROUNDS : TAIL_ROUNDS;
-        if (!faults.staysApart()) { expectations.put("healthyWithinRounds", tail); }
-// a liar may falsify its part of an answer, and invent dead members
-if (!faults.has("lie")) {
-expectations.putAll(keys("omittedRoundsMax", OMITTED_ROUNDS, "collectsWithinRounds", faults.staysApart() ? 0 : tail)); }
+        int tail = faults.recoversSlowly() || (ages && faults.leavesAbsences()) ? LONG_TAIL_ROUNDS : TAIL_ROUNDS;
+        if (!faults.staysApart()) {
+            expectations.put("healthyWithinRounds", tail);
+        }
+        // a liar may falsify its part of an answer, and invent dead members
+        if (!faults.has("lie")) {
+            expectations.putAll(
+                    keys("omittedRoundsMax", OMITTED_ROUNDS, "collectsWithinRounds", faults.staysApart() ? 0 : tail));
+        }
         root.put("roundsMax", calm + tail + END_ROUNDS);
         // flat agents renew their facts several times in a retention, so a compressed one is never calm
         if (tree || (agents <= FLAT_FACTS_AGENTS_MAX && !settings.containsKey("tombstoneMillis"))) {
@@ -113,7 +119,8 @@ expectations.putAll(keys("omittedRoundsMax", OMITTED_ROUNDS, "collectsWithinRoun
                             : agents < 140 ? draws.oneOf(8, 16, 32, 64, 128) : draws.oneOf(32, 64, 128, 128, 128));
         }
         if (draws.chance(0.6)) {
-            drawn.put("tombstoneMillis", RETENTION_MILLIS); if (draws.chance(0.3)) {
+            drawn.put("tombstoneMillis", RETENTION_MILLIS);
+            if (draws.chance(0.3)) {
                 drawn.put("forgetMillis", FORGET_MILLIS);
             }
         }
@@ -148,6 +155,9 @@ expectations.putAll(keys("omittedRoundsMax", OMITTED_ROUNDS, "collectsWithinRoun
         }
         boolean large = draws.chance(0.15) && !faults.staysApart();
         int last = first + (large ? 5 : agents < 140 ? draws.oneOf(5, 30, 100, 100) : draws.oneOf(5, 20));
+        if (!large && agents < 140 && faults.divided() instanceof RandomFaults.Span divided) {
+            last = divided.to() + 30;
+        }
         workload.putAll(keys("from", first, "to", last, "perRound", 1));
         if (large) {
             // in lockstep a round trip outlasts the timeout of a large value's fetch
@@ -158,10 +168,15 @@ expectations.putAll(keys("omittedRoundsMax", OMITTED_ROUNDS, "collectsWithinRoun
         if (overwrites) {
             workload.putAll(keys("keys", draws.oneOf(3, 20, 100), "deletes", collects || draws.chance(0.5) ? 0.3 : 0));
         }
-        if (faults.staysApart()) { return last; }
-if (collects && overwrites && faults.awaitsAll()) {
-expectations.put("deletionsSurvive", true);
-if (faults.losesNothing()) { expectations.putAll(keys("keysGoneWithinRounds", TAIL_ROUNDS, "keysStayGoneForRounds", 50)); } }
+        if (faults.staysApart()) {
+            return last;
+        }
+        if (collects && overwrites && faults.awaitsAll()) {
+            expectations.put("deletionsSurvive", true);
+            if (faults.losesNothing()) {
+                expectations.putAll(keys("keysGoneWithinRounds", TAIL_ROUNDS, "keysStayGoneForRounds", 50));
+            }
+        }
         boolean expires = draws.chance(0.15);
         if (expires) {
             workload.putAll(keys("ending", 0.5, "ttlMillis", draws.oneOf(2_000, 20_000)));
@@ -210,8 +225,12 @@ if (faults.losesNothing()) { expectations.putAll(keys("keysGoneWithinRounds", TA
         if (tree && draws.chance(0.25) && !faults.has("join") && !faults.renewsIdentities()) {
             operations.add(merged(keys("kind", "census", "openMillis", 10_000), last));
         }
-        if (tree && draws.chance(0.2)) { operations.add(keys("kind", "rollup", "at", first, "every", 10, "rounds", calm + 100 - first)); }
-return operations;
+        if (tree && draws.chance(0.2) && !faults.has("lie")) {
+            Map<String, Object> rollup =
+                    keys("kind", "rollup", "every", 10, "rounds", 20, "by", draws.oneOf(List.of("group", "unit")));
+            operations.add(merged(rollup, draws.chance(0.5) ? last : keys("at", first, "rounds", calm + 100 - first)));
+        }
+        return operations;
     }
 
     private static Map<String, Object> merged(Map<String, Object> one, Map<String, Object> other) {

@@ -3,24 +3,22 @@ package io.murmur.sim.store;
 import io.murmur.hierarchical.tree.election.Configuration;
 import io.murmur.hierarchical.tree.election.HardState;
 import io.murmur.hierarchical.tree.group.ElectionStore;
+import io.murmur.hierarchical.tree.model.SavedTree;
 import io.murmur.hierarchical.tree.model.SwarmTerm;
-import io.murmur.protocol.agent.Agent;
-import io.murmur.protocol.roster.Address;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /** The persisted group and election state of a simulated agent. */
 public final class InMemoryElectionStore implements ElectionStore {
-    private static final int PEERS_MAX = 64;
 
     private final Map<Long, HardState> elections = new LinkedHashMap<>();
     private long group;
+    private SavedTree tree = SavedTree.NONE;
     private SwarmTerm swarmTerm = SwarmTerm.NONE;
 
     /** Loads what was on disk when the agent stopped. */
-    public void restore(Map<Long, HardState> states, long lastGroup, SwarmTerm term) {
+    public void restore(Map<Long, HardState> states, long lastGroup, SwarmTerm term, SavedTree saved) {
+        tree = saved;
         elections.putAll(states);
         group = lastGroup;
         swarmTerm = term;
@@ -28,7 +26,7 @@ public final class InMemoryElectionStore implements ElectionStore {
 
     public InMemoryElectionStore copy() {
         InMemoryElectionStore copy = new InMemoryElectionStore();
-        copy.restore(elections, group, swarmTerm);
+        copy.restore(elections, group, swarmTerm, tree);
         return copy;
     }
 
@@ -71,15 +69,8 @@ public final class InMemoryElectionStore implements ElectionStore {
         swarmTerm = term;
     }
 
-    /** Returns the addresses of some members that an agent considered live when it stopped. */
-    public static List<Address> peers(Agent last) {
-        List<Address> peers = new ArrayList<>();
-        last.roster().any(member -> {
-            if (member.status().live() && member.id() != last.id()) {
-                peers.add(member.address());
-            }
-            return peers.size() >= PEERS_MAX;
-        });
-        return peers;
+    @Override
+    public SavedTree tree() {
+        return tree;
     }
 }

@@ -8,6 +8,7 @@ import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.gossip.PublicKeyContent;
 import io.murmur.protocol.gossip.Synchronisation;
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Host;
@@ -254,6 +255,10 @@ public final class Agent {
             case Timer.REGISTRATION -> membership.onRegistrationTimer(turn);
             case Timer.ARRIVALS -> membership.onArrivalsTimer();
             case Timer.HEAL -> membership.discovery().heal(turn);
+            case Timer.AWAITED -> {
+                membership.onAwaitedTimer();
+                afterInput();
+            }
             case Timer.LEAVE -> stop(turn);
             case Timer.DUPLICATE -> membership.onDuplicateTimer(turn);
             case Timer.WATERMARK -> {
@@ -395,6 +400,16 @@ public final class Agent {
         local.now(nowNanos);
         membership.restoreDead(dead);
         followUp();
+    }
+
+    /** Returns the members that are missing from the roster since a restart or a move; see {@link AwaitedMembers}. */
+    public List<Member> awaited() {
+        return AwaitedMembers.list(local);
+    }
+
+    /** Awaits the members that {@link AwaitedMembers#toSave} returned before a restart. Must precede the start. */
+    public void restorePeers(List<Member> saved) {
+        AwaitedMembers.of(local).restore(saved);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.murmur.protocol.gossip;
 
 import io.murmur.protocol.expiry.KeyExpirer;
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.ClockSkew;
 import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
@@ -146,7 +147,9 @@ final class Retention implements KeyExpirer.Completeness {
     }
 
     boolean isAbsenceKnown() {
-        return local.roster().dead() > 0 || !gossip.extension().allGroupsReachable();
+        return local.roster().dead() > 0
+                || !AwaitedMembers.list(local).isEmpty()
+                || !gossip.extension().allGroupsReachable();
     }
 
     /** Returns the highest watermark that this agent may set by itself. */

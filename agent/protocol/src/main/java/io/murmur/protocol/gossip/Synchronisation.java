@@ -1,6 +1,8 @@
 package io.murmur.protocol.gossip;
 
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.AwaitedMembers;
+import io.murmur.protocol.host.AwaitedMembers.Downtime;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.roster.Member;
@@ -232,8 +234,18 @@ public final class Synchronisation {
         state.matchedNanos = state.matchedNanos == NEVER ? local.nowNanos() : state.matchedNanos;
         // a history that ended with a restart can also end just now, but not after this agent's start
         if (theirs.endMillis() >= Math.max(sinceMillis, local.nowMillis() - driftMillis())) {
+            long stoppedMillis = earlier.endMillis();
             resume(state, state.peers.endMillis());
             sharedMillis = local.nowMillis();
+            report(stoppedMillis > 0 && gapAfter(stoppedMillis) == Long.MAX_VALUE);
+        }
+    }
+
+    /** Reports whether the peers' history covers the time for which this agent was stopped. */
+    private void report(boolean witnessed) {
+        AwaitedMembers awaited = AwaitedMembers.orNull(local);
+        if (awaited != null && (witnessed || awaited.downtime() == Downtime.UNKNOWN)) {
+            awaited.downtime(witnessed ? Downtime.WITNESSED : Downtime.UNWITNESSED);
         }
     }
 
@@ -273,6 +285,9 @@ public final class Synchronisation {
         synchronised |= !state.hadPeers
                 || (matched && agreedNanos >= missingNanos && now - state.matchedNanos >= COLD_START_NANOS)
                 || (now - missingNanos >= STALL_NANOS && !gossip.full());
+        if (synchronised) {
+            report(false);
+        }
         boolean isNew = earlier.periods().isEmpty() && state.peers.periods().isEmpty();
         long probationNanos = Math.min(PROBATION_NANOS, gossip.settings().tombstoneNanos());
         boolean waited = matched

@@ -43,7 +43,8 @@ public final class AgentContext {
     /** Null while no action is queued. */
     private @Nullable PendingActions pending;
 
-    private @Nullable Extras extras;
+    @Nullable
+    Extras extras;
 
     /**
      * Creates the context of an agent that has not started.
@@ -487,7 +488,7 @@ public final class AgentContext {
         return extras == null ? -1 : extras.closeLink(exchange, peer, nowNanos, !isStale());
     }
 
-    private Extras extras() {
+    Extras extras() {
         Extras known = extras;
         if (known == null) {
             known = new Extras();

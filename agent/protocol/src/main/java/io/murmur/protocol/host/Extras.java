@@ -23,6 +23,10 @@ final class Extras {
     @Nullable
     RoundTrips far;
 
+    /** Null until the agent restarts or changes groups. */
+    @Nullable
+    AwaitedMembers awaited;
+
     /** Null while no long link is open. */
     private @Nullable LongLinks links;
 

@@ -19,6 +19,7 @@ public final class Timer {
     public static final int REGISTRATION = 14;
     public static final int ARRIVALS = 15;
     public static final int CALLS = 16;
+    public static final int AWAITED = 17;
     /** The first kind that belongs to the agent's {@link Extension}. */
     public static final int EXTENSION = 64;
 

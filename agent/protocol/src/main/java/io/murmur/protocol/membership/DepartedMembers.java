@@ -36,7 +36,7 @@ final class DepartedMembers {
     private final List<Gone> all = new ArrayList<>(1);
     private int next;
 
-    private record Gone(long id, long sinceMillis) {}
+    private record Gone(long id, long sinceMillis, boolean died) {}
 
     DepartedMembers(AgentContext local) {
         this.local = local;
@@ -66,7 +66,8 @@ final class DepartedMembers {
     void onClaim(Member member, long source) {
         all.removeIf(gone -> gone.id == member.id());
         if (!member.status().live()) {
-            all.add(new Gone(member.id(), member.status() == Status.DEAD ? source : local.nowMillis()));
+            boolean died = member.status() == Status.DEAD;
+            all.add(new Gone(member.id(), died ? source : local.nowMillis(), died));
         }
     }
 
@@ -101,6 +102,14 @@ final class DepartedMembers {
             }
         }
         return dead;
+    }
+
+    long deathMillis(long member) {
+        return all.stream()
+                .filter(gone -> gone.id == member && gone.died)
+                .mapToLong(Gone::sinceMillis)
+                .findAny()
+                .orElse(local.nowMillis());
     }
 
     /** Returns whether a member has left so recently that it may still be handing over. */

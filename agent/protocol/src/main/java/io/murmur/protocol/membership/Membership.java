@@ -2,10 +2,12 @@ package io.murmur.protocol.membership;
 
 import io.murmur.protocol.gossip.Piggyback;
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
@@ -57,6 +59,22 @@ public final class Membership implements Piggyback {
         startedNanos = local.nowNanos();
         prober.start();
         discovery.start();
+        scheduleAwaited();
+    }
+
+    /** In a tree the extension does this, because a member may be in another group. */
+    private void scheduleAwaited() {
+        if (!extension.formsGroups() && !AwaitedMembers.list(local).isEmpty()) {
+            local.schedule(settings.probeIntervalNanos(), Timer.token(Timer.AWAITED, 0));
+        }
+    }
+
+    /** Lists the members of the previous run as dead if they do not appear. */
+    public void onAwaitedTimer() {
+        if (local.lifecycle() == Lifecycle.READY) {
+            AwaitedMembers.of(local).tick(null);
+        }
+        scheduleAwaited();
     }
 
     MembershipSettings settings() {
@@ -95,6 +113,9 @@ public final class Membership implements Piggyback {
         if (claimed.id() == local.id()) {
             onClaimAboutSelf(claimed);
             return;
+        }
+        if (claimed.status() == Status.LEFT && AwaitedMembers.orNull(local) instanceof AwaitedMembers awaited) {
+            awaited.onLeft(claimed);
         }
         if (sender == claimed.id() && verifier != null) {
             verifier.onOwnClaim(claimed);
@@ -142,7 +163,7 @@ public final class Membership implements Piggyback {
                 registration.start();
             }
         } else if (member.status() == Status.DEAD && local.roster().find(member.id()) == null) {
-            apply(member, local.nowMillis(), true); // a dead member of a former group, with the time of death
+            apply(member, discovery.deathMillis(member.id()), true); // a member of a former group
         } else {
             int dead = local.roster().dead();
             apply(member, local.id(), true);
@@ -505,6 +526,10 @@ public final class Membership implements Piggyback {
         local.applyClaim(gone);
         local.enter(Lifecycle.LEAVING);
         claims.add(gone, local.id());
+        if (extension.formsGroups()) { // they may be awaiting this agent too
+            AwaitedMembers.list(local).forEach(peer -> local.send(peer.address(), new Message.Known(gone)));
+        }
+        AwaitedMembers.of(local).onLeaving();
         if (local.group() != 0) { // a claim at first hand needs neither a check nor gossip
             local.roster().forEach(peer -> {
                 // one that is leaving too would wait for this agent's vote, and declare it dead

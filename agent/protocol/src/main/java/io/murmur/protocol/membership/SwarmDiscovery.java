@@ -152,6 +152,11 @@ public final class SwarmDiscovery {
         return departed != null && departed.mayBeLeaving(member);
     }
 
+    /** Returns when a member died, even if that was in a former group, or else the present time. */
+    long deathMillis(long member) {
+        return departed == null ? local.nowMillis() : departed.deathMillis(member);
+    }
+
     /** A dead member has turned up in another group. Others probably returned with it, so the next attempt is soon. */
     void onDeadFound() {
         if (local.lifecycle() == Lifecycle.READY && local.roster().dead() > 0) {

@@ -52,6 +52,8 @@ public record GatherContext(
         if (level == 0) {
             // The members of a group that stays leaderless move to others, and are in no roster on the way.
             changing = membership == null
+                    || groups.isAccounting()
+                    || (membership.leads() && summaries.of(0).missing() > groups.missing(0))
                     || (young && (membership.replaced() != 0 || !isOriginal()))
                     || membership.leaderlessNanos() > settings.formation().orphanNanos() / ORPHAN_DIVISOR;
         } else if (membership != null && membership.leads()) {

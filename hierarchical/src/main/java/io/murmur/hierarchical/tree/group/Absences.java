@@ -2,10 +2,13 @@ package io.murmur.hierarchical.tree.group;
 
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.model.Directory;
+import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.hierarchical.tree.model.Loss;
 import io.murmur.hierarchical.tree.model.MissingGroup;
+import io.murmur.hierarchical.tree.model.SavedTree;
 import io.murmur.hierarchical.tree.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.roster.Address;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +25,7 @@ public final class Absences {
     private final FormationSettings settings;
     private @Nullable LostGroups losses;
     private @Nullable LostGroupResolver resolver;
+    private @Nullable FormerView former;
     private boolean flatAgents;
 
     Absences(AgentContext local, LocalGroups groups, FormationSettings settings) {
@@ -59,6 +63,35 @@ public final class Absences {
         return resolver;
     }
 
+    public FormerView former() {
+        if (former == null) {
+            former = new FormerView(local, groups);
+        }
+        return former;
+    }
+
+    boolean isAccounting() {
+        return former != null && former.isAccounting();
+    }
+
+    void account(int reach) {
+        if (former != null) {
+            former.tick(reach);
+        }
+    }
+
+    SavedTree saved() {
+        return new SavedTree(
+                former == null ? groups.tree() : former.toSave(), losses == null ? List.of() : losses.records());
+    }
+
+    /** Restores what {@link #saved} returned before a restart. */
+    public void restore(SavedTree saved) {
+        former().restore(saved.view());
+        saved.view().directories().stream().filter(known -> known.size() > 0).forEach(resolver()::remember);
+        saved.losses().forEach(loss -> losses().merge(loss));
+    }
+
     /** Returns the record that stands for a directory's absent group, or null if there is only an earlier one. */
     private @Nullable Loss find(MissingGroup absent) {
         Loss loss = losses == null ? null : losses.find(absent.group());
@@ -89,17 +122,9 @@ public final class Absences {
         resolver().dissolved(group);
     }
 
-    /** Records that this agent is about to leave its group, which has no reachable leader. */
-    public void depart() {
-        LocalGroup own = groups.at(0);
-        if (own != null) {
-            resolver().remember(own);
-        }
-    }
-
-    private @Nullable Directory directoryOfChain(int level) {
-        Directory directory = groups.tree().directory(level);
-        Descriptor unit = groups.tree().unit(level);
+    private static @Nullable Directory directoryOfChain(KnownTree tree, int level) {
+        Directory directory = tree.directory(level);
+        Descriptor unit = tree.unit(level);
         return directory != null && unit != null && directory.unit() == unit.group() ? directory : null;
     }
 
@@ -108,10 +133,14 @@ public final class Absences {
      * or the unit itself where its directory is unknown.
      */
     public void separate(int level, long leaderlessNanos) {
-        long sinceMillis = local.nowMillis() - leaderlessNanos / NANOS_PER_MILLI;
-        List<Descriptor> chain = groups.tree().chain();
+        former().giveUp();
+        separate(groups.tree(), level, local.nowMillis() - leaderlessNanos / NANOS_PER_MILLI);
+    }
+
+    void separate(KnownTree tree, int level, long sinceMillis) {
+        List<Descriptor> chain = tree.chain();
         for (int at = level; at < chain.size(); at++) {
-            Directory directory = at == 0 ? null : directoryOfChain(at);
+            Directory directory = at == 0 ? null : directoryOfChain(tree, at);
             if (directory == null || directory.size() == 0) {
                 resolver().remember(chain.get(at));
                 markSeparated(chain.get(at), sinceMillis);
@@ -153,8 +182,8 @@ public final class Absences {
         if (reach < groups.tree().top()) {
             return; // the chain may be stale
         }
-        if (resolver != null) {
-            resolver.tick(known);
+        if (resolver != null || known.stream().anyMatch(loss -> loss.wasLedBy(local.id()))) {
+            resolver().tick(known);
         }
         groups.tree().chain().forEach(group -> known.markFound(group.group()));
     }
@@ -162,7 +191,13 @@ public final class Absences {
     /** Handles a response, which may show that an agent of a lost group is in this tree. */
     public void onResponse(TreeMessage.GroupResponse response, long from, Address address) {
         Descriptor top = groups.tree().unit(groups.tree().top());
-        if (resolver != null && top != null && top.group() == response.group()) {
+        if (top == null || top.group() != response.group()) {
+            return;
+        }
+        if (response.leader() != 0) {
+            AwaitedMembers.of(local).remove(from);
+        }
+        if (resolver != null) {
             resolver.onResponse(from, address, response.leader() != 0);
         }
     }

@@ -2,6 +2,7 @@ package io.murmur.hierarchical.tree.group;
 
 import io.murmur.hierarchical.tree.election.Configuration;
 import io.murmur.hierarchical.tree.election.HardState;
+import io.murmur.hierarchical.tree.model.SavedTree;
 import io.murmur.hierarchical.tree.model.SwarmTerm;
 
 /** Durable storage for an agent's group id and the hard state of its elections. */
@@ -43,4 +44,9 @@ public interface ElectionStore {
 
     /** Stores the highest known term of the swarm's leader. The write may complete asynchronously. */
     default void swarmTerm(SwarmTerm term) {}
+
+    /** Returns the tree that the host has saved with the agent's state. */
+    default SavedTree tree() {
+        return SavedTree.NONE;
+    }
 }

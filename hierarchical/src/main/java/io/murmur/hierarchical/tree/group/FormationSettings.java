@@ -67,7 +67,7 @@ public record FormationSettings(
         return orphanNanos + orphanNanos / 2;
     }
 
-    /** Returns how long a level-0 group may be leaderless, with no other group in reach, before it is given up. */
+    /** Returns how long an agent waits for a group that may yet elect a leader, or respond. */
     public long refoundNanos() {
         return REFOUND_TIMES * orphanNanos;
     }

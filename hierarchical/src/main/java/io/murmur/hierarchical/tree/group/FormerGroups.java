@@ -3,8 +3,6 @@ package io.murmur.hierarchical.tree.group;
 import io.murmur.hierarchical.tree.election.HardState;
 import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.Descriptor;
-import io.murmur.hierarchical.tree.model.KnownTree;
-import io.murmur.hierarchical.tree.model.MissingGroup;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,13 +13,10 @@ import org.jspecify.annotations.Nullable;
 /** A bounded history of the groups and units that an agent has left. Evicts the oldest first. */
 final class FormerGroups {
     private static final int LEFT_MAX = 32;
-    private static final int MISSING_MAX = 16;
+
     private static final int UNITS_MAX = 3;
 
     private final RecentGroups<Left> left = new RecentGroups<>(LEFT_MAX);
-
-    /** Groups and units that this agent abandoned. Their agents may still be running. */
-    private List<MissingGroup> missing = List.of();
 
     /** Former ancestor units. */
     private List<Descriptor> units = List.of();
@@ -73,23 +68,5 @@ final class FormerGroups {
     /** Returns the nodes of the most recent ancestor units. */
     List<Contact> nodes() {
         return units.stream().flatMap(unit -> unit.nodes().stream()).toList();
-    }
-
-    /** Records when a group or unit was abandoned. */
-    void markMissing(long group, long nowMillis) {
-        List<MissingGroup> next = new ArrayList<>(missing);
-        next.removeIf(known -> known.group() == group);
-        next.add(new MissingGroup(group, nowMillis));
-        missing = List.copyOf(next.subList(Math.max(0, next.size() - MISSING_MAX), next.size()));
-    }
-
-    /** Returns whether any group abandoned since {@code sinceMillis} has yet to reappear in the tree. */
-    boolean hasMissing(long sinceMillis, KnownTree tree) {
-        if (!missing.isEmpty()) {
-            missing = missing.stream()
-                    .filter(known -> known.sinceMillis() >= sinceMillis && !tree.contains(known.group()))
-                    .toList();
-        }
-        return !missing.isEmpty();
     }
 }

@@ -153,6 +153,10 @@ public final class LocalGroup implements ElectionHost {
         return sibling != 0 && isYoungerThan(timeoutNanos);
     }
 
+    boolean hasListedSibling() {
+        return sibling == 0;
+    }
+
     /**
      * Ends the wait for the other half after the timeout, and returns true, once, if it is still not listed. A member
      * that becomes leader much later cannot know, because the other half may have been listed and dissolved since.

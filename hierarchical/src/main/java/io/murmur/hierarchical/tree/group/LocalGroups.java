@@ -7,6 +7,7 @@ import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.model.Directory;
 import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.hierarchical.tree.model.MissingGroup;
+import io.murmur.hierarchical.tree.model.SavedTree;
 import io.murmur.hierarchical.tree.wire.ElectionMessage;
 import io.murmur.hierarchical.tree.wire.Ids;
 import io.murmur.hierarchical.tree.wire.TreeMessage;
@@ -60,7 +61,24 @@ public final class LocalGroups extends TreeKnowledge {
 
     /** Returns whether a lost group, or an unaccounted member of a former one, may still return. */
     public boolean hasMissing() {
-        return hasLostGroups() || hasUnaccountedMembers();
+        return hasLostGroups() || isAccounting();
+    }
+
+    /** Returns whether this agent knows of agents that its tree may list nowhere, not even as dead or lost. */
+    public boolean isAccounting() {
+        return absences != null && absences.isAccounting();
+    }
+
+    /** Accounts for what has dropped out of this agent's view. Runs once per report interval. */
+    public void account(int reach) {
+        if (absences != null) {
+            absences.account(reach);
+        }
+    }
+
+    /** Returns what the host must save for {@link ElectionStore#tree}. */
+    public SavedTree saved() {
+        return absences == null ? new SavedTree(tree(), List.of()) : absences.saved();
     }
 
     public boolean hasLostGroups() {
@@ -234,6 +252,7 @@ public final class LocalGroups extends TreeKnowledge {
      * that the agent's claim in its next group overrides stale claims from this one.
      */
     public void leave() {
+        absences().former().onLeaving();
         leaveUnits(1);
         Arrays.asList(memberships).forEach(this::remember);
         memberships = NONE;

@@ -6,16 +6,21 @@ import io.murmur.hierarchical.tree.model.Directory;
 import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.hierarchical.tree.model.Loss;
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.roster.Address;
-import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Status;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves lost groups that will never report again. This agent remembers what has dropped out of its view of the
- * tree, for whatever reason. It replaces a lost unit by the groups that it knew there, and otherwise
- * {@linkplain LossProbe probes} the agents that it knew, to find out where they are now.
+ * tree, for whatever reason. It replaces a lost unit by the groups that it knew there, vouches for a group whose
+ * members it has accounted for, and otherwise {@linkplain LossProbe probes} the nodes that it knew.
  */
 final class LostGroupResolver {
     private static final long NANOS_PER_MILLI = 1_000_000L;
@@ -34,7 +39,7 @@ final class LostGroupResolver {
     private final RecentGroups<Descriptor> unlisted = new RecentGroups<>(UNLISTED_MAX);
     private final Map<Long, LossProbe> probes = new LinkedHashMap<>(0);
 
-    private record FormerGroup(long leftMillis, Roster members, Configuration voters) {}
+    private record FormerGroup(long leftMillis, Configuration voters) {}
 
     private record FormerUnit(long leftMillis, Directory groups) {}
 
@@ -47,12 +52,15 @@ final class LostGroupResolver {
         dissolved.put(group, true);
     }
 
-    /** Remembers the level-0 group. Must be called while the roster is still that group's. */
+    boolean isDissolved(long group) {
+        return dissolved.get(group) != null;
+    }
+
+    /** Remembers a level-0 group that this agent leaves. */
     void remember(LocalGroup group) {
         rosters.put(
                 group.group(),
-                new FormerGroup(
-                        local.nowMillis(), local.roster(), group.election().configuration()));
+                new FormerGroup(local.nowMillis(), group.election().configuration()));
     }
 
     void remember(Directory directory) {
@@ -65,33 +73,57 @@ final class LostGroupResolver {
 
     /** Runs once per report interval, while this agent reaches the top. */
     void tick(LostGroups losses) {
-        probes.values().removeIf(probe -> !probe.isNeeded(losses));
+        Arrays.stream(rosters.groups()).filter(losses::isGone).forEach(this::dismissVoters);
+        probes.keySet().removeIf(group -> !(losses.find(group) instanceof Loss loss && loss.isLost()));
         for (Loss loss : losses.stream().toList()) {
-            if (!probes.containsKey(loss.group()) && !isInChain(loss.group())) {
-                resolve(loss, losses);
+            if (!groups.tree().isInChain(loss.group()) && accountsFor(loss, losses)) {
+                losses.merge(loss.found());
             }
         }
-        probes.values().removeIf(probe -> probe.tick(losses));
     }
 
-    private boolean isInChain(long group) {
-        return groups.tree().chain().stream().anyMatch(unit -> unit.group() == group);
+    /** Forgetting a group also forgets the members that this agent has listed as dead for it. */
+    private void dismissVoters(long group) {
+        FormerGroup former = Objects.requireNonNull(rosters.get(group));
+        deadVoters(former).forEach(member -> local.claim(member.with(Status.LEFT)));
+        rosters.put(group, new FormerGroup(former.leftMillis, Configuration.NONE));
     }
 
-    private void resolve(Loss loss, LostGroups losses) {
-        boolean ended = dissolved.get(loss.group()) != null;
+    /** The leader that a record names knows at least as much as the record's writer, however long ago that was. */
+    private boolean accountsFor(Loss loss, LostGroups losses) {
+        boolean ended = isDissolved(loss.group());
+        boolean named = loss.wasLedBy(local.id());
         FormerUnit unit = directories.get(loss.group());
-        if (unit != null && (ended || isCurrent(unit.leftMillis, loss))) {
+        if (unit != null && (ended || named || isCurrent(unit.leftMillis, loss))) {
             replace(loss, unit, losses);
-            losses.merge(loss.found());
-        } else if (ended) {
-            losses.merge(loss.found());
-        } else {
-            LossProbe probe = probe(loss);
-            if (probe != null) {
-                probes.put(loss.group(), probe);
-            }
+            return true;
         }
+        FormerGroup former = rosters.get(loss.group());
+        boolean member = former != null && former.voters.members().size() > 0 && isCurrent(former.leftMillis, loss);
+        if (!ended && !named && !member) {
+            return probe(loss);
+        }
+        AwaitedMembers.of(local).onGroupLost();
+        return !groups.isAccounting()
+                && !groups.mayBeDetached()
+                && AwaitedMembers.list(local).isEmpty()
+                && (ended || former == null || !mayRun(former, loss));
+    }
+
+    /** The side of a partition that kept the top cannot tell it from a mass failure, which must not stay partial. */
+    private boolean mayRun(FormerGroup group, Loss loss) {
+        long away = deadVoters(group).count();
+        return away > 0
+                && away >= group.voters.quorum()
+                && (loss.state() == Loss.State.SEPARATED
+                        || 3 * away > 2L * group.voters.members().size());
+    }
+
+    private Stream<Member> deadVoters(FormerGroup group) {
+        return Arrays.stream(group.voters.members().toArray())
+                .boxed()
+                .flatMap(id -> Stream.ofNullable(local.roster().find(id)))
+                .filter(member -> member.status() == Status.DEAD);
     }
 
     /**
@@ -117,13 +149,14 @@ final class LostGroupResolver {
         }
     }
 
-    private @Nullable LossProbe probe(Loss loss) {
-        FormerGroup former = rosters.get(loss.group());
-        if (former != null && former.voters.members().size() > 0 && isCurrent(former.leftMillis, loss)) {
-            return LossProbe.ofMembers(local, groups, loss.group(), former.members, former.voters);
+    private boolean probe(Loss loss) {
+        LossProbe probe = probes.get(loss.group());
+        Descriptor known = probe == null ? descriptor(loss.group()) : null;
+        if (known != null && !known.nodes().isEmpty()) {
+            probe = new LossProbe(local, groups, known);
+            probes.put(loss.group(), probe);
         }
-        Descriptor known = descriptor(loss.group());
-        return known == null || known.nodes().isEmpty() ? null : LossProbe.ofNodes(local, groups, known);
+        return probe != null && probe.tick();
     }
 
     /** Returns the latest descriptor that this agent has of a group outside its view. */

@@ -40,6 +40,8 @@ public final class LostGroups {
     /** Null until it is read after a change. */
     private @Nullable List<MissingGroup> lost;
 
+    private @Nullable List<Loss> snapshot;
+
     LostGroups(AgentContext local, ValueInterner interner, long forgetMillis) {
         this.local = local;
         this.interner = interner;
@@ -60,6 +62,14 @@ public final class LostGroups {
     /** Returns the number of groups that are lost. */
     public int count() {
         return lostCount;
+    }
+
+    /** Returns all records. The list is the same object until they change. */
+    List<Loss> records() {
+        if (snapshot == null) {
+            snapshot = List.copyOf(records);
+        }
+        return snapshot;
     }
 
     /** Returns the record of a group, or null. */
@@ -128,6 +138,10 @@ public final class LostGroups {
         if (isExpired(loss) || (held != null && !loss.isAfter(held))) {
             return;
         }
+        if (held != null && held.state() == Loss.State.GONE && loss.state() == Loss.State.SEPARATED) {
+            merge(new Loss(loss.group(), Loss.State.GONE, loss.atMillis(), null)); // its writer's view was outdated
+            return;
+        }
         boolean wasLost = held != null && held.isLost();
         if (held != null) {
             remove(index);
@@ -183,6 +197,7 @@ public final class LostGroups {
     }
 
     private void changed(Loss loss, int by) {
+        snapshot = null;
         if (loss.isLost()) {
             lostCount += by;
             lost = null;

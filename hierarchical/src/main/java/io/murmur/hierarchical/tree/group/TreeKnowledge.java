@@ -102,16 +102,6 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
         return interner.intern(value);
     }
 
-    /** Records that members of a former group are unaccounted for. They may return. */
-    void markMissing(long group) {
-        former().markMissing(group, local.nowMillis());
-    }
-
-    boolean hasUnaccountedMembers() {
-        return former != null
-                && former.hasMissing(local.nowMillis() - settings.formation().forgetMillis(), tree);
-    }
-
     void markUnconfirmed(boolean value) {
         unconfirmed = value;
     }

@@ -54,6 +54,10 @@ public final class GroupFinder {
     private int hops;
 
     private long sentNanos;
+
+    /** Whether the agent has left a group. Its first search is retried by the membership protocol instead. */
+    private boolean moving;
+
     /** The fastest agent to offer its own group. */
     private @Nullable Contact nearest;
 
@@ -75,6 +79,7 @@ public final class GroupFinder {
 
     /** Starts a search through {@code contacts} or, if there are none, through former contacts and seeds. */
     void start(List<Contact> contacts, List<Address> formerContacts) {
+        moving = true;
         former = formerContacts;
         sought = contacts.stream().map(Contact::address).toList();
         hops = 0;
@@ -104,8 +109,7 @@ public final class GroupFinder {
      * follow, sends it to a random contact.
      */
     void tick() {
-        boolean started = !sought.isEmpty() || !former.isEmpty();
-        if (started && local.group() == 0 && local.lifecycle() == Lifecycle.JOINING) {
+        if ((moving || !sought.isEmpty()) && local.group() == 0 && local.lifecycle() == Lifecycle.JOINING) {
             if (hops == 0) {
                 joinAny(contacts());
             } else if (nearest != null) {

@@ -19,7 +19,6 @@ import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
-import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.protocol.wire.DatagramLayout;
@@ -45,6 +44,9 @@ public final class GroupMoves {
     /** One in this many of an orphan's join requests goes to an agent that is not in its view of the tree. */
     private static final int OTHERS_EVERY = 4;
 
+    /** The join requests per interval of a member that is about to found a group instead. */
+    private static final int FOUNDER_REQUESTS = 4;
+
     private final AgentContext local;
     private final HierarchySettings settings;
     private final LocalGroups groups;
@@ -66,7 +68,7 @@ public final class GroupMoves {
     /** When this agent last left a group to search for another. */
     private long soughtNanos;
 
-    /** Null unless the agent is orphaned. */
+    /** Null unless the group has been leaderless for some seconds. */
     private @Nullable Refounding refounding;
 
     /** Null unless the group is deserted. */
@@ -83,7 +85,9 @@ public final class GroupMoves {
         LocalGroup membership = groups.at(0);
         return isMisplaced(local, groups)
                 || (membership != null
-                        && (membership.isOrphaned(settings.formation().orphanNanos()) || membership.isDeserted()));
+                        && (membership.isOrphaned(settings.formation().orphanNanos())
+                                || Refounding.isNeeded(membership, settings.formation())
+                                || membership.isDeserted()));
     }
 
     public GroupFinder finder() {
@@ -118,9 +122,8 @@ public final class GroupMoves {
     /**
      * Leaves the group and searches for another, like a new agent. Tries {@code contacts} first, then former contacts.
      */
-    public void seek(List<Contact> contacts) {
+    private void seek(List<Contact> contacts) {
         List<Address> former = sampleContacts();
-        announceDeparture();
         groups.leave();
         groups.tree(KnownTree.NONE);
         local.enter(Lifecycle.JOINING);
@@ -151,6 +154,7 @@ public final class GroupMoves {
     public void onReferral(TreeMessage.Referral referral, long from) {
         List<Contact> nearer = isMisplaced(local, groups) ? finder().nearer(referral, from) : List.of();
         if (!nearer.isEmpty()) {
+            announceDeparture();
             seek(nearer);
         }
     }
@@ -207,31 +211,37 @@ public final class GroupMoves {
             finder().probe();
         }
         LocalGroup membership = groups.at(0);
+        if (membership == null || !Refounding.isNeeded(membership, settings.formation())) {
+            refounding = null;
+        } else if (refounding == null || !refounding.isOf(membership)) {
+            refounding = new Refounding(local, settings.formation(), membership);
+        }
+        if (refounding != null && local.lifecycle() == Lifecycle.READY && refounding.tick()) {
+            refound(refounding.survivors());
+            return;
+        }
         orphaned = membership != null
                 && membership.isOrphaned(settings.formation().orphanNanos())
-                && !mayElect(membership);
-        Address other = orphaned ? other() : null;
-        if (other != null) {
-            local.send(other, new Message.Join(local.self()));
-        }
-        if (orphaned && membership != null && local.lifecycle() == Lifecycle.READY) {
-            refoundIfDue(membership);
-        } else {
-            refounding = null;
+                && !(membership.election().votes() && (refounding == null || refounding.mayElect()));
+        int requests = refounding != null && refounding.isNext() ? FOUNDER_REQUESTS : 1;
+        for (int i = 0; orphaned && i < requests; i++) {
+            requestOtherGroup();
         }
         succeedIfDeserted();
     }
 
-    /**
-     * Returns whether a quorum is alive, so that moving would only cost the group its voters. Few survivors are slow to
-     * notice that all others are dead, so elections must also be taking place.
-     */
-    private boolean mayElect(LocalGroup membership) {
-        return membership.election().votes()
-                && membership.countVoters(Status.ALIVE)
-                        >= membership.election().configuration().quorum()
-                && membership.silentNanos() < 2 * settings.formation().orphanNanos()
-                && membership.leaderlessNanos() < settings.formation().refoundNanos();
+    /** Handles an election message of a member of this agent's own group. */
+    public void onElectionMessage(long member) {
+        if (refounding != null) {
+            refounding.onHeard(member);
+        }
+    }
+
+    private void requestOtherGroup() {
+        Address other = other();
+        if (other != null) {
+            local.send(other, new Message.Join(local.self()));
+        }
     }
 
     /** Replaces a group whose voters have left by a new one, in the same place in the tree. */
@@ -252,7 +262,6 @@ public final class GroupMoves {
     }
 
     private void succeed(long deserted) {
-        Roster former = local.roster();
         groups.absences().dissolved(deserted);
         announceDeparture();
         groups.leave();
@@ -260,11 +269,6 @@ public final class GroupMoves {
         groups.tree(groups.tree().with(new Descriptor(group, 0, 0, 0, List.of(groups.self()))));
         groups.enter(group, local.roster(), deserted, Configuration.founding(Ids.of(local.id()), local.id()));
         local.observe(new TreeEvent.Regrouped(0, deserted, group));
-        former.forEach(member -> {
-            if (member.status() == Status.DEAD) {
-                local.claim(member);
-            }
-        });
     }
 
     /** Handles a join request of a member of this agent's own group. */
@@ -274,40 +278,25 @@ public final class GroupMoves {
         }
     }
 
-    /** Replaces a group that has stayed leaderless although this agent has searched for another. */
-    private void refoundIfDue(LocalGroup membership) {
-        if (refounding == null) {
-            refounding = new Refounding(local, settings.formation().refoundNanos());
-        }
-        Member founder = refounding.founder(membership.leaderlessNanos());
-        if (founder != null && founder.id() != local.id()) {
-            local.send(founder.address(), new Message.Join(local.self()));
-        } else if (founder != null) {
-            giveUp();
-            finder().remember(sampleContacts());
-            announceDeparture();
-            groups.leave();
-            found();
-            orphaned = false;
-            refounding = null;
-        }
+    /** Replaces a group that has lost its quorum, and invites its other members. */
+    private void refound(List<Member> survivors) {
+        local.observe(new TreeEvent.Abandoned(0, local.group()));
+        finder().remember(sampleContacts());
+        groups.leave();
+        found();
+        orphaned = false;
+        refounding = null;
+        survivors.forEach(peer -> local.send(peer.address(), new Message.Known(local.self())));
     }
 
     /** Founds a group with this agent as its only member. */
     void found() {
         groups.join(newGroup(), Configuration.founding(Ids.of(local.id())));
+        groups.absences().former().giveUp();
     }
 
     private long newGroup() {
         return SplitMix64.next(local.id() ^ local.random().nextLong()) | 1;
-    }
-
-    /** Records the group, and all that this agent knows of the tree, as lost. */
-    private void giveUp() {
-        LocalGroup membership = groups.at(0);
-        local.observe(new TreeEvent.Abandoned(0, local.group()));
-        groups.absences().separate(0, membership == null ? 0 : membership.leaderlessNanos());
-        groups.absences().depart();
     }
 
     /**
@@ -347,7 +336,6 @@ public final class GroupMoves {
         }
         orphaned = false;
         succession = null;
-        groups.absences().depart();
         finder().remember(sampleContacts());
         announceDeparture();
         groups.leave();
@@ -365,14 +353,15 @@ public final class GroupMoves {
      * Abandons a group that appears to be dissolved, and searches for another. Returns whether there are any contacts.
      */
     boolean abandon() {
-        giveUp();
+        local.observe(new TreeEvent.Abandoned(0, local.group()));
+        announceDeparture();
         seek(List.of());
         return !finder().contacts().isEmpty();
     }
 
     /**
      * Notifies the leader and a few members that this agent has left. A group that is ending cannot be relied on for
-     * gossip, so all its members are notified. Those that seem dead may be paused, and read it later.
+     * gossip, so all its live members are notified. One that seems dead may hear this agent, and must go on waiting for it.
      */
     private void announceDeparture() {
         LocalGroup membership = groups.at(0);
@@ -380,7 +369,7 @@ public final class GroupMoves {
                 || !membership.isLed()
                 || local.roster().live() < settings.formation().groupMin()) {
             local.roster().forEach(member -> {
-                if (member.id() != local.id() && member.status() != Status.LEFT) {
+                if (member.id() != local.id() && member.status().live()) {
                     announceDeparture(member.address());
                 }
             });
@@ -430,13 +419,16 @@ public final class GroupMoves {
     }
 
     /** Marks a member as left after its departure notice was lost. Returns why the message is rejected, or null. */
-    public TreeEvent.@Nullable Reason onLeft(TreeMessage.Left left, long from) {
+    public TreeEvent.@Nullable Reason onLeft(TreeMessage.Left left, long from, Address address) {
         Member member = local.roster().find(from);
         if (left.group() != local.group()) {
             return TreeEvent.Reason.FOREIGN_GROUP;
         }
         if (member != null && member.status() != Status.LEFT) {
             local.claim(member.with(Status.LEFT));
+        }
+        if (member != null && member.status() == Status.DEAD) {
+            groups.absences().former().onMoved(member.at(address));
         }
         return member == null ? TreeEvent.Reason.STRANGER : null;
     }

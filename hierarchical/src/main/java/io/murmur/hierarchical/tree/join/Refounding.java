@@ -1,40 +1,105 @@
 package io.murmur.hierarchical.tree.join;
 
+import io.murmur.hierarchical.tree.group.FormationSettings;
+import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.roster.Member;
-import org.jspecify.annotations.Nullable;
+import io.murmur.protocol.roster.Status;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 
 /**
- * Chooses who replaces a group that has lost its quorum when no other group responds. Time without a leader is divided
- * into periods. Halfway through each, the members choose the live one with the lowest id, and at its end that member
- * founds a group which the others join.
+ * Decides whether a leaderless group has lost its quorum, and who replaces it if no other group responds. The successor
+ * has another id, and begins another generation, so no lease of the old group is shortened.
  */
 final class Refounding {
+    /** The report intervals for which the first member searches before it founds a group, and each further one waits. */
+    private static final int SEARCHES = 2;
+
+    /** In a larger group, a member that hears nobody is far more likely cut off than the only survivor. */
+    private static final int SMALL_GROUP = 12;
+
     private final AgentContext local;
-    private final long periodNanos;
-    private long half;
-    private @Nullable Member founder;
+    private final FormationSettings settings;
+    private final LocalGroup group;
 
-    Refounding(AgentContext local, long periodNanos) {
+    /** The members that have sent an election message since the first elections failed. */
+    private final Set<Long> heard = new LinkedHashSet<>();
+
+    private int searches;
+
+    Refounding(AgentContext local, FormationSettings settings, LocalGroup group) {
         this.local = local;
-        this.periodNanos = periodNanos;
+        this.settings = settings;
+        this.group = group;
     }
 
-    /** Returns the member that is due to found a group, or null if none is. */
-    @Nullable
-    Member founder(long leaderlessNanos) {
-        long now = leaderlessNanos / (periodNanos / 2);
-        if (now != half && now % 2 == 1) {
-            founder = local.self();
-            local.roster().forEach(this::consider);
-        }
-        half = now;
-        return now % 2 == 0 ? founder : null;
+    /** Returns whether a group has been leaderless for longer than an election takes. */
+    static boolean isNeeded(LocalGroup group, FormationSettings settings) {
+        return group.leaderlessNanos() > settings.transitNanos();
     }
 
-    private void consider(Member member) {
-        if (member.status().live() && founder != null && Long.compareUnsigned(member.id(), founder.id()) < 0) {
-            founder = member;
+    boolean isOf(LocalGroup membership) {
+        return membership.equals(group);
+    }
+
+    void onHeard(long member) {
+        if (local.roster().find(member) != null) {
+            heard.add(member);
         }
+    }
+
+    /** Returns whether a quorum is alive and holds elections, so that moving would only cost the group its voters. */
+    boolean mayElect() {
+        return group.countVoters(Status.ALIVE)
+                        >= group.election().configuration().quorum()
+                && !hearsFew()
+                && group.silentNanos() < 2 * settings.orphanNanos()
+                && group.leaderlessNanos() < settings.refoundNanos();
+    }
+
+    /** Few survivors are slow to notice that all others are dead, so their rosters say little. */
+    private boolean hearsFew() {
+        return group.election().votes()
+                && !seemsCutOff()
+                && 2 * (heard.size() + 1) <= group.election().configuration().quorum();
+    }
+
+    private boolean seemsCutOff() {
+        return heard.isEmpty() && group.election().configuration().members().size() > SMALL_GROUP;
+    }
+
+    /** Returns whether this agent is the next to found a group. */
+    boolean isNext() {
+        return searches > 0 && searches <= SEARCHES && rank() == 0;
+    }
+
+    /** Runs once per report interval. Returns whether to found a group now. The members take turns, by their ids. */
+    boolean tick() {
+        long leaderlessNanos = group.leaderlessNanos();
+        searches = leaderlessNanos > settings.orphanNanos() && !mayElect() ? searches + 1 : 0;
+        return leaderlessNanos > settings.refoundNanos()
+                ? searches > SEARCHES
+                : searches > SEARCHES * (1 + rank()) && !seemsCutOff();
+    }
+
+    private long rank() {
+        boolean few = hearsFew();
+        return survivors().stream()
+                .filter(peer -> Long.compareUnsigned(peer.id(), local.id()) < 0 && (!few || heard.contains(peer.id())))
+                .count();
+    }
+
+    /** Returns the other members that may be running. */
+    List<Member> survivors() {
+        List<Member> peers = new ArrayList<>();
+        local.roster().forEach(member -> {
+            if (member.status() == Status.ALIVE && member.id() != local.id()) {
+                peers.add(member);
+            }
+        });
+        return peers;
     }
 }

@@ -5,7 +5,9 @@ import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
 import io.murmur.hierarchical.tree.model.Contact;
+import io.murmur.hierarchical.tree.model.SavedTree;
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.roster.Address;
@@ -57,6 +59,13 @@ public final class Startup {
 
     /** Resumes the persisted group, or starts searching. */
     public void start() {
+        SavedTree saved = groups.store().tree();
+        if (saved.view().chain().isEmpty()) {
+            // the peers of a flat swarm are the bridge's concern
+            AwaitedMembers.list(local).forEach(peer -> AwaitedMembers.of(local).remove(peer.id()));
+        } else {
+            groups.absences().restore(saved);
+        }
         long kept = groups.store().group();
         if (kept == 0) {
             search();

@@ -117,8 +117,11 @@ public record KnownTree(List<Descriptor> chain, List<Directory> directories) {
 
     /** Returns whether a group is in the chain or in a known directory. */
     public boolean contains(long group) {
-        return chain.stream().anyMatch(unit -> unit.group() == group)
-                || directories.stream().anyMatch(directory -> directory.find(group) != null);
+        return isInChain(group) || directories.stream().anyMatch(directory -> directory.find(group) != null);
+    }
+
+    public boolean isInChain(long group) {
+        return chain.stream().anyMatch(unit -> unit.group() == group);
     }
 
     /**

@@ -38,6 +38,10 @@ public record Loss(
         return state == State.SILENT || state == State.SEPARATED;
     }
 
+    public boolean wasLedBy(long agent) {
+        return last != null && last.id() == agent;
+    }
+
     /** Returns whether this record supersedes another of the same group. */
     public boolean isAfter(Loss other) {
         return atMillis != other.atMillis ? atMillis > other.atMillis : state.compareTo(other.state) > 0;

@@ -83,10 +83,12 @@ public final class Summaries {
         Summary own = own(local, groups);
         Summary reported = reports(0).sum(own, id -> id != local.id() && isLive(id));
         int live = local.roster().live();
+        // an absence that is neither a lost group nor a dead member is one that a member is still accounting for
+        int unlisted = reported.absent() && !groups.hasLostGroups() ? 1 : 0;
         return new Summary(
                 live,
                 1,
-                0,
+                unlisted,
                 own.root(),
                 Math.min(live, reported.holders()),
                 Math.min(Summary.LOAD_MAX * live, reported.loads()), // a leader that is leaving is not live

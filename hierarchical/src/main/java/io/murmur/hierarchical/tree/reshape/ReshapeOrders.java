@@ -118,7 +118,10 @@ public final class ReshapeOrders {
         boolean founds = order.founders().contains(local.id());
         Configuration initial = founds ? Configuration.founding(order.founders(), first.id()) : Configuration.NONE;
         if (level == 0) {
-            groups.enter(founded, peers(order.side()), order.group(), initial);
+            if (order.half().nodes().stream().anyMatch(node -> node.id() == local.id())) {
+                groups.absences().former().onSplit(members(order.mirrored().side()));
+            }
+            groups.enter(founded, Roster.of(members(order.side())), order.group(), initial);
         } else {
             groups.enterUnit(level, founded, order.group(), initial);
             groups.expedite();
@@ -128,14 +131,14 @@ public final class ReshapeOrders {
     }
 
     /** Returns the known members on one side, including dead and departed ones. */
-    private Roster peers(Side side) {
+    private List<Member> members(Side side) {
         List<Member> peers = new ArrayList<>();
         local.roster().forEach(member -> {
             if (side.holds(Location.of(member))) {
                 peers.add(member);
             }
         });
-        return Roster.of(peers);
+        return peers;
     }
 
     private static Directory half(Directory directory, TreeMessage.Split order) {

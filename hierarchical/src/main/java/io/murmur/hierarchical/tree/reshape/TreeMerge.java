@@ -280,6 +280,7 @@ public final class TreeMerge {
         boolean equal = theirs.level() == top.level() && hasNoParent(top);
         boolean fits = shouldMerge(top.level(), size(top.level()), discovery.size());
         if (theirs.level() > top.level() && other.mayAbsorb(own, top.level() + 1)) {
+            groups.absences().former().onOrphaned();
             abandon(top.level() + 1);
             joinAbove(top, discovery.chain());
         } else if (equal && fits && !first && !theirs.nodes().isEmpty() && other.mayAbsorb(own, top.level())) {

@@ -36,6 +36,7 @@ final class TopDuties {
         } else if (isSingleForLong(top)) {
             drop(top);
         } else if (!known.isCurrent(top) && !maySeekItsUnit()) {
+            groups.absences().former().giveUp();
             known.raise(top);
         }
     }

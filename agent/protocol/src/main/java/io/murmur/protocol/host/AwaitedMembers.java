@@ -1,0 +1,205 @@
+package io.murmur.protocol.host;
+
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.roster.Status;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The members that a restart or a change of group has removed from the roster.
+ *
+ * <p>Invariant: an agent never just forgets a member. Each one stays here, and on disk, until it is in the roster again,
+ * has left, has shown itself in another group of the same tree, or is listed as dead. Tombstones are held back meanwhile.
+ */
+public final class AwaitedMembers {
+    /** The members that are saved or awaited. In a larger flat swarm, those with the ids that follow the agent's own. */
+    public static final int MAX = 1_024;
+
+    /** The intervals for which a member may be silent before it is listed as dead. */
+    private static final int ATTEMPTS = 3;
+
+    /** The intervals for which a member may respond from outside the tree. */
+    private static final int INTERVALS_MAX = 60;
+
+    /** The most members that are probed in one interval. */
+    private static final int PROBES_MAX = 32;
+
+    private final AgentContext local;
+    private final Map<Long, Wait> waits = new LinkedHashMap<>(0);
+
+    /** Null until it is read after a change. */
+    private @Nullable List<Member> members;
+
+    private Downtime downtime = Downtime.UNKNOWN;
+
+    /** What happened to the swarm while this agent was stopped. */
+    public enum Downtime {
+        /** The agent has yet to synchronise. */
+        UNKNOWN,
+        /** The agents that it has found were running, so they know better who has come and gone. */
+        WITNESSED,
+        /** They were stopped too, or are new. */
+        UNWITNESSED
+    }
+
+    private static final class Wait {
+        final Member member;
+        Address address;
+        boolean restored;
+        int intervals;
+        int silent;
+
+        Wait(Member member) {
+            this.member = member;
+            this.address = member.address();
+        }
+    }
+
+    private AwaitedMembers(AgentContext local) {
+        this.local = local;
+    }
+
+    /** Returns an agent's instance, creating it if necessary. */
+    public static AwaitedMembers of(AgentContext local) {
+        Extras extras = local.extras();
+        if (extras.awaited == null) {
+            extras.awaited = new AwaitedMembers(local);
+        }
+        return extras.awaited;
+    }
+
+    /** Returns an agent's instance, or null if it has never awaited a member. */
+    public static @Nullable AwaitedMembers orNull(AgentContext local) {
+        return local.extras == null ? null : local.extras.awaited;
+    }
+
+    /** Returns the members that an agent awaits. The list is the same object until they change. */
+    public static List<Member> list(AgentContext local) {
+        AwaitedMembers awaited = orNull(local);
+        if (awaited == null || awaited.waits.isEmpty()) {
+            return List.of();
+        }
+        if (awaited.members == null) {
+            awaited.members =
+                    awaited.waits.values().stream().map(wait -> wait.member).toList();
+        }
+        return awaited.members;
+    }
+
+    /** Returns what a host saves for {@link #restore}: the awaited members and the live peers. */
+    public static List<Member> toSave(long self, Roster roster, List<Member> awaited) {
+        Set<Long> ids = awaited.stream().map(Member::id).collect(Collectors.toSet());
+        List<Member> later = new ArrayList<>();
+        List<Member> earlier = new ArrayList<>();
+        roster.any(member -> {
+            List<Member> side = Long.compareUnsigned(member.id(), self) > 0 ? later : earlier;
+            if (member.status().live() && member.id() != self && side.size() < MAX && !ids.contains(member.id())) {
+                side.add(member);
+            }
+            return later.size() == MAX;
+        });
+        return Stream.of(awaited, later, earlier)
+                .flatMap(List::stream)
+                .limit(MAX)
+                .toList();
+    }
+
+    /** Awaits the members of an earlier run. */
+    public void restore(List<Member> saved) {
+        saved.forEach(member -> add(member.with(Status.ALIVE)));
+        waits.values().forEach(wait -> wait.restored = true);
+    }
+
+    /** Awaits a member, unless it has left. One that is dead is listed so again without a probe. */
+    public void add(Member member) {
+        if (member.status() == Status.LEFT) {
+            onLeft(member);
+        } else if (member.id() != local.id() && waits.size() < MAX) {
+            waits.put(member.id(), new Wait(member));
+            members = null;
+        }
+    }
+
+    /** Stops awaiting a member that is accounted for. */
+    public void remove(long id) {
+        if (waits.remove(id) != null) {
+            members = null;
+        }
+    }
+
+    /** Handles a claim that a member has left. One from before it was last seen does not count. */
+    public void onLeft(Member claim) {
+        Wait wait = waits.get(claim.id());
+        if (wait != null && claim.overrides(wait.member) && !local.lifecycle().leaving()) {
+            remove(claim.id());
+        }
+    }
+
+    /** Remembers the peers of an agent that leaves. Those that leave with it are probably restarting too. */
+    public void onLeaving() {
+        toSave(local.id(), local.roster(), List.of()).forEach(this::add);
+    }
+
+    /** Records that an agent is running at an address, in whichever tree. */
+    public void onHeard(long id, Address address) {
+        Wait wait = waits.get(id);
+        if (wait != null) {
+            wait.silent = 0;
+            wait.address = address;
+        }
+    }
+
+    public Downtime downtime() {
+        return downtime;
+    }
+
+    public void downtime(Downtime found) {
+        downtime = found;
+    }
+
+    /** Records that the swarm has lost this agent's former group, so that no witness knows of its members. */
+    public void onGroupLost() {
+        waits.values().forEach(wait -> wait.restored = false);
+    }
+
+    /**
+     * Runs about once a second while the agent is part of a swarm. Returns how many members it has listed as dead.
+     *
+     * @param probe asks a member where it is; null if the roster is the whole swarm
+     */
+    public int tick(@Nullable Consumer<Member> probe) {
+        int probes = 0;
+        int dead = 0;
+        for (Wait wait : List.copyOf(waits.values())) {
+            Member known = local.roster().find(wait.member.id());
+            boolean expired =
+                    wait.member.status() == Status.DEAD || wait.silent >= ATTEMPTS || wait.intervals >= INTERVALS_MAX;
+            if (known != null && (known.status() != Status.LEFT || known.overrides(wait.member))) {
+                remove(known.id());
+            } else if (!expired && (probe == null || probes++ < PROBES_MAX)) {
+                wait.silent++;
+                wait.intervals++;
+                if (probe != null) {
+                    probe.accept(wait.member.at(wait.address));
+                }
+            } else if (expired && (!wait.restored || downtime != Downtime.UNKNOWN)) {
+                remove(wait.member.id());
+                if (!wait.restored || downtime == Downtime.UNWITNESSED) {
+                    local.claim(wait.member.with(Status.DEAD));
+                    dead++;
+                }
+            }
+        }
+        assert waits.size() <= MAX && !waits.containsKey(local.id()) : "awaits itself, or too many";
+        return dead;
+    }
+}
