@@ -25,6 +25,7 @@ export const REMEDIES = {
   tree: ['Check the network between this agent and the others. It finds another group or unit by itself.', ['tree']],
   admission: ['Give this agent a valid passport.', ['health']],
   census: ['Install the roll that the authority signed, or the library that the reason names.', ['health']],
+  isolated: ['Check UDP to the other members, or forget those that are gone for good.', ['doctor']],
   revocations: ['Replace the authority of the swarm, and issue new passports.', ['health']],
   program: ['Fix the line of the program that the reason names, and restart its application.', ['health']],
   member: ['Stop the agent that is named, and revoke its passport.', ['health']],

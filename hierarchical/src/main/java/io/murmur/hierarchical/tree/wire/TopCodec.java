@@ -26,7 +26,7 @@ public final class TopCodec {
     /** Enough for any message without its records. */
     private static final int FIXED_BYTES_MAX = 2 + TreeParts.CONTACT_BYTES_MAX;
 
-    private static final int LOSS_BYTES_MAX = 2 * Long.BYTES + 2 + TreeParts.CONTACT_BYTES_MAX;
+    static final int LOSS_BYTES_MAX = 2 * Long.BYTES + 2 + TreeParts.CONTACT_BYTES_MAX;
 
     private TopCodec() {}
 
@@ -56,7 +56,7 @@ public final class TopCodec {
         return Bytes.of(Arrays.copyOf(to.array(), to.position()));
     }
 
-    private static void loss(ByteBuffer to, Loss loss) {
+    static void loss(ByteBuffer to, Loss loss) {
         int state = switch (loss.state()) {
             case SILENT -> 0;
             case SEPARATED -> 1;
@@ -96,7 +96,7 @@ public final class TopCodec {
         };
     }
 
-    private static Loss readLoss(RecordReader from) {
+    static Loss readLoss(RecordReader from) {
         long group = from.u64();
         Loss.State state = switch (from.u8()) {
             case 0 -> Loss.State.SILENT;

@@ -1,5 +1,7 @@
 package io.murmur.sidecar.cli.admin;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
@@ -16,8 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The part of {@code murmur doctor} that examines the swarm of a running agent. */
-record SwarmCheck(VersionDocument agent, HealthDocument health, SwarmDocument swarm) {
-    static SwarmCheck of(Client client, VersionDocument agent, HealthDocument health) {
+record SwarmCheck(VersionDocument agent, HealthDocument health, SwarmDocument swarm) { private static final int NAMED_MAX = 3;
+
+static SwarmCheck of(Client client, VersionDocument agent, HealthDocument health) {
         try {
             return new SwarmCheck(
                     agent, health, Json.read(client.getFresh("/v1/swarm", Duration.ZERO), SwarmDocument.class));
@@ -70,7 +73,8 @@ record SwarmCheck(VersionDocument agent, HealthDocument health, SwarmDocument sw
     boolean covers(String trouble, boolean ready) {
         return switch (trouble) {
             case "lost" -> !swarm.lostGroups().isEmpty();
-            case "tree" -> ready && swarm.cutOff();
+            case "isolated" -> swarm.coverage().agents() <= 1 && swarm.dead() > 0;
+case "tree" -> ready && swarm.cutOff();
             default -> false;
         };
     }
@@ -102,11 +106,18 @@ record SwarmCheck(VersionDocument agent, HealthDocument health, SwarmDocument sw
     List<String> notes() {
         List<String> notes = new ArrayList<>(isTransient() ? List.of(partial()) : List.of());
         swarm.waitsFor().forEach(legacy -> notes.add(describe(legacy)));
-        if (Boolean.FALSE.equals(health.provenSenders())) {
+        if (swarm.dead() > 0 || !swarm.lostGroups().isEmpty()) { notes.add(collection()); }
+if (Boolean.FALSE.equals(health.provenSenders())) {
             notes.add("senders are not proven: any member can send in another's name. Set security.envelopeMin: 3");
         }
         return notes;
     }
+
+private String collection() {
+List<String> absent = Stream.concat(swarm.lostGroups().stream().map(lost -> "group " + lost.group()),
+ swarm.deadMembers().stream().map(member -> member.name().isEmpty() ? member.id() : member.name())).toList();
+return "tombstones are held back for " + absent.stream().limit(NAMED_MAX).collect(Collectors.joining(", ")) + (absent.size() > NAMED_MAX ? " and others" : "")
+ + ": until they return, `murmur forget` removes them, or membership.forget has passed"; }
 
     private static String describe(LegacyDocument legacy) {
         String where = legacy.agent() == null

@@ -1,45 +1,31 @@
 package io.murmur.sidecar.feature.log;
 
-import io.murmur.protocol.host.Lifecycle;
-import io.murmur.protocol.roster.Roster;
-import io.murmur.protocol.roster.Status;
-import io.murmur.sidecar.host.node.View;
-import java.lang.System.Logger;
+import io.murmur.hierarchical.agent.TreeView;
+import io.murmur.sidecar.os.health.Troubles;
+import io.murmur.sidecar.os.health.Trouble;
 import java.lang.System.Logger.Level;
-
-/** Detects that an agent is cut off: none of its known members responds. */
+import java.lang.System.Logger;
+import io.murmur.sidecar.host.node.View;
+import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.host.Lifecycle;
+/** Raises {@link Trouble#ISOLATED} while none of the agent's known members responds. */
 final class CutOffWatch {
-    private static final Logger LOG = System.getLogger("io.murmur.sidecar.log.CutOffWatch");
+/** Consecutive one-second ticks before the trouble. A short outage raises none. */
+static final int TICKS_MIN = 5;
 
-    /**
-     * Consecutive one-second ticks before the warning. A new leader is elected and known everywhere within a few
-     * seconds.
-     */
-    static final int TICKS_MIN = 5;
+private final Troubles troubles;
+private int ticks;
 
-    private int ticks;
+CutOffWatch(Troubles troubles) { this.troubles = troubles; }
 
-    /** Logs one line when the agent becomes cut off, and one when it reconnects. */
-    void tick(View view) {
-        if (view.lifecycle() != Lifecycle.READY) {
-            ticks = 0; // still joining, or leaving
-            return;
-        }
-        String reason = reason(view);
-        if (reason.isEmpty()) {
-            if (ticks >= TICKS_MIN) {
-                LOG.log(Level.INFO, "this agent has reconnected to the swarm");
-            }
-            ticks = 0;
-        } else if (++ticks == TICKS_MIN) {
-            LOG.log(Level.WARNING, "this agent is cut off from the swarm: " + reason);
-        }
-    }
+void tick(View view) {
+if (view.lifecycle() != Lifecycle.READY) { ticks = 0; // still joining, or leaving
+} else if (!isAlone(view)) { ticks = 0; troubles.clear(Trouble.ISOLATED, "this agent has reconnected to the swarm, or waits for no member any more"); }
+else if (++ticks == TICKS_MIN) {
+troubles.raise(Trouble.ISOLATED, "this agent is cut off from the swarm: no other member responds; check the network, or run" + " `murmur forget` for those that are gone for good"); } }
 
-    private static String reason(View view) {
-        Roster roster = view.roster();
-        return roster.live() <= 1 && roster.any(member -> member.status() == Status.DEAD)
-                ? "no other member responds; check the network"
-                : "";
-    }
+private static boolean isAlone(View view) {
+TreeView tree = view.tree();
+return view.roster().live() <= 1 && view.roster().dead() > 0 && (tree == null || tree.reach() < 1); }
 }

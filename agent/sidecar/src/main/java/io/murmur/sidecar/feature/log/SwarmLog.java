@@ -62,7 +62,7 @@ public final class SwarmLog implements Observer, AutoCloseable {
     public Feature start(Node started, Supplier<DecisionView> published) {
         node = started;
         decisions = published;
-        CutOffWatch watch = new CutOffWatch();
+        CutOffWatch watch = new CutOffWatch(started.troubles());
         return Feature.every(1, () -> watch.tick(started.view()));
     }
 

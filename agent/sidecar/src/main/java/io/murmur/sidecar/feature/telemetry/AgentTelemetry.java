@@ -166,7 +166,8 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
             case KEY -> AgentTrouble.KEY;
             case CENSUS -> AgentTrouble.CENSUS;
             case KEYRING, AUTHORITY -> AgentTrouble.KEYRING;
-            case SEEDS, ADDRESS -> AgentTrouble.SEEDS;
+            case ISOLATED -> AgentTrouble.ISOLATED;
+case SEEDS, ADDRESS -> AgentTrouble.SEEDS;
             case TELEMETRY -> AgentTrouble.TELEMETRY;
             case ENROLMENT, DELEGATION -> AgentTrouble.ENROLMENT;
             case RENEWAL -> AgentTrouble.RENEWAL;

@@ -163,7 +163,8 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         if (restored.history() != null) {
             running.sync().restore(restored.history());
         }
-        running.start(time.now(running), seeds);
+        running.restorePeers(restored.members());
+running.start(time.now(running), seeds);
         running.restoreDead(time.now(running), restored.dead());
         afterInput();
     }

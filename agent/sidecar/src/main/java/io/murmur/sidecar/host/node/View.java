@@ -1,5 +1,8 @@
 package io.murmur.sidecar.host.node;
 
+import io.murmur.protocol.host.AwaitedMembers;
+import io.murmur.hierarchical.agent.Hierarchy;
+import io.murmur.hierarchical.tree.model.SavedTree;
 import io.murmur.crdt.MergingExtension;
 import io.murmur.crdt.part.Parts;
 import io.murmur.hierarchical.agent.Bridged;
@@ -32,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param state the replicated entries
  * @param home the entries of scope {@code agent}, which are not replicated
  * @param dead the dead members that the agent still waits for
+ * @param awaited the members that are missing from the roster since a restart or a move
+ * @param savedTree what the agent must remember of its tree
  * @param lastVersion the highest version that it has issued or seen
  * @param ends identifies expired entries, which readers must not see
  * @param tree the agent's view of the group tree, or null in a flat swarm
@@ -44,7 +49,7 @@ public record View(
         State state,
         State home,
         Roster roster,
-        List<Departure> dead,
+        List<Departure> dead, List<Member> awaited, SavedTree savedTree,
         Lifecycle lifecycle,
         long lastVersion,
         ExpiryIndex ends,
@@ -61,7 +66,7 @@ public record View(
                 agent.state(),
                 agent.home(),
                 agent.roster(),
-                agent.dead(),
+                agent.dead(), agent.awaited(), savedTreeOf(agent),
                 agent.lifecycle(),
                 agent.lastVersion(),
                 agent.expiries(),
@@ -82,6 +87,8 @@ public record View(
         return agent.extension() instanceof Bridged bridged ? bridged.flatAgents() : null;
     }
 
+private static SavedTree savedTreeOf(Agent agent) { return agent.extension() instanceof Hierarchy tree ? tree.savedTree() : SavedTree.NONE; }
+
     /** Returns the leader of the agent's own group, or null in a flat swarm. */
     public @Nullable Leadership leadership() {
         return tree == null ? null : Leadership.of(tree);
@@ -91,7 +98,7 @@ public record View(
     SavedState savedState() {
         // members that leave at the same time may be restarting too, and the seeds may be gone
         boolean keepsPeers = lifecycle.leaving();
-        return new SavedState(stateToSave(), home, roster, contacts(), keepsPeers, dead, lastVersion, history);
+        return new SavedState(stateToSave(), home, roster, contacts(), keepsPeers, dead, awaited, savedTree, lastVersion, history);
     }
 
     private State stateToSave() {
@@ -113,7 +120,7 @@ public record View(
                 && lastVersion == other.lastVersion
                 && setAside == other.setAside
                 && history.equals(other.history)
-                && dead.equals(other.dead)
+                && dead.equals(other.dead) && awaited == other.awaited && savedTree.equals(other.savedTree)
                 && contacts().equals(other.contacts());
     }
 
@@ -140,7 +147,7 @@ public record View(
         home.trie().forEach(entries::add);
         Member known = roster.find(self.id());
         long incarnation = (known == null ? self : known).incarnation();
-        return new RestoredState(incarnation, lastVersion, state.watermark(), List.of(), dead, entries, history);
+        return new RestoredState(incarnation, lastVersion, state.watermark(), List.of(), AwaitedMembers.toSave(self.id(), roster, awaited), dead, entries, history);
     }
 
     /** Returns the state that contains a scope's entries. */
@@ -169,7 +176,7 @@ public record View(
                 && state == agent.state()
                 && home == agent.home()
                 && ends == agent.expiries()
-                && roster == agent.roster()
+                && roster == agent.roster() && awaited == agent.awaited() && savedTree.equals(savedTreeOf(agent))
                 && lifecycle == agent.lifecycle()
                 && synchronised == agent.sync().isSynchronised()
                 && history.endMillis() == agent.sync().sharedMillis()

@@ -14,7 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Encodes dead members for the store, keyed by id: time of death, incarnation, address, name and zone. */
+/** Encodes members for the store, keyed by id: time of death or 0, incarnation, address, name and zone. */
 final class DepartureCodec {
     private DepartureCodec() {}
 
@@ -41,7 +41,7 @@ final class DepartureCodec {
         try {
             return read(id, ByteBuffer.wrap(bytes));
         } catch (BufferUnderflowException | IllegalArgumentException e) {
-            throw new CorruptException("the record of a dead member is malformed");
+            throw new CorruptException("the record of a member is malformed");
         }
     }
 

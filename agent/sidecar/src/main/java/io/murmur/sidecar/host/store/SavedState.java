@@ -1,5 +1,7 @@
 package io.murmur.sidecar.host.store;
 
+import io.murmur.hierarchical.tree.model.SavedTree;
+import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.roster.Address;
@@ -16,6 +18,8 @@ import java.util.List;
  * @param contacts the addresses of a few agents of other groups, in a tree
  * @param keepsPeers whether no saved address is dropped
  * @param dead the dead members that it still waits for
+ * @param awaited the members that are missing from its roster since a restart or a move
+ * @param tree what it remembers of its tree
  * @param lastVersion the highest version that it has issued or seen
  * @param history the periods in which other agents had its entries
  */
@@ -25,6 +29,6 @@ public record SavedState(
         Roster roster,
         List<Address> contacts,
         boolean keepsPeers,
-        List<Departure> dead,
+        List<Departure> dead, List<Member> awaited, SavedTree tree,
         long lastVersion,
         History history) {}

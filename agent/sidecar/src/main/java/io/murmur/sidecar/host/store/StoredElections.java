@@ -1,5 +1,8 @@
 package io.murmur.sidecar.host.store;
 
+import io.murmur.hierarchical.tree.model.SavedTree;
+import io.murmur.hierarchical.tree.wire.SavedTreeCodec;
+import java.util.Objects;
 import io.murmur.hierarchical.tree.election.Configuration;
 import io.murmur.hierarchical.tree.election.HardState;
 import io.murmur.hierarchical.tree.group.ElectionStore;
@@ -25,7 +28,7 @@ import java.util.function.BooleanSupplier;
 final class StoredElections implements ElectionStore {
     static final int FULL_MAX = 32;
     static final int KNOWN_MAX = 1_024;
-    static final String GROUP = "group";
+    static final String GROUP = "group"; static final String TREE = "tree";
     private static final String SWARM_TERM = "swarmTerm";
     private static final HardState LOST = HardState.lost(Configuration.NONE);
 
@@ -136,6 +139,8 @@ final class StoredElections implements ElectionStore {
             onChange.run();
         }
     }
+
+@Override public SavedTree tree() { synchronized (lock) { byte[] bytes = facts.get(TREE); return Objects.requireNonNullElse(bytes == null ? null : SavedTreeCodec.read(bytes), SavedTree.NONE); } }
 
     private HardState stored(long group) {
         byte[] bytes = groups.get(group);

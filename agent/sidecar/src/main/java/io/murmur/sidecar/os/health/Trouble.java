@@ -18,6 +18,9 @@ public enum Trouble {
     KEY(true),
     /** No seed has responded yet. */
     SEEDS(true),
+
+/** All other members that the agent knows are dead. */
+ISOLATED(true),
     /** The advertised address is not the one from which the agent reaches its seeds. */
     ADDRESS(true),
     /** Telemetry exports fail. */

@@ -1,5 +1,9 @@
 package io.murmur.sidecar.feature.log;
 
+import io.murmur.sidecar.os.health.Troubles;
+import io.murmur.sidecar.os.health.Trouble;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import io.murmur.hierarchical.tree.model.SavedTree;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.protocol.expiry.ExpiryIndex;
@@ -18,6 +22,9 @@ import org.junit.jupiter.api.Test;
 class CutOffWatchTest {
     private static final State EMPTY = State.empty(Limits.DEFAULT);
 
+private final Troubles troubles = new Troubles();
+private final CutOffWatch watch = new CutOffWatch(troubles);
+
     private static View view(Status other, Lifecycle lifecycle) {
         Member self = new Member(1, new Address(0, 1, 1), 1, Status.ALIVE, "ada");
         Member peer = new Member(2, new Address(0, 2, 1), 1, other, "ben");
@@ -25,7 +32,7 @@ class CutOffWatchTest {
                 EMPTY,
                 EMPTY,
                 Roster.of(List.of(self, peer)),
-                List.of(),
+                List.of(), List.of(), SavedTree.NONE,
                 lifecycle,
                 0,
                 ExpiryIndex.NONE,
@@ -38,34 +45,13 @@ class CutOffWatchTest {
     }
 
     @Test
-    void logsOnceWhenCutOffAndOnceWhenReconnected() {
-        CutOffWatch watch = new CutOffWatch();
-        try (Lines lines = new Lines(CutOffWatch.class)) {
-            watch.tick(view(Status.ALIVE, Lifecycle.READY));
-            for (int i = 0; i < 3 * CutOffWatch.TICKS_MIN; i++) {
-                watch.tick(view(Status.DEAD, Lifecycle.READY));
-            }
-            watch.tick(view(Status.ALIVE, Lifecycle.READY));
-            watch.tick(view(Status.ALIVE, Lifecycle.READY));
-            assertEquals(
-                    List.of(
-                            "WARNING this agent is cut off from the swarm: no other member responds; check the network",
-                            "INFO this agent has reconnected to the swarm"),
-                    lines.seen());
-        }
-    }
+void anAgentWhosePeersAreAllDeadHasATroubleUntilOneReturns() {
+assertTrue(troubleAfter(Status.DEAD, Lifecycle.READY).contains("no other member responds"));
+assertEquals("", troubleAfter(Status.ALIVE, Lifecycle.READY)); }
 
     @Test
-    void anAgentIsNotCutOffWhenItOrItsPeersLeave() {
-        CutOffWatch watch = new CutOffWatch();
-        try (Lines lines = new Lines(CutOffWatch.class)) {
-            for (int i = 0; i < 3 * CutOffWatch.TICKS_MIN; i++) {
-                watch.tick(view(Status.LEFT, Lifecycle.READY));
-            }
-            for (int i = 0; i < 3 * CutOffWatch.TICKS_MIN; i++) {
-                watch.tick(view(Status.DEAD, Lifecycle.LEAVING));
-            }
-            assertEquals(List.of(), lines.seen());
-        }
-    }
+void anAgentIsNotCutOffWhenItOrItsPeersLeave() {
+assertEquals("", troubleAfter(Status.LEFT, Lifecycle.READY)); assertEquals("", troubleAfter(Status.DEAD, Lifecycle.LEAVING)); }
+
+private String troubleAfter(Status other, Lifecycle lifecycle) { for (int i = 0; i < CutOffWatch.TICKS_MIN; i++) { watch.tick(view(other, lifecycle)); } return troubles.reason(Trouble.ISOLATED); }
 }

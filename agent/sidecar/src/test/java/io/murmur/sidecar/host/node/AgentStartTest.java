@@ -44,7 +44,7 @@ class AgentStartTest {
                 .toList();
         Limits lower = new Limits(8, 8, 1, 100);
         State restored = AgentStart.state(
-                new RestoredState(0, 1, Version.NEVER, List.of(), List.of(), saved, null), lower, false);
+                new RestoredState(0, 1, Version.NEVER, List.of(), List.of(), List.of(), saved, null), lower, false);
         assertTrue(restored.bytes() > bytes);
         assertEquals(count, restored.size());
         assertEquals(lower, restored.limits());
@@ -58,7 +58,7 @@ class AgentStartTest {
                 .key();
         for (long writer = 1; writer <= 3; writer++) {
             Entry entry = Entry.put(new Origin(1, writer, Scope.SWARM), key, new byte[1], hasher);
-            RestoredState saved = new RestoredState(0, 1, Version.NEVER, List.of(), List.of(), List.of(entry), null);
+            RestoredState saved = new RestoredState(0, 1, Version.NEVER, List.of(), List.of(), List.of(), List.of(entry), null);
             assertEquals(
                     writer < 3 ? 1 : 0,
                     AgentStart.state(saved, Limits.DEFAULT, false).size());

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.host.store;
 
+import io.murmur.hierarchical.tree.model.SavedTree;
 import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Roster;
@@ -19,7 +20,7 @@ public final class SavedStates {
     private SavedStates() {}
 
     public static SavedState of(State state, long lastVersion) {
-        return new SavedState(state, EMPTY, Roster.empty(), List.of(), false, List.of(), lastVersion, History.NONE);
+        return new SavedState(state, EMPTY, Roster.empty(), List.of(), false, List.of(), List.of(), SavedTree.NONE, lastVersion, History.NONE);
     }
 
     /** Returns a state with entries of 100 bytes, whose values depend on the version. */
