@@ -1,5 +1,6 @@
 package io.murmur.sim.check;
 
+import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
@@ -64,10 +65,11 @@ public final class ReadinessChecker implements Checker {
         }
         State state = view.state(each.agent);
         Roster roster = view.roster(each.agent);
-        if (!view.isReady(each.agent) || state == null || roster == null) {
+        if (state == null || roster == null) {
             return false;
         }
-        List<State> peers = statesOfPeers(view, each, roster);
+        if (!view.isReady(each.agent)) { return roster.any(member -> isStarting(view, each, member)); }
+List<State> peers = statesOfPeers(view, each, roster);
         if (!peers.isEmpty() && view.allHonest()) {
             state.trie().forEachMissing(peers.getFirst().trie(), entry -> {
                 if (state.get(entry.key()) == null && isHeldByAll(entry, peers)) {
@@ -77,6 +79,10 @@ public final class ReadinessChecker implements Checker {
         }
         return true;
     }
+
+private static boolean isStarting(ObservedSwarm view, Starting each, Member member) {
+int peer = view.indexOf(member);
+return member.status().live() && peer != each.agent && view.running(peer) && each.before.get(peer) == null; }
 
     /** Returns the earlier and present states of the running peers, or none if one of them was not ready then. */
     private static List<State> statesOfPeers(ObservedSwarm view, Starting each, Roster roster) {

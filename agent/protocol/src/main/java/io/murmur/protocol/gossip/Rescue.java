@@ -50,8 +50,10 @@ final class Rescue {
      *
      * @param sharedMillis until when this agent's writes reached other agents
      * @param continuedMillis until when the swarm has what those agents had
+     * @param watchedMillis since when this agent would have seen the deletion of its writes. Whether or not the holders
+     *     of the watermark took themselves for the whole swarm, they never had such a write if they lack it
      */
-    void finish(long sharedMillis, long continuedMillis) {
+    void finish(long sharedMillis, long continuedMillis, long watchedMillis) {
         List<Entry> values = new ArrayList<>();
         List<Entry> unseen = new ArrayList<>();
         setAside.trie().forEach(entry -> {
@@ -59,7 +61,7 @@ final class Rescue {
             if (stored != null && !entry.supersedes(stored)) {
                 return;
             }
-            long seenMillis = entry.owner() == local.id() ? sharedMillis : sharedMillis + RECEIVED_MILLIS;
+            long seenMillis = entry.owner() == local.id() ? Math.min(sharedMillis, watchedMillis) : sharedMillis + RECEIVED_MILLIS;
             boolean isUnseen = Version.millis(entry.version()) >= Math.min(seenMillis, continuedMillis)
                     && gossip.sync().isResponsibleFor(entry)
                     && gossip.extension().accepts(entry)

@@ -37,8 +37,16 @@ final class Retention implements KeyExpirer.Completeness {
 
     private long intactSinceNanos;
 
+    /** Whether the last round saw an absence. It may have lasted until the next one, seconds later. */
+    private boolean sawAbsence;
+
     /** When the current or recent outage of members or groups began, in Unix milliseconds. */
     private long outageMillis = NO_OUTAGE;
+
+/** When the last two outages began that lasted for a retention period. The agent's start counts as one. */
+private long longOutageMillis = NO_OUTAGE;
+
+private long formerOutageMillis = NO_OUTAGE;
 
     /** The last watermark that would have collected nothing. Finding that out scans the state. */
     private long triedWatermark;
@@ -83,6 +91,12 @@ final class Retention implements KeyExpirer.Completeness {
         return outageMillis;
     }
 
+/**
+ * Returns when the last outage up to a time began in which the agent can have missed a tombstone. A shorter one ends
+ * before any agent collects it.
+ */
+long longOutageUpTo(long millis) { return longOutageMillis <= millis ? longOutageMillis : formerOutageMillis; }
+
     /** Restarts the retention period after a long suspend, during which member failures went unobserved. */
     void slept(long nanos) {
         if (nanos > gossip.settings().quietIntervalNanosMax()) {
@@ -91,7 +105,7 @@ final class Retention implements KeyExpirer.Completeness {
         }
     }
 
-    private void restart() {
+    private void restart() { longOutageMillis = local.nowMillis(); formerOutageMillis = longOutageMillis;
         runningSinceNanos = local.nowNanos();
         intactSinceNanos = local.nowNanos();
         onOutage(local.nowMillis());
@@ -130,10 +144,12 @@ final class Retention implements KeyExpirer.Completeness {
     }
 
     private void observe() {
-        ClockSkew skew = local.clockSkewOrNull();
+        if (outageMillis > longOutageMillis && outageMillis <= local.nowMillis() - millis()) { formerOutageMillis = longOutageMillis; longOutageMillis = outageMillis; }
+ClockSkew skew = local.clockSkewOrNull();
         if (runningSinceNanos == NOT_STARTED || (skew != null && skew.steppedNanos() > runningSinceNanos)) {
             restart(); // after a step, a tombstone's version says nothing about its age
-        } else if (local.peers() == 0 || isAbsenceKnown()) {
+        } else if (sawAbsence || local.peers() == 0 || isAbsenceKnown()) {
+            sawAbsence = local.peers() == 0 || isAbsenceKnown();
             intactSinceNanos = local.nowNanos();
             onOutage(local.nowMillis());
         } else if (outageMillis != NO_OUTAGE && isIntactFor(nanos() / STEPS)) {
@@ -247,6 +263,8 @@ final class Retention implements KeyExpirer.Completeness {
 
     private boolean isIntactFor(long nanos) {
         return isRunningFor(nanos)
+                && !sawAbsence
+                && !isAbsenceKnown()
                 && local.nowNanos() - intactSinceNanos >= nanos
                 && gossip.sync().isInSync();
     }

@@ -141,10 +141,16 @@ final class WatermarkFollower {
         if (gossip.sync().isReturning()) {
             return gossip.sync().sharedMillis();
         }
-        long marginMillis = Math.min(DETECTION_MILLIS, gossip.retention().millis() / 2);
-        long millis = Math.min(gossip.sync().sharedMillis(), gossip.retention().outageMillis() - marginMillis);
+        
+        long millis = Math.min(gossip.sync().sharedMillis(), gossip.retention().outageMillis() - marginMillis());
         return local.nowNanos() < rescuedUntilNanos ? Math.min(millis, rescuedMillis) : millis;
     }
+
+private long marginMillis() { return Math.min(DETECTION_MILLIS, gossip.retention().millis() / 2); }
+
+/** Returns since when the agent would have seen the deletion of anything that it wrote. */
+private long watchedMillis(WatermarkPoll ended) {
+return gossip.sync().isReturning() ? Long.MAX_VALUE : gossip.retention().longOutageUpTo(Version.millis(ended.confirmed()) + marginMillis()) - marginMillis(); }
 
     /** If the group does not confirm a watermark, all of it may be behind, so every other poll goes to other groups. */
     private Witnesses witnesses() {
@@ -172,7 +178,7 @@ final class WatermarkFollower {
         poll = null;
         rescue = null;
         if (ended != null && pending != null) {
-            pending.finish(sharedMillis, ended.continuedMillis(sharedMillis));
+            pending.finish(sharedMillis, ended.continuedMillis(sharedMillis), watchedMillis(ended));
         }
     }
 

@@ -114,8 +114,8 @@ public final class Membership implements Piggyback {
             onClaimAboutSelf(claimed);
             return;
         }
-        if (claimed.status() == Status.LEFT && AwaitedMembers.orNull(local) instanceof AwaitedMembers awaited) {
-            awaited.onLeft(claimed);
+        if (!claimed.status().live() && AwaitedMembers.orNull(local) instanceof AwaitedMembers awaited) {
+            awaited.onClaim(claimed);
         }
         if (sender == claimed.id() && verifier != null) {
             verifier.onOwnClaim(claimed);

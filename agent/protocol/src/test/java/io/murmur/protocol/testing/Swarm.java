@@ -1,5 +1,6 @@
 package io.murmur.protocol.testing;
 
+import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Identity;
 import io.murmur.protocol.agent.Outcome;
@@ -242,7 +243,7 @@ public final class Swarm {
         nodes.set(index, create(member, Roster.of(List.of(member)), state, before.life + 1, 0, last));
         act(index, agent -> {
             if (withDisk) {
-                agent.sync().restore(before.agent.sync().history());
+                agent.sync().restore(before.agent.sync().history()); agent.restorePeers(AwaitedMembers.toSave(agent.id(), before.agent.roster(), before.agent.awaited()));
             }
             agent.clock(nowNanos, 0, clocks.getOrDefault(index, 0L));
             agent.start(

@@ -189,7 +189,7 @@ public final class FormerView {
                 if (message instanceof Message.Known(Member member)
                         && member.id() == datagram.sender()
                         && member.status() == Status.LEFT) {
-                    awaited.onLeft(member);
+                    awaited.onClaim(member);
                 }
             }
         }
