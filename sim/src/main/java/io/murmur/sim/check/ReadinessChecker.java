@@ -1,7 +1,7 @@
 package io.murmur.sim.check;
 
-import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.gossip.GossipSettings;
+import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
@@ -68,8 +68,10 @@ public final class ReadinessChecker implements Checker {
         if (state == null || roster == null) {
             return false;
         }
-        if (!view.isReady(each.agent)) { return roster.any(member -> isStarting(view, each, member)); }
-List<State> peers = statesOfPeers(view, each, roster);
+        if (!view.isReady(each.agent)) {
+            return roster.any(member -> isStarting(view, each, member));
+        }
+        List<State> peers = statesOfPeers(view, each, roster);
         if (!peers.isEmpty() && view.allHonest()) {
             state.trie().forEachMissing(peers.getFirst().trie(), entry -> {
                 if (state.get(entry.key()) == null && isHeldByAll(entry, peers)) {
@@ -80,9 +82,10 @@ List<State> peers = statesOfPeers(view, each, roster);
         return true;
     }
 
-private static boolean isStarting(ObservedSwarm view, Starting each, Member member) {
-int peer = view.indexOf(member);
-return member.status().live() && peer != each.agent && view.running(peer) && each.before.get(peer) == null; }
+    private static boolean isStarting(ObservedSwarm view, Starting each, Member member) {
+        int peer = view.indexOf(member);
+        return member.status().live() && peer != each.agent && view.running(peer) && each.before.get(peer) == null;
+    }
 
     /** Returns the earlier and present states of the running peers, or none if one of them was not ready then. */
     private static List<State> statesOfPeers(ObservedSwarm view, Starting each, Roster roster) {

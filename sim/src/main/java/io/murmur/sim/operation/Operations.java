@@ -168,6 +168,7 @@ public final class Operations {
                 .filter(index -> truth.isLive(index) && !swarm.paused(index) && eligible.test(index))
                 .findFirst()
                 .orElse(-1);
+        truth.onAsked(agent);
         return new Run.Start(agent, swarm.rounds(), swarm.nowNanos());
     }
 

@@ -168,6 +168,13 @@ final class Truth {
         }
     }
 
+    /** Records a question. An agent that is new behind a partition cannot know of the other side. */
+    void onAsked(int index) {
+        if (index >= 0 && unmet.get(index)) {
+            Arrays.fill(doubtedRounds, (int) swarm.rounds());
+        }
+    }
+
     int capacity() {
         return processes.length;
     }

@@ -336,9 +336,14 @@ final class RandomFaults {
 
     /** Returns whether the swarm waits for every agent that returns. It does not for one that has left. */
     boolean awaitsAll() {
+        // agents on empty disks that find only each other are a new swarm
+        boolean strangers = renewsIdentities()
+                && Stream.of("partition", "oneWay", "powerCut", "restartBehind", "reshape")
+                        .anyMatch(this::has);
         return !absentForLong
                 && !has("lie")
                 && !has("clock")
+                && !strangers
                 && !(has("leave") && rounds("restart").findAny().isPresent())
                 && faults.stream().noneMatch(fault -> fault.containsKey("backupAge"));
     }

@@ -61,7 +61,9 @@ final class Rescue {
             if (stored != null && !entry.supersedes(stored)) {
                 return;
             }
-            long seenMillis = entry.owner() == local.id() ? Math.min(sharedMillis, watchedMillis) : sharedMillis + RECEIVED_MILLIS;
+            long seenMillis = entry.owner() == local.id()
+                    ? Math.min(sharedMillis, watchedMillis)
+                    : sharedMillis + RECEIVED_MILLIS;
             boolean isUnseen = Version.millis(entry.version()) >= Math.min(seenMillis, continuedMillis)
                     && gossip.sync().isResponsibleFor(entry)
                     && gossip.extension().accepts(entry)

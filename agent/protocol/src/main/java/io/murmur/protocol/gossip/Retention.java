@@ -43,10 +43,10 @@ final class Retention implements KeyExpirer.Completeness {
     /** When the current or recent outage of members or groups began, in Unix milliseconds. */
     private long outageMillis = NO_OUTAGE;
 
-/** When the last two outages began that lasted for a retention period. The agent's start counts as one. */
-private long longOutageMillis = NO_OUTAGE;
+    /** When the last two outages began that lasted for a retention period. The agent's start counts as one. */
+    private long longOutageMillis = NO_OUTAGE;
 
-private long formerOutageMillis = NO_OUTAGE;
+    private long formerOutageMillis = NO_OUTAGE;
 
     /** The last watermark that would have collected nothing. Finding that out scans the state. */
     private long triedWatermark;
@@ -91,11 +91,13 @@ private long formerOutageMillis = NO_OUTAGE;
         return outageMillis;
     }
 
-/**
- * Returns when the last outage up to a time began in which the agent can have missed a tombstone. A shorter one ends
- * before any agent collects it.
- */
-long longOutageUpTo(long millis) { return longOutageMillis <= millis ? longOutageMillis : formerOutageMillis; }
+    /**
+     * Returns when the last outage up to a time began in which the agent can have missed a tombstone. A shorter one ends
+     * before any agent collects it.
+     */
+    long longOutageUpTo(long millis) {
+        return longOutageMillis <= millis ? longOutageMillis : formerOutageMillis;
+    }
 
     /** Restarts the retention period after a long suspend, during which member failures went unobserved. */
     void slept(long nanos) {
@@ -105,7 +107,9 @@ long longOutageUpTo(long millis) { return longOutageMillis <= millis ? longOutag
         }
     }
 
-    private void restart() { longOutageMillis = local.nowMillis(); formerOutageMillis = longOutageMillis;
+    private void restart() {
+        longOutageMillis = local.nowMillis();
+        formerOutageMillis = longOutageMillis;
         runningSinceNanos = local.nowNanos();
         intactSinceNanos = local.nowNanos();
         onOutage(local.nowMillis());
@@ -144,8 +148,11 @@ long longOutageUpTo(long millis) { return longOutageMillis <= millis ? longOutag
     }
 
     private void observe() {
-        if (outageMillis > longOutageMillis && outageMillis <= local.nowMillis() - millis()) { formerOutageMillis = longOutageMillis; longOutageMillis = outageMillis; }
-ClockSkew skew = local.clockSkewOrNull();
+        if (outageMillis > longOutageMillis && outageMillis <= local.nowMillis() - millis()) {
+            formerOutageMillis = longOutageMillis;
+            longOutageMillis = outageMillis;
+        }
+        ClockSkew skew = local.clockSkewOrNull();
         if (runningSinceNanos == NOT_STARTED || (skew != null && skew.steppedNanos() > runningSinceNanos)) {
             restart(); // after a step, a tombstone's version says nothing about its age
         } else if (sawAbsence || local.peers() == 0 || isAbsenceKnown()) {

@@ -141,16 +141,22 @@ final class WatermarkFollower {
         if (gossip.sync().isReturning()) {
             return gossip.sync().sharedMillis();
         }
-        
+
         long millis = Math.min(gossip.sync().sharedMillis(), gossip.retention().outageMillis() - marginMillis());
         return local.nowNanos() < rescuedUntilNanos ? Math.min(millis, rescuedMillis) : millis;
     }
 
-private long marginMillis() { return Math.min(DETECTION_MILLIS, gossip.retention().millis() / 2); }
+    private long marginMillis() {
+        return Math.min(DETECTION_MILLIS, gossip.retention().millis() / 2);
+    }
 
-/** Returns since when the agent would have seen the deletion of anything that it wrote. */
-private long watchedMillis(WatermarkPoll ended) {
-return gossip.sync().isReturning() ? Long.MAX_VALUE : gossip.retention().longOutageUpTo(Version.millis(ended.confirmed()) + marginMillis()) - marginMillis(); }
+    /** Returns since when the agent would have seen the deletion of anything that it wrote. */
+    private long watchedMillis(WatermarkPoll ended) {
+        return gossip.sync().isReturning()
+                ? Long.MAX_VALUE
+                : gossip.retention().longOutageUpTo(Version.millis(ended.confirmed()) + marginMillis())
+                        - marginMillis();
+    }
 
     /** If the group does not confirm a watermark, all of it may be behind, so every other poll goes to other groups. */
     private Witnesses witnesses() {

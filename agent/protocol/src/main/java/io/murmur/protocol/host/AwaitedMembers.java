@@ -121,7 +121,9 @@ public final class AwaitedMembers {
 
     /** Awaits a member, unless it has left. One that is dead is listed so again without a probe. */
     public void add(Member member) {
-        if (member.status() == Status.LEFT) { onClaim(member); } else if (member.id() != local.id() && waits.size() < MAX) {
+        if (member.status() == Status.LEFT) {
+            onClaim(member);
+        } else if (member.id() != local.id() && waits.size() < MAX) {
             waits.put(member.id(), new Wait(member));
             members = null;
         }
@@ -135,11 +137,17 @@ public final class AwaitedMembers {
     }
 
     /** Handles a claim, which need not have been verified. One from before the member was last seen does not count. */
-public void onClaim(Member claim) {
-Wait wait = waits.get(claim.id());
-if (wait == null || !claim.overrides(wait.member) || local.lifecycle().leaving()) { return; }
-if (claim.status() == Status.LEFT) { remove(claim.id()); } else { wait.restored = false; // the swarm has not forgotten it
-} }
+    public void onClaim(Member claim) {
+        Wait wait = waits.get(claim.id());
+        if (wait == null || !claim.overrides(wait.member) || local.lifecycle().leaving()) {
+            return;
+        }
+        if (claim.status() == Status.LEFT) {
+            remove(claim.id());
+        } else {
+            wait.restored = false; // the swarm has not forgotten it
+        }
+    }
 
     /** Remembers the peers of an agent that leaves. Those that leave with it are probably restarting too. */
     public void onLeaving() {

@@ -1,11 +1,11 @@
 package io.murmur.protocol.testing;
 
-import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Identity;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.SeededRandom;
@@ -243,7 +243,8 @@ public final class Swarm {
         nodes.set(index, create(member, Roster.of(List.of(member)), state, before.life + 1, 0, last));
         act(index, agent -> {
             if (withDisk) {
-                agent.sync().restore(before.agent.sync().history()); agent.restorePeers(AwaitedMembers.toSave(agent.id(), before.agent.roster(), before.agent.awaited()));
+                agent.sync().restore(before.agent.sync().history());
+                agent.restorePeers(AwaitedMembers.toSave(agent.id(), before.agent.roster(), before.agent.awaited()));
             }
             agent.clock(nowNanos, 0, clocks.getOrDefault(index, 0L));
             agent.start(

@@ -111,7 +111,8 @@ public final class Gauges implements AutoCloseable {
             // Rare troubles do not add to the series of every agent.
             boolean exported = switch (trouble) {
                 case QUORUM -> hasVoters.getAsBoolean();
-                case KEYRING, CENSUS, ENROLMENT, RENEWAL, TREE, ISOLATED, ADMISSION, PROGRAM, OVERLOAD -> now.contains(trouble);
+                case KEYRING, CENSUS, ENROLMENT, RENEWAL, TREE, ISOLATED, ADMISSION, PROGRAM, OVERLOAD ->
+                    now.contains(trouble);
                 default -> true;
             };
             if (exported) {

@@ -1,7 +1,5 @@
 package io.murmur.sidecar.cli.admin;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
@@ -16,11 +14,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The part of {@code murmur doctor} that examines the swarm of a running agent. */
-record SwarmCheck(VersionDocument agent, HealthDocument health, SwarmDocument swarm) { private static final int NAMED_MAX = 3;
+record SwarmCheck(VersionDocument agent, HealthDocument health, SwarmDocument swarm) {
+    private static final int NAMED_MAX = 3;
 
-static SwarmCheck of(Client client, VersionDocument agent, HealthDocument health) {
+    static SwarmCheck of(Client client, VersionDocument agent, HealthDocument health) {
         try {
             return new SwarmCheck(
                     agent, health, Json.read(client.getFresh("/v1/swarm", Duration.ZERO), SwarmDocument.class));
@@ -74,7 +75,7 @@ static SwarmCheck of(Client client, VersionDocument agent, HealthDocument health
         return switch (trouble) {
             case "lost" -> !swarm.lostGroups().isEmpty();
             case "isolated" -> swarm.coverage().agents() <= 1 && swarm.dead() > 0;
-case "tree" -> ready && swarm.cutOff();
+            case "tree" -> ready && swarm.cutOff();
             default -> false;
         };
     }
@@ -106,18 +107,26 @@ case "tree" -> ready && swarm.cutOff();
     List<String> notes() {
         List<String> notes = new ArrayList<>(isTransient() ? List.of(partial()) : List.of());
         swarm.waitsFor().forEach(legacy -> notes.add(describe(legacy)));
-        if (swarm.dead() > 0 || !swarm.lostGroups().isEmpty()) { notes.add(collection()); }
-if (Boolean.FALSE.equals(health.provenSenders())) {
+        if (swarm.dead() > 0 || !swarm.lostGroups().isEmpty()) {
+            notes.add(collection());
+        }
+        if (Boolean.FALSE.equals(health.provenSenders())) {
             notes.add("senders are not proven: any member can send in another's name. Set security.envelopeMin: 3");
         }
         return notes;
     }
 
-private String collection() {
-List<String> absent = Stream.concat(swarm.lostGroups().stream().map(lost -> "group " + lost.group()),
- swarm.deadMembers().stream().map(member -> member.name().isEmpty() ? member.id() : member.name())).toList();
-return "tombstones are held back for " + absent.stream().limit(NAMED_MAX).collect(Collectors.joining(", ")) + (absent.size() > NAMED_MAX ? " and others" : "")
- + ": until they return, `murmur forget` removes them, or membership.forget has passed"; }
+    private String collection() {
+        List<String> absent = Stream.concat(
+                        swarm.lostGroups().stream().map(lost -> "group " + lost.group()),
+                        swarm.deadMembers().stream()
+                                .map(member -> member.name().isEmpty() ? member.id() : member.name()))
+                .toList();
+        return "tombstones are held back for "
+                + absent.stream().limit(NAMED_MAX).collect(Collectors.joining(", "))
+                + (absent.size() > NAMED_MAX ? " and others" : "")
+                + ": until they return, `murmur forget` removes them, or membership.forget has passed";
+    }
 
     private static String describe(LegacyDocument legacy) {
         String where = legacy.agent() == null

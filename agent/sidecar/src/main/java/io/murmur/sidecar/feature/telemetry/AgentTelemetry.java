@@ -167,7 +167,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
             case CENSUS -> AgentTrouble.CENSUS;
             case KEYRING, AUTHORITY -> AgentTrouble.KEYRING;
             case ISOLATED -> AgentTrouble.ISOLATED;
-case SEEDS, ADDRESS -> AgentTrouble.SEEDS;
+            case SEEDS, ADDRESS -> AgentTrouble.SEEDS;
             case TELEMETRY -> AgentTrouble.TELEMETRY;
             case ENROLMENT, DELEGATION -> AgentTrouble.ENROLMENT;
             case RENEWAL -> AgentTrouble.RENEWAL;

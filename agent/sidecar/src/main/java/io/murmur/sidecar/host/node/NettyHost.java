@@ -164,7 +164,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
             running.sync().restore(restored.history());
         }
         running.restorePeers(restored.members());
-running.start(time.now(running), seeds);
+        running.start(time.now(running), seeds);
         running.restoreDead(time.now(running), restored.dead());
         afterInput();
     }

@@ -1,17 +1,17 @@
 package io.murmur.sidecar.host.node;
 
-import io.murmur.protocol.host.AwaitedMembers;
-import io.murmur.hierarchical.agent.Hierarchy;
-import io.murmur.hierarchical.tree.model.SavedTree;
 import io.murmur.crdt.MergingExtension;
 import io.murmur.crdt.part.Parts;
 import io.murmur.hierarchical.agent.Bridged;
+import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.agent.TreeView;
 import io.murmur.hierarchical.tree.bridge.FlatEvidence;
 import io.murmur.hierarchical.tree.model.Contact;
+import io.murmur.hierarchical.tree.model.SavedTree;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.expiry.ExpiryIndex;
 import io.murmur.protocol.gossip.History;
+import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.merkle.Hash;
@@ -49,7 +49,9 @@ public record View(
         State state,
         State home,
         Roster roster,
-        List<Departure> dead, List<Member> awaited, SavedTree savedTree,
+        List<Departure> dead,
+        List<Member> awaited,
+        SavedTree savedTree,
         Lifecycle lifecycle,
         long lastVersion,
         ExpiryIndex ends,
@@ -66,7 +68,9 @@ public record View(
                 agent.state(),
                 agent.home(),
                 agent.roster(),
-                agent.dead(), agent.awaited(), savedTreeOf(agent),
+                agent.dead(),
+                agent.awaited(),
+                savedTreeOf(agent),
                 agent.lifecycle(),
                 agent.lastVersion(),
                 agent.expiries(),
@@ -87,7 +91,9 @@ public record View(
         return agent.extension() instanceof Bridged bridged ? bridged.flatAgents() : null;
     }
 
-private static SavedTree savedTreeOf(Agent agent) { return agent.extension() instanceof Hierarchy tree ? tree.savedTree() : SavedTree.NONE; }
+    private static SavedTree savedTreeOf(Agent agent) {
+        return agent.extension() instanceof Hierarchy tree ? tree.savedTree() : SavedTree.NONE;
+    }
 
     /** Returns the leader of the agent's own group, or null in a flat swarm. */
     public @Nullable Leadership leadership() {
@@ -98,7 +104,8 @@ private static SavedTree savedTreeOf(Agent agent) { return agent.extension() ins
     SavedState savedState() {
         // members that leave at the same time may be restarting too, and the seeds may be gone
         boolean keepsPeers = lifecycle.leaving();
-        return new SavedState(stateToSave(), home, roster, contacts(), keepsPeers, dead, awaited, savedTree, lastVersion, history);
+        return new SavedState(
+                stateToSave(), home, roster, contacts(), keepsPeers, dead, awaited, savedTree, lastVersion, history);
     }
 
     private State stateToSave() {
@@ -120,7 +127,9 @@ private static SavedTree savedTreeOf(Agent agent) { return agent.extension() ins
                 && lastVersion == other.lastVersion
                 && setAside == other.setAside
                 && history.equals(other.history)
-                && dead.equals(other.dead) && awaited == other.awaited && savedTree.equals(other.savedTree)
+                && dead.equals(other.dead)
+                && awaited == other.awaited
+                && savedTree.equals(other.savedTree)
                 && contacts().equals(other.contacts());
     }
 
@@ -147,7 +156,15 @@ private static SavedTree savedTreeOf(Agent agent) { return agent.extension() ins
         home.trie().forEach(entries::add);
         Member known = roster.find(self.id());
         long incarnation = (known == null ? self : known).incarnation();
-        return new RestoredState(incarnation, lastVersion, state.watermark(), List.of(), AwaitedMembers.toSave(self.id(), roster, awaited), dead, entries, history);
+        return new RestoredState(
+                incarnation,
+                lastVersion,
+                state.watermark(),
+                List.of(),
+                AwaitedMembers.toSave(self.id(), roster, awaited),
+                dead,
+                entries,
+                history);
     }
 
     /** Returns the state that contains a scope's entries. */
@@ -176,7 +193,9 @@ private static SavedTree savedTreeOf(Agent agent) { return agent.extension() ins
                 && state == agent.state()
                 && home == agent.home()
                 && ends == agent.expiries()
-                && roster == agent.roster() && awaited == agent.awaited() && savedTree.equals(savedTreeOf(agent))
+                && roster == agent.roster()
+                && awaited == agent.awaited()
+                && savedTree.equals(savedTreeOf(agent))
                 && lifecycle == agent.lifecycle()
                 && synchronised == agent.sync().isSynchronised()
                 && history.endMillis() == agent.sync().sharedMillis()

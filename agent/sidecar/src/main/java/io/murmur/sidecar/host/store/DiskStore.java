@@ -1,9 +1,9 @@
 package io.murmur.sidecar.host.store;
 
-import io.murmur.hierarchical.tree.model.SavedTree;
-import io.murmur.hierarchical.tree.wire.SavedTreeCodec;
 import io.murmur.disk.DurableFiles;
 import io.murmur.hierarchical.tree.group.ElectionStore;
+import io.murmur.hierarchical.tree.model.SavedTree;
+import io.murmur.hierarchical.tree.wire.SavedTreeCodec;
 import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
@@ -62,7 +62,8 @@ public final class DiskStore implements Store, Saver.Source {
     private final Map<Long, byte[]> elections;
     private Map<Long, byte[]> written = Map.of();
     private Map<Long, byte[]> durable = Map.of();
-    private @Nullable Supplier<SavedState> agent; private @Nullable SavedTree tree;
+    private @Nullable Supplier<SavedState> agent;
+    private @Nullable SavedTree tree;
 
     private DiskStore(
             DataDirectory dataDir,
@@ -237,12 +238,15 @@ public final class DiskStore implements Store, Saver.Source {
         if (saved != null && history == null) {
             throw new CorruptException(HISTORY + " is malformed");
         }
-        if (facts.get(StoredElections.TREE) instanceof byte[] bytes && SavedTreeCodec.read(bytes) == null) { throw new CorruptException(StoredElections.TREE + " is malformed"); }
-return new RestoredState(
+        if (facts.get(StoredElections.TREE) instanceof byte[] bytes && SavedTreeCodec.read(bytes) == null) {
+            throw new CorruptException(StoredElections.TREE + " is malformed");
+        }
+        return new RestoredState(
                 fact(INCARNATION, -1),
                 last,
                 fact(WATERMARK, Version.NEVER),
-                file.peers(), file.members(),
+                file.peers(),
+                file.members(),
                 file.dead(),
                 entries,
                 history);
@@ -368,7 +372,11 @@ return new RestoredState(
             if (saved != null) {
                 facts.put(LAST_VERSION, bytes(saved.lastVersion()));
                 facts.put(WATERMARK, bytes(saved.state().watermark()));
-                facts.put(HISTORY, saved.history().bytes().toArray()); if (!saved.tree().equals(tree)) { tree = saved.tree(); facts.put(StoredElections.TREE, SavedTreeCodec.write(tree)); }
+                facts.put(HISTORY, saved.history().bytes().toArray());
+                if (!saved.tree().equals(tree)) {
+                    tree = saved.tree();
+                    facts.put(StoredElections.TREE, SavedTreeCodec.write(tree));
+                }
             }
             snapshot = Map.copyOf(facts);
             written = Map.copyOf(elections);

@@ -1,9 +1,9 @@
 package io.murmur.sidecar.host.store;
 
-import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Version;
 import java.util.List;
@@ -25,11 +25,12 @@ public record RestoredState(
         long incarnation,
         long lastVersion,
         long watermark,
-        List<Address> peers, List<Member> members,
+        List<Address> peers,
+        List<Member> members,
         List<Departure> dead,
         List<Entry> entries,
         @Nullable History history) {
     /** The state on an agent's first run. */
-    public static final RestoredState NOTHING =
-            new RestoredState(-1, Version.NEVER, Version.NEVER, List.of(), List.of(), List.of(), List.of(), History.NONE);
+    public static final RestoredState NOTHING = new RestoredState(
+            -1, Version.NEVER, Version.NEVER, List.of(), List.of(), List.of(), List.of(), History.NONE);
 }

@@ -1,10 +1,10 @@
 package io.murmur.sidecar.host.store;
 
 import io.murmur.hierarchical.tree.model.SavedTree;
-import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.State;
 import java.util.List;
@@ -29,6 +29,8 @@ public record SavedState(
         Roster roster,
         List<Address> contacts,
         boolean keepsPeers,
-        List<Departure> dead, List<Member> awaited, SavedTree tree,
+        List<Departure> dead,
+        List<Member> awaited,
+        SavedTree tree,
         long lastVersion,
         History history) {}

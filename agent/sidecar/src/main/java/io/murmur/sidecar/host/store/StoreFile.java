@@ -1,11 +1,11 @@
 package io.murmur.sidecar.host.store;
 
 import io.murmur.protocol.host.AwaitedMembers;
-import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
@@ -56,7 +56,8 @@ final class StoreFile {
     private final MVMap<byte[], byte[]> entries;
     private final MVMap<byte[], byte[]> homeEntries;
     private final MVMap<byte[], byte[]> peers;
-    private final MVMap<Long, byte[]> members; private final MVMap<Long, byte[]> dead;
+    private final MVMap<Long, byte[]> members;
+    private final MVMap<Long, byte[]> dead;
     private final MVMap<byte[], byte[]> contents;
     private final MVMap<String, Long> times;
     /** The state that the maps contain, or null until they have been compared with one. */
@@ -66,7 +67,8 @@ final class StoreFile {
     private @Nullable Roster roster;
     private Set<Address> savedPeers = Set.of();
     private List<Address> contacts = List.of();
-    private List<Member> awaited = List.of(); private boolean decisionsWritten;
+    private List<Member> awaited = List.of();
+    private boolean decisionsWritten;
 
     /** Whether the next commit contains a compaction. */
     private boolean compacted;
@@ -88,7 +90,8 @@ final class StoreFile {
         entries = file.openMap("entries");
         homeEntries = file.openMap("home");
         peers = file.openMap("peers");
-        members = file.openMap("members"); dead = file.openMap("dead");
+        members = file.openMap("members");
+        dead = file.openMap("dead");
         contents = file.openMap("contents");
         elections = file.openMap("elections");
         decisions = file.openMap("decisions");
@@ -127,11 +130,17 @@ final class StoreFile {
         return peers.keySet().stream().map(AddressCodec::read).toList();
     }
 
-    List<Member> members() throws CorruptException { return read(members).stream().map(saved -> saved.member().with(Status.ALIVE)).toList(); }
+    List<Member> members() throws CorruptException {
+        return read(members).stream()
+                .map(saved -> saved.member().with(Status.ALIVE))
+                .toList();
+    }
 
-List<Departure> dead() throws CorruptException { return read(dead); }
+    List<Departure> dead() throws CorruptException {
+        return read(dead);
+    }
 
-private static List<Departure> read(MVMap<Long, byte[]> map) throws CorruptException {
+    private static List<Departure> read(MVMap<Long, byte[]> map) throws CorruptException {
         List<Departure> found = new ArrayList<>();
         for (Map.Entry<Long, byte[]> saved : map.entrySet()) {
             found.add(DepartureCodec.read(saved.getKey(), saved.getValue()));
@@ -176,13 +185,18 @@ private static List<Departure> read(MVMap<Long, byte[]> map) throws CorruptExcep
         write(home, held.home(), homeEntries);
         state = held.state();
         home = held.home();
-        if (held.roster() != roster || !held.contacts().equals(contacts) || !held.awaited().equals(awaited)) { awaited = held.awaited();
+        if (held.roster() != roster
+                || !held.contacts().equals(contacts)
+                || !held.awaited().equals(awaited)) {
+            awaited = held.awaited();
             roster = held.roster();
             contacts = held.contacts();
             write(held.roster(), self, held.keepsPeers());
             write(DepartureCodec.bytes(held.dead()), dead);
-List<Departure> known = AwaitedMembers.toSave(self, held.roster(), awaited).stream().map(member -> new Departure(member, 0)).toList();
-write(DepartureCodec.bytes(known), members);
+            List<Departure> known = AwaitedMembers.toSave(self, held.roster(), awaited).stream()
+                    .map(member -> new Departure(member, 0))
+                    .toList();
+            write(DepartureCodec.bytes(known), members);
         }
     }
 

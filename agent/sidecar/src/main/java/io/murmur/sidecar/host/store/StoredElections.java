@@ -1,14 +1,13 @@
 package io.murmur.sidecar.host.store;
 
-import io.murmur.hierarchical.tree.model.SavedTree;
-import io.murmur.hierarchical.tree.wire.SavedTreeCodec;
-import java.util.Objects;
 import io.murmur.hierarchical.tree.election.Configuration;
 import io.murmur.hierarchical.tree.election.HardState;
 import io.murmur.hierarchical.tree.group.ElectionStore;
+import io.murmur.hierarchical.tree.model.SavedTree;
 import io.murmur.hierarchical.tree.model.SwarmTerm;
 import io.murmur.hierarchical.tree.wire.Electorate;
 import io.murmur.hierarchical.tree.wire.Ids;
+import io.murmur.hierarchical.tree.wire.SavedTreeCodec;
 import io.murmur.hierarchical.tree.wire.Stamp;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
@@ -18,6 +17,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -28,7 +28,8 @@ import java.util.function.BooleanSupplier;
 final class StoredElections implements ElectionStore {
     static final int FULL_MAX = 32;
     static final int KNOWN_MAX = 1_024;
-    static final String GROUP = "group"; static final String TREE = "tree";
+    static final String GROUP = "group";
+    static final String TREE = "tree";
     private static final String SWARM_TERM = "swarmTerm";
     private static final HardState LOST = HardState.lost(Configuration.NONE);
 
@@ -140,7 +141,13 @@ final class StoredElections implements ElectionStore {
         }
     }
 
-@Override public SavedTree tree() { synchronized (lock) { byte[] bytes = facts.get(TREE); return Objects.requireNonNullElse(bytes == null ? null : SavedTreeCodec.read(bytes), SavedTree.NONE); } }
+    @Override
+    public SavedTree tree() {
+        synchronized (lock) {
+            byte[] bytes = facts.get(TREE);
+            return Objects.requireNonNullElse(bytes == null ? null : SavedTreeCodec.read(bytes), SavedTree.NONE);
+        }
+    }
 
     private HardState stored(long group) {
         byte[] bytes = groups.get(group);

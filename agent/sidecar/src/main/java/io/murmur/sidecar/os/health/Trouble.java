@@ -19,8 +19,8 @@ public enum Trouble {
     /** No seed has responded yet. */
     SEEDS(true),
 
-/** All other members that the agent knows are dead. */
-ISOLATED(true),
+    /** All other members that the agent knows are dead. */
+    ISOLATED(true),
     /** The advertised address is not the one from which the agent reaches its seeds. */
     ADDRESS(true),
     /** Telemetry exports fail. */

@@ -1,11 +1,9 @@
 package io.murmur.sidecar.feature.log;
 
-import io.murmur.sidecar.os.health.Troubles;
-import io.murmur.sidecar.os.health.Trouble;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.murmur.hierarchical.tree.model.SavedTree;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.hierarchical.tree.model.SavedTree;
 import io.murmur.protocol.expiry.ExpiryIndex;
 import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.host.Lifecycle;
@@ -16,14 +14,16 @@ import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.State;
 import io.murmur.sidecar.host.node.View;
+import io.murmur.sidecar.os.health.Trouble;
+import io.murmur.sidecar.os.health.Troubles;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CutOffWatchTest {
     private static final State EMPTY = State.empty(Limits.DEFAULT);
 
-private final Troubles troubles = new Troubles();
-private final CutOffWatch watch = new CutOffWatch(troubles);
+    private final Troubles troubles = new Troubles();
+    private final CutOffWatch watch = new CutOffWatch(troubles);
 
     private static View view(Status other, Lifecycle lifecycle) {
         Member self = new Member(1, new Address(0, 1, 1), 1, Status.ALIVE, "ada");
@@ -32,7 +32,9 @@ private final CutOffWatch watch = new CutOffWatch(troubles);
                 EMPTY,
                 EMPTY,
                 Roster.of(List.of(self, peer)),
-                List.of(), List.of(), SavedTree.NONE,
+                List.of(),
+                List.of(),
+                SavedTree.NONE,
                 lifecycle,
                 0,
                 ExpiryIndex.NONE,
@@ -45,13 +47,21 @@ private final CutOffWatch watch = new CutOffWatch(troubles);
     }
 
     @Test
-void anAgentWhosePeersAreAllDeadHasATroubleUntilOneReturns() {
-assertTrue(troubleAfter(Status.DEAD, Lifecycle.READY).contains("no other member responds"));
-assertEquals("", troubleAfter(Status.ALIVE, Lifecycle.READY)); }
+    void anAgentWhosePeersAreAllDeadHasATroubleUntilOneReturns() {
+        assertTrue(troubleAfter(Status.DEAD, Lifecycle.READY).contains("no other member responds"));
+        assertEquals("", troubleAfter(Status.ALIVE, Lifecycle.READY));
+    }
 
     @Test
-void anAgentIsNotCutOffWhenItOrItsPeersLeave() {
-assertEquals("", troubleAfter(Status.LEFT, Lifecycle.READY)); assertEquals("", troubleAfter(Status.DEAD, Lifecycle.LEAVING)); }
+    void anAgentIsNotCutOffWhenItOrItsPeersLeave() {
+        assertEquals("", troubleAfter(Status.LEFT, Lifecycle.READY));
+        assertEquals("", troubleAfter(Status.DEAD, Lifecycle.LEAVING));
+    }
 
-private String troubleAfter(Status other, Lifecycle lifecycle) { for (int i = 0; i < CutOffWatch.TICKS_MIN; i++) { watch.tick(view(other, lifecycle)); } return troubles.reason(Trouble.ISOLATED); }
+    private String troubleAfter(Status other, Lifecycle lifecycle) {
+        for (int i = 0; i < CutOffWatch.TICKS_MIN; i++) {
+            watch.tick(view(other, lifecycle));
+        }
+        return troubles.reason(Trouble.ISOLATED);
+    }
 }

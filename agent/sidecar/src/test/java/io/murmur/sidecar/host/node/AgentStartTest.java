@@ -58,7 +58,8 @@ class AgentStartTest {
                 .key();
         for (long writer = 1; writer <= 3; writer++) {
             Entry entry = Entry.put(new Origin(1, writer, Scope.SWARM), key, new byte[1], hasher);
-            RestoredState saved = new RestoredState(0, 1, Version.NEVER, List.of(), List.of(), List.of(), List.of(entry), null);
+            RestoredState saved =
+                    new RestoredState(0, 1, Version.NEVER, List.of(), List.of(), List.of(), List.of(entry), null);
             assertEquals(
                     writer < 3 ? 1 : 0,
                     AgentStart.state(saved, Limits.DEFAULT, false).size());

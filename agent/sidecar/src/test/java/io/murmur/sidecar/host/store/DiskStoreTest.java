@@ -1,9 +1,5 @@
 package io.murmur.sidecar.host.store;
 
-import io.murmur.hierarchical.tree.model.KnownTree;
-import io.murmur.hierarchical.tree.model.Loss;
-import io.murmur.hierarchical.tree.model.SavedTree;
-import io.murmur.hierarchical.tree.model.Descriptor;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -12,6 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.hierarchical.tree.election.Configuration;
+import io.murmur.hierarchical.tree.model.Descriptor;
+import io.murmur.hierarchical.tree.model.KnownTree;
+import io.murmur.hierarchical.tree.model.Loss;
+import io.murmur.hierarchical.tree.model.SavedTree;
 import io.murmur.hierarchical.tree.model.SwarmTerm;
 import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.merkle.Hash;
@@ -315,7 +315,16 @@ class DiskStoreTest {
         try (DiskStore store = open()) {
             Roster roster = Roster.of(List.of(peer));
             store.track(() -> new SavedState(
-                    SavedStates.EMPTY, SavedStates.EMPTY, roster, List.of(), keepsPeers, List.of(), List.of(), SavedTree.NONE, 0, History.NONE));
+                    SavedStates.EMPTY,
+                    SavedStates.EMPTY,
+                    roster,
+                    List.of(),
+                    keepsPeers,
+                    List.of(),
+                    List.of(),
+                    SavedTree.NONE,
+                    0,
+                    History.NONE));
             store.saved().join();
         }
         try (DiskStore store = open()) {
@@ -323,17 +332,35 @@ class DiskStoreTest {
         }
     }
 
-    @Test void livePeersAwaitedMembersAndTheTreeSurviveARestart() throws Exception {
-Member live = new Member(7, new Address(0, 7, 1), 3, Status.ALIVE, "ada");
-Member awaited = new Member(8, new Address(0, 8, 1), 4, Status.ALIVE, "ben");
-Roster roster = Roster.of(List.of(live, new Member(9, new Address(0, 9, 1), 0, Status.LEFT, "cleo")));
-SavedTree tree = new SavedTree(KnownTree.NONE.with(new Descriptor(5, 0, 1, 1, List.of())), List.of(new Loss(6, Loss.State.SILENT, 1, null)));
-try (DiskStore store = open()) {
-store.track(() -> new SavedState(SavedStates.EMPTY, SavedStates.EMPTY, roster, List.of(), false, List.of(), List.of(awaited), tree, 0, History.NONE));
-store.saved().join(); }
-try (DiskStore store = open()) { assertEquals(List.of(live, awaited), store.restored().members()); assertEquals(tree, store.elections().tree()); } }
+    @Test
+    void livePeersAwaitedMembersAndTheTreeSurviveARestart() throws Exception {
+        Member live = new Member(7, new Address(0, 7, 1), 3, Status.ALIVE, "ada");
+        Member awaited = new Member(8, new Address(0, 8, 1), 4, Status.ALIVE, "ben");
+        Roster roster = Roster.of(List.of(live, new Member(9, new Address(0, 9, 1), 0, Status.LEFT, "cleo")));
+        SavedTree tree = new SavedTree(
+                KnownTree.NONE.with(new Descriptor(5, 0, 1, 1, List.of())),
+                List.of(new Loss(6, Loss.State.SILENT, 1, null)));
+        try (DiskStore store = open()) {
+            store.track(() -> new SavedState(
+                    SavedStates.EMPTY,
+                    SavedStates.EMPTY,
+                    roster,
+                    List.of(),
+                    false,
+                    List.of(),
+                    List.of(awaited),
+                    tree,
+                    0,
+                    History.NONE));
+            store.saved().join();
+        }
+        try (DiskStore store = open()) {
+            assertEquals(List.of(live, awaited), store.restored().members());
+            assertEquals(tree, store.elections().tree());
+        }
+    }
 
-private static void save(DiskStore store, State state, long lastVersion) {
+    private static void save(DiskStore store, State state, long lastVersion) {
         store.track(() -> SavedStates.of(state, lastVersion));
         store.saved().join();
     }

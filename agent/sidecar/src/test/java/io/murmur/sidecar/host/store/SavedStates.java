@@ -20,7 +20,17 @@ public final class SavedStates {
     private SavedStates() {}
 
     public static SavedState of(State state, long lastVersion) {
-        return new SavedState(state, EMPTY, Roster.empty(), List.of(), false, List.of(), List.of(), SavedTree.NONE, lastVersion, History.NONE);
+        return new SavedState(
+                state,
+                EMPTY,
+                Roster.empty(),
+                List.of(),
+                false,
+                List.of(),
+                List.of(),
+                SavedTree.NONE,
+                lastVersion,
+                History.NONE);
     }
 
     /** Returns a state with entries of 100 bytes, whose values depend on the version. */
