@@ -268,7 +268,7 @@ final class QuestionIntake {
 
     /**
      * Returns whether voters that lack old blocks have no proof that a question is still open. Missing lists count only
-     * once the question is due, because voters of release 0.2 publish none.
+     * once the question is due, because a voter may have yet to publish its own.
      */
     private boolean isLate(OpenQuestion question, Chain chain) {
         boolean isDue = question.isCancelled() || question.endMillis() <= local.nowMillis();

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
  * @param deadline how long a request to a shard is retried
  */
 public record AdminLinks(Charter charter, ShardCalls calls, ShardRoutes routes, Agents agents, Duration deadline) {
-    static final String OLD_OR_DOWN = "does not respond, or runs an older release";
+    static final String SILENT = "does not respond";
     private static final long RETRY_NANOS = 50_000_000;
 
     /** The agents of the ledger. */
@@ -74,13 +74,13 @@ public record AdminLinks(Charter charter, ShardCalls calls, ShardRoutes routes, 
         PeerRequest.Body request = new PeerRequest.Admin(new AdminRequest.Describe());
         for (long end = System.nanoTime() + deadline.toNanos(); System.nanoTime() - end < 0; pause()) {
             PeerReply reply = routes.send(shard, request, deadline)
-                    .exceptionally(_ -> new PeerReply.Declined(OLD_OR_DOWN))
+                    .exceptionally(_ -> new PeerReply.Declined(SILENT))
                     .join();
             if (reply instanceof PeerReply.Admin(AdminReply.Described described)) {
                 return described;
             }
         }
-        throw unavailable("the leader of shard " + shard + " " + OLD_OR_DOWN);
+        throw unavailable("the leader of shard " + shard + " " + SILENT);
     }
 
     <T extends AdminReply> T call(LedgerPeer peer, int shard, AdminRequest request, Class<T> expected) {

@@ -57,7 +57,7 @@ public final class LedgerErasure {
 
     private String obstacle(LedgerPeer peer, int shard, AdminRequest request) {
         for (long heardNanos = System.nanoTime(); ; AdminLinks.pause()) {
-            String obstacle = "it " + AdminLinks.OLD_OR_DOWN;
+            String obstacle = "it " + AdminLinks.SILENT;
             switch (links.agents().call(peer, shard, request)) {
                 case PeerReply.Admin(AdminReply.Confirmed _) -> {
                     return "";

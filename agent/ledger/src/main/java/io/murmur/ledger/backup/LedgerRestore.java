@@ -61,7 +61,7 @@ public final class LedgerRestore {
                 counter >= 0 && counter < VERSION_MAX && margin >= 1 && margin < VERSION_MAX - counter,
                 "the margin is at least 1, and keeps versions below 2^53");
         requireCapacity(bytesByShard);
-        requireUpgraded();
+        requireAllAgents();
         long id = IDS.nextLong();
         long highest;
         try {
@@ -118,8 +118,8 @@ public final class LedgerRestore {
         }
     }
 
-    /** A replica of release 0.2 would stop at the first entry of a restore. */
-    private void requireUpgraded() {
+    /** A restore that loses a quorum leaves the ledger closed, so it starts only with all replicas. */
+    private void requireAllAgents() {
         Map<String, LedgerPeer> agents = new TreeMap<>();
         links.agents().alive().forEach(peer -> agents.put(peer.id(), peer));
         links.eachShard(links::describe).stream()
@@ -129,8 +129,8 @@ public final class LedgerRestore {
                 .filter(name -> !name.isEmpty())
                 .toList();
         if (!silent.isEmpty()) {
-            throw AdminLinks.unavailable("a restore needs every agent of the ledger, and " + silent.getFirst() + " "
-                    + AdminLinks.OLD_OR_DOWN);
+            throw AdminLinks.unavailable(
+                    "a restore needs every agent of the ledger, and " + silent.getFirst() + " " + AdminLinks.SILENT);
         }
     }
 

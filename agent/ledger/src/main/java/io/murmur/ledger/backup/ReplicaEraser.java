@@ -80,7 +80,7 @@ final class ReplicaEraser {
                 erase(replica, requested, Long.MAX_VALUE);
                 erasedIndex = requested;
             } else if (restored > restores) {
-                // An agent of release 0.2 cannot replay the restore, so it must receive a snapshot if it joins.
+                // The log still has the values that the restore replaced.
                 erase(replica, -1, 0);
             } else {
                 LastErasure last = last(replica);

@@ -2,10 +2,10 @@ package io.murmur.ledger.link;
 
 import java.util.List;
 
-/** A backup, restore or erasure request to a replica. New cases go last. Release 0.2 supports none of them. */
+/** A backup, restore or erasure request to a replica. New cases go last. */
 public sealed interface AdminRequest {
 
-    /** Checks that the agent supports these requests, and the log entries of a restore. */
+    /** Checks that the agent responds. */
     record Probe() implements AdminRequest {}
 
     /** Requests a leader's members and progress. */

@@ -46,6 +46,6 @@ public record PeerRequest(String to, String ledger, int shard, Body body) {
     /** Wraps a backup, restore or erasure request. */
     public record Admin(AdminRequest request) implements Body {}
 
-    /** Reads locks at a leader. Release 0.2 cannot parse it. */
+    /** Reads locks at a leader. */
     public record Locks(LockQuery query) implements Body {}
 }

@@ -18,8 +18,7 @@ import java.util.concurrent.CompletableFuture;
  * apply the log alike, so both facts are expressed in commands that all of them know:
  *
  * <ul>
- *   <li>The delay is a suffix of the owner's name. A leader of release 0.2 closes the sessions of agents that gossip
- *       declares dead, and finds no agent of that name.
+ *   <li>The delay is a suffix of the owner's name.
  *   <li>A revoked session holds a lock whose name no client can use. That lock disappears with the session.
  * </ul>
  */

@@ -3,7 +3,7 @@ package io.murmur.ledger.state;
 import io.murmur.ledger.api.LedgerLock;
 import java.util.List;
 
-/** A read of many locks. It bypasses the log, where a replica of release 0.2 would stop at it. New cases go last. */
+/** A read of many locks. It bypasses the log. New cases go last. */
 public sealed interface LockQuery {
 
     /** The lock with this name if {@code exact}, and otherwise all that start with it. */

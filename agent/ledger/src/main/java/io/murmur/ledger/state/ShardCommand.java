@@ -46,7 +46,7 @@ public sealed interface ShardCommand {
 
     record ReadLock(String name) implements ShardCommand {}
 
-    /** A step of a restore. A replica of release 0.2 stops at it, so all members are probed first. */
+    /** A step of a restore. */
     record Restore(long id, RestoreStep step) implements ShardCommand {}
 
     /** Returns whether the command is read-only, so that a lost response leaves no doubt. */

@@ -34,7 +34,7 @@ public sealed interface Collected {
     enum Cause {
         /** The attestation has no key for the voter. */
         NO_KEY,
-        /** It is unreachable, runs an older release, or lacks the block or the attestation. */
+        /** It is unreachable, or lacks the block or the attestation. */
         NO_RESPONSE,
         /** It responded with another key, or with an invalid signature. */
         INVALID

@@ -31,7 +31,7 @@ public enum WeightRule {
         }
     },
 
-    /** {@link BaseWeights}, less bounded {@link Deductions} for the epoch's factors. Release 0.2 cannot read it. */
+    /** {@link BaseWeights}, less bounded {@link Deductions} for the epoch's factors. */
     FACTORS(3) {
         @Override
         long[] shares(List<Standing> voters, FactorRule factors) {

@@ -143,7 +143,7 @@ public enum ProblemKind {
     NO_QUORUM(
             503,
             "The ledger is unavailable",
-            "No leader accepted the request before its deadline, a restore is in progress, or a restore cannot start because an agent is down or runs an older release. Nothing was changed."),
+            "No leader accepted the request before its deadline, a restore is in progress, or a restore cannot start because an agent is down. Nothing was changed."),
     COUNTERSIGNATURES(
             503,
             "Too few countersignatures",

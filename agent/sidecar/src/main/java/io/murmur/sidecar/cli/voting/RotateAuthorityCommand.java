@@ -230,7 +230,7 @@ final class RotateAuthorityCommand extends ApiCommand {
                 .map(set -> set.example()
                         + (set.agents() > 1 ? " and " + (set.agents() - 1) + " more " : " ")
                         + lag.apply(set)
-                        + (set.authorities().isEmpty() ? " (not reported, as by release 0.3)" : ""));
+                        + (set.authorities().isEmpty() ? " (not reported)" : ""));
         Stream<String> partial = swarm.coverage().partial()
                 ? Stream.of("the count is partial: " + swarm.coverage().explanation())
                 : Stream.empty();

@@ -156,7 +156,6 @@ final class VoterSetCommands {
             if (epoch.rule() == WeightRule.FACTORS) {
                 out().println("factors: " + epoch.factors());
                 out().println(FactorTable.limit(100 * BaseWeights.deductible(epoch)));
-                out().println("agents of release 0.2 will receive no further results");
             }
             out().println("next, at any one agent: murmur found " + file);
         }

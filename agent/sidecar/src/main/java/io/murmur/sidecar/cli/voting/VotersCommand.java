@@ -143,8 +143,7 @@ public final class VotersCommand extends ApiCommand {
         if (!missing.isEmpty()) {
             throw new Failure(
                     Failure.NEGATIVE,
-                    "no response from " + String.join(", ", missing)
-                            + ": they are of an earlier release, down or unreachable");
+                    "no response from " + String.join(", ", missing) + ": they are down or unreachable");
         }
     }
 

@@ -98,7 +98,7 @@ final class HeldPassport {
         return credential != null && credential.delegation() != null && !trust.isRevoked(credential);
     }
 
-    /** An issuer of release 0.3 renews only the first two. */
+    /** Orders passports by how readily an issuer renews them, best first. */
     private int rank(PassportFile file) {
         Credential credential = file.credential();
         return switch (file.validate(trust.clock().millis())) {

@@ -83,9 +83,7 @@ final class Issuer {
             return new EnrolmentResponse.Granted(request.nonce(), issue(from, request, current));
         }
         deny(from, request, Objects.requireNonNull(denial));
-        // Release 0.3 would drop a response with the later code, and report that the issuer is silent.
-        return new EnrolmentResponse.Denied(
-                request.nonce(), denial == Denial.DELETED_TOKEN ? Denial.UNKNOWN_TOKEN : denial);
+        return new EnrolmentResponse.Denied(request.nonce(), denial);
     }
 
     private @Nullable Denial check(EnrolmentRequest request, Delegation current) {

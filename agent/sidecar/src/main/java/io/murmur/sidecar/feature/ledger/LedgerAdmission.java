@@ -32,7 +32,7 @@ final class LedgerAdmission implements LedgerIdentity {
     private Bytes sealedKey = Bytes.NONE;
     private Bytes seal = Bytes.NONE;
 
-    /** @param requiredByPeer whether another agent accepts only own keys, which shows that none runs release 0.2 */
+    /** @param requiredByPeer whether another agent accepts only own keys */
     LedgerAdmission(Node node, OwnerKey owner, PassportAdmission admission, BooleanSupplier requiredByPeer) {
         this.node = node;
         this.owner = owner;

@@ -37,7 +37,7 @@ public final class Envelope {
     private static final int KEY_AT = 3;
     private static final int MILLIS_BITS = 48;
     private static final long MILLIS_MAX = (1L << MILLIS_BITS) - 1;
-    /** Release 0.3 takes any other value of these bits for a sign that the swarm needs version 1. */
+    /** The format sets all of these bits. */
     private static final long RESERVED = 0xFFFFL << MILLIS_BITS;
 
     private List<Keyring.Key> keys;

@@ -101,7 +101,7 @@ class IssuerTest {
         assertNotNull(issuer.tokens.delete(deleted.id(), world.clock.millis()));
         Files.write(file(damaged), Arrays.copyOf(Files.readAllBytes(file(damaged)), 20));
         issuer.restart();
-        assertEquals(Denial.UNKNOWN_TOKEN, denied(issuer.enrol(agent, deleted)));
+        assertEquals(Denial.DELETED_TOKEN, denied(issuer.enrol(agent, deleted)));
         assertEquals(Denial.UNKNOWN_TOKEN, denied(issuer.enrol(agent, damaged)));
         world.advanceDays(1);
         assertEquals(Denial.EXPIRED_TOKEN, denied(issuer.enrol(agent, expired)));
