@@ -51,6 +51,8 @@ attributes:
         - {id: census, value: census, brief: "The roll is invalid, or the library for ballots does not load. Reported only while that lasts.", stability: development}
         - {id: admission, value: admission, brief: "The agent is not admitted, or has no capacity for revocations. Reported only while that lasts.", stability: development}
         - {id: program, value: program, brief: "The program of an embedded agent has failed, or is blocked. Reported only while that lasts.", stability: development}
+        - {id: overload, value: overload, brief: "The agent repeatedly runs half a second or more late. Reported only while that lasts.", stability: development}
+        - {id: renewal, value: renewal, brief: "A long-lived join token, or a long-lived passport that the authority signed, expires soon. Reported only while that lasts.", stability: development}
   - key: murmur.service.health
     stability: development
     brief: The result of a service's last health check.
@@ -84,6 +86,7 @@ attributes:
         - {id: event, value: event, brief: An event arrived., stability: development}
         - {id: query, value: query, brief: A query arrived., stability: development}
         - {id: question, value: question, brief: A question awaits the agent's vote., stability: development}
+        - {id: call, value: call, brief: A call arrived., stability: development}
   - key: murmur.handler.exit_code
     type: int
     stability: development
@@ -115,6 +118,14 @@ attributes:
     stability: development
     brief: The number of responses to a query.
     examples: [12]
+  - key: murmur.stream.kind
+    stability: development
+    brief: The stream in which the agent delivered something to an application.
+    type:
+      members:
+        - {id: watch, value: watch, brief: A watch of entries., stability: development}
+        - {id: event, value: event, brief: A watch of events., stability: development}
+        - {id: query, value: query, brief: A subscription to queries., stability: development}
   - key: murmur.query.responder
     stability: development
     brief: What produced the response to a query.
@@ -123,6 +134,23 @@ attributes:
         - {id: handler, value: handler, brief: A configured handler., stability: development}
         - {id: built_in, value: built_in, brief: The agent itself., stability: development}
         - {id: program, value: program, brief: A program that subscribed through the API., stability: development}
+  - key: murmur.call.side
+    stability: development
+    brief: The agent's part in a call.
+    type:
+      members:
+        - {id: caller, value: caller, brief: Its application made the call., stability: development}
+        - {id: callee, value: callee, brief: It received the call., stability: development}
+  - key: murmur.call.outcome
+    stability: development
+    brief: How a call ended.
+    type:
+      members:
+        - {id: ok, value: ok, brief: The worker responded., stability: development}
+        - {id: failed, value: failed, brief: The worker reported an error., stability: development}
+        - {id: not_started, value: not_started, brief: "No worker took it, because none was found, reachable or idle.", stability: development}
+        - {id: cancelled, value: cancelled, brief: "The caller cancelled it, or its deadline passed.", stability: development}
+        - {id: unknown, value: unknown, brief: The worker or an agent was lost during the call., stability: development}
   - key: murmur.lock.operation
     stability: development
     brief: An operation on a lock or semaphore of the ledger.
@@ -194,6 +222,11 @@ attributes:
         - {id: malformed, value: malformed, brief: It cannot be decoded or breaks a rule., stability: development}
         - {id: signature, value: signature, brief: A signature is invalid., stability: development}
         - {id: limit, value: limit, brief: Too many censuses are open or too many ballots are waiting., stability: development}
+  - key: murmur.dns.name
+    type: string
+    stability: development
+    brief: The name in a DNS query.
+    examples: ["web.service.murmur."]
   - key: murmur.dns.outcome
     stability: development
     brief: The outcome of a DNS query.
@@ -213,6 +246,22 @@ attributes:
         - {id: split, value: split, brief: Agents that agreed are split between two values., stability: development}
         - {id: anomaly, value: anomaly, brief: One agent's values are outliers., stability: development}
         - {id: herding, value: herding, brief: Most agents switched to the same value within seconds., stability: development}
+  - key: murmur.rollup.measure
+    stability: development
+    brief: A value by which a leader ranks its members. Rates, and the shares of requests and exchanges, cover five minutes.
+    type:
+      members:
+        - {id: awareness, value: awareness, brief: The local health score., stability: development}
+        - {id: heap, value: heap, brief: The share of the heap in use after a collection., stability: development}
+        - {id: passport, value: passport, brief: The seconds until the passport expires. The lowest are the worst., stability: development}
+        - {id: unhealthy_services, value: unhealthy_services, brief: The number of services that fail their checks., stability: development}
+        - {id: failed_handlers, value: failed_handlers, brief: Failed or dropped runs per second., stability: development}
+        - {id: failed_requests, value: failed_requests, brief: The share of API requests that failed., stability: development}
+        - {id: unanswered_exchanges, value: unanswered_exchanges, brief: The share of exchanges without a response., stability: development}
+        - {id: throttled_datagrams, value: throttled_datagrams, brief: Throttled datagrams per second., stability: development}
+        - {id: invalid_datagrams, value: invalid_datagrams, brief: Invalid datagrams per second., stability: development}
+        - {id: forged_entries, value: forged_entries, brief: Forged entries per second., stability: development}
+        - {id: dropped_spans, value: dropped_spans, brief: Dropped spans per second., stability: development}
   - key: murmur.pattern.subject
     type: string
     stability: development
@@ -318,6 +367,11 @@ attributes:
     stability: development
     brief: The ID of the agent that wrote the entry, 64 bits in hexadecimal.
     examples: ["0f3a9c2e11d04b77"]
+  - key: murmur.entry.key
+    type: string
+    stability: development
+    brief: The entry's key without its writers, or the name of its counter, set or map; at most 128 characters.
+    examples: ["config/colour"]
   - key: murmur.entry.version
     type: int
     stability: development
@@ -330,7 +384,7 @@ attributes:
     examples: [0.0123]
   - key: murmur.trace.context.outcome
     stability: development
-    brief: How the agent handled a trace context that arrived with an entry or a write.
+    brief: How the agent handled a trace context that arrived with an entry or a request.
     type:
       members:
         - {id: followed, value: followed, brief: The trace was continued., stability: development}
@@ -428,6 +482,11 @@ attributes:
         - {id: carried, value: carried, brief: It accepted jobs to forward., stability: development}
         - {id: announced, value: announced, brief: It announced entries to some members of its group., stability: development}
         - {id: abandoned, value: abandoned, brief: It abandoned a job that was never acknowledged., stability: development}
+  - key: murmur.gather.child.count
+    type: int
+    stability: development
+    brief: The number of a unit's children that a share of a gather lists.
+    examples: [11]
   - key: murmur.group.id
     type: string
     stability: development

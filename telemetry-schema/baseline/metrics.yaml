@@ -114,7 +114,7 @@ metrics:
   - name: murmur.gossip.propagation.delay
     stability: development
     requirement_level: recommended
-    brief: Time from an entry's version timestamp until this agent applied it.
+    brief: Time from an entry's version timestamp until this agent applied it. Excludes the entries that it catches up on after its start, or in a new group.
     instrument: histogram
     unit: "s"
     annotations: {code_generation: {metric_value_type: double}, murmur: {basic: {bounds: [0.1, 1, 10, 60]}}}
@@ -122,7 +122,7 @@ metrics:
   - name: murmur.gossip.propagation.hops
     stability: development
     requirement_level: recommended
-    brief: Number of hops that an applied entry travelled from its writer.
+    brief: Number of hops that an applied entry travelled from its writer. Excludes repaired entries, whose path is unknown.
     instrument: histogram
     unit: "{hop}"
     annotations: {code_generation: {metric_value_type: int}}
@@ -130,7 +130,7 @@ metrics:
   - name: murmur.state.writes
     stability: development
     requirement_level: recommended
-    brief: Number of writes requested by the agent's application.
+    brief: Number of entries that the agent's application wrote, and of rejected writes. Excludes entries with reserved names, such as events, services, votes and expiry records.
     instrument: counter
     unit: "{entry}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
@@ -166,6 +166,22 @@ metrics:
     instrument: counter
     unit: "{tombstone}"
     annotations: {code_generation: {metric_value_type: int}}
+    entity_associations: [murmur.agent]
+  - name: murmur.state.rescued
+    stability: development
+    requirement_level: recommended
+    brief: Number of old values that the agent kept after an absence, because the swarm never had them.
+    instrument: counter
+    unit: "{entry}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
+    entity_associations: [murmur.agent]
+  - name: murmur.state.discarded
+    stability: development
+    requirement_level: recommended
+    brief: Number of old values that the agent dropped after an absence, because they count as deleted.
+    instrument: counter
+    unit: "{entry}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
     entity_associations: [murmur.agent]
   - name: murmur.state.size
     stability: development
@@ -261,6 +277,31 @@ metrics:
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.peer.id, murmur.peer.name, murmur.peer.zone]}}}
     entity_associations: [murmur.agent]
     attributes:
+      - ref: murmur.peer.id
+        requirement_level: required
+      - ref: murmur.peer.name
+        requirement_level: required
+      - ref: murmur.peer.zone
+        requirement_level: required
+  - name: murmur.rollup.agents
+    stability: development
+    requirement_level: recommended
+    brief: "The number of agents whose counters and histograms this one exports, including itself. Only with `telemetry.rollup`."
+    instrument: gauge
+    unit: "{agent}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: []}}}
+    entity_associations: [murmur.agent]
+  - name: murmur.rollup.worst
+    stability: development
+    requirement_level: recommended
+    brief: "For each measure, the five worst of the agents that this one exports for. Only with `telemetry.rollup`."
+    instrument: gauge
+    unit: "{value}"
+    annotations: {code_generation: {metric_value_type: double}, murmur: {basic: {by: [murmur.rollup.measure, murmur.peer.id, murmur.peer.name, murmur.peer.zone]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.rollup.measure
+        requirement_level: required
       - ref: murmur.peer.id
         requirement_level: required
       - ref: murmur.peer.name
@@ -741,6 +782,19 @@ metrics:
     entity_associations: [murmur.agent]
     attributes:
       - ref: murmur.query.responder
+        requirement_level: required
+  - name: murmur.call.duration
+    stability: development
+    requirement_level: recommended
+    brief: "Duration of the calls that the agent's applications made or served. A call counts once at its caller, and at each callee that it tried."
+    instrument: histogram
+    unit: "s"
+    annotations: {code_generation: {metric_value_type: double}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.call.side
+        requirement_level: required
+      - ref: murmur.call.outcome
         requirement_level: required
   - name: murmur.lock.duration
     stability: development

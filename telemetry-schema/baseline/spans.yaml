@@ -66,6 +66,9 @@ spans:
     name: {note: "create"}
     entity_associations: [murmur.agent]
     attributes:
+      - ref: murmur.entry.key
+        requirement_level:
+          conditionally_required: If the entry was written, and has a name.
       - ref: murmur.entry.owner.id
         requirement_level:
           conditionally_required: If the entry was written.
@@ -79,7 +82,7 @@ spans:
     kind: consumer
     stability: development
     requirement_level: recommended
-    brief: The validation of a received entry, and its merge if it is new; a child of the span that created the entry, and linked to it.
+    brief: The validation of a received entry, and its merge if it is new; a child of the span that created the entry or passed its context on, and linked to it.
     name: {note: "process"}
     entity_associations: [murmur.agent]
     attributes:
@@ -93,7 +96,7 @@ spans:
         requirement_level: required
       - ref: murmur.gossip.hop.count
         requirement_level:
-          conditionally_required: If the entry was applied.
+          conditionally_required: If the entry was applied, and its path is known.
       - ref: murmur.entry.delay
         requirement_level:
           conditionally_required: If the entry was applied.
@@ -124,7 +127,7 @@ spans:
     kind: client
     stability: development
     requirement_level: recommended
-    brief: A fetch of a large value from other members.
+    brief: A fetch of a large value from other members; a child of the request that reads it, or else in the trace of its entry.
     name: {note: "fetch"}
     entity_associations: [murmur.agent]
     attributes:
@@ -239,7 +242,7 @@ spans:
     kind: internal
     stability: development
     requirement_level: recommended
-    brief: An election that the agent won, from the start of its candidacy.
+    brief: An election that the agent won, from the start of its candidacy. Each member that follows the winner adds a child.
     name: {note: "election"}
     entity_associations: [murmur.agent]
     attributes:
@@ -253,7 +256,7 @@ spans:
     kind: internal
     stability: development
     requirement_level: recommended
-    brief: "One agent's step in multicasting updates through the tree: it forwarded, announced or abandoned them."
+    brief: "One agent's step in multicasting updates through the tree: it forwarded, announced or abandoned them. It is in the trace of one of them."
     name: {note: "multicast {murmur.multicast.step}"}
     entity_associations: [murmur.agent]
     attributes:
@@ -286,6 +289,16 @@ spans:
       - ref: error.type
         requirement_level:
           conditionally_required: If no leader responded.
+  - type: murmur.count.server
+    kind: server
+    stability: development
+    requirement_level: recommended
+    brief: "The response to a traced count; a child of the requester's span."
+    name: {note: "count"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.peer.id
+        requirement_level: required
   - type: murmur.gather.client
     kind: client
     stability: development
@@ -309,6 +322,48 @@ spans:
       - ref: error.type
         requirement_level:
           conditionally_required: If the gather was cut off or throttled or too large.
+  - type: murmur.gather_share.client
+    kind: client
+    stability: development
+    requirement_level: recommended
+    brief: "The request for one group or unit of a gather, or for some children of a unit, with all retries."
+    name: {note: "gather share"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.group.level
+        requirement_level: required
+      - ref: murmur.group.id
+        requirement_level:
+          conditionally_required: Unless the share is the whole swarm.
+      - ref: murmur.gather.child.count
+        requirement_level:
+          conditionally_required: If the share is some children of a unit.
+      - ref: murmur.peer.id
+        requirement_level:
+          conditionally_required: If an agent was asked.
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If no agent answered.
+  - type: murmur.gather.server
+    kind: server
+    stability: development
+    requirement_level: recommended
+    brief: "The work on a share of a gather, at the agent that covers it; a child of the request for that share."
+    name: {note: "gather {murmur.gather.kind}"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.gather.kind
+        requirement_level: required
+      - ref: murmur.peer.id
+        requirement_level: required
+      - ref: murmur.group.id
+        requirement_level: required
+      - ref: murmur.coverage.agents
+        requirement_level: required
+      - ref: murmur.coverage.groups
+        requirement_level: required
+      - ref: murmur.coverage.missing_groups
+        requirement_level: required
   - type: murmur.lookup.client
     kind: client
     stability: development
@@ -332,6 +387,16 @@ spans:
       - ref: error.type
         requirement_level:
           conditionally_required: If the top did not respond.
+  - type: murmur.lookup.server
+    kind: server
+    stability: development
+    requirement_level: recommended
+    brief: "A traced subscription at a leader; a child of the subscriber's span."
+    name: {note: "lookup"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.peer.id
+        requirement_level: required
   - type: murmur.check.internal
     kind: internal
     stability: development
@@ -367,6 +432,29 @@ spans:
       - ref: error.type
         requirement_level:
           conditionally_required: If the run failed or was dropped.
+  - type: murmur.deliver.producer
+    kind: producer
+    stability: development
+    requirement_level: recommended
+    brief: "The time from an entry's arrival until it is passed to one stream; a child of the span in which the agent wrote or received it."
+    name: {note: "deliver {murmur.stream.kind}"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.stream.kind
+        requirement_level: required
+  - type: murmur.dns.server
+    kind: server
+    stability: development
+    requirement_level: recommended
+    brief: A DNS query. DNS carries no trace context, so it starts a trace.
+    name: {note: "dns"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.dns.outcome
+        requirement_level: required
+      - ref: murmur.dns.name
+        requirement_level:
+          conditionally_required: If the name is in the agent's domain.
   - type: murmur.query.client
     kind: client
     stability: development
@@ -392,6 +480,38 @@ spans:
     attributes:
       - ref: murmur.query.responder
         requirement_level: required
+  - type: murmur.call.client
+    kind: client
+    stability: development
+    requirement_level: recommended
+    brief: "A call at the caller's agent, including the search for a callee; a child of the request's span, or of the application's if it came as a frame."
+    name: {note: "call"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.call.outcome
+        requirement_level: required
+      - ref: murmur.service.label
+        requirement_level:
+          conditionally_required: If the call names a service.
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the outcome is not `ok`.
+  - type: murmur.call.server
+    kind: server
+    stability: development
+    requirement_level: recommended
+    brief: "A call at a callee, from its arrival to the worker's response; a child of the client span, and the parent of the worker's spans."
+    name: {note: "call"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.call.outcome
+        requirement_level: required
+      - ref: murmur.service.label
+        requirement_level:
+          conditionally_required: If the call names a service.
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the outcome is not `ok`.
   - type: murmur.keyring.internal
     kind: internal
     stability: development
@@ -409,7 +529,7 @@ spans:
     kind: internal
     stability: development
     requirement_level: recommended
-    brief: The agent's vote on a question; a child of the span in which it learned of the question.
+    brief: The agent's vote on a question or census; a child of the traced request that cast it, or else of the span in which the agent learned of the question.
     name: {note: "vote"}
     entity_associations: [murmur.agent]
     attributes:
@@ -426,6 +546,18 @@ spans:
       - ref: murmur.question.id
         requirement_level: required
       - ref: murmur.question.outcome
+        requirement_level: required
+  - type: murmur.census.internal
+    kind: internal
+    stability: development
+    requirement_level: recommended
+    brief: "The time from learning of a census until it closes; a child of the span in which the agent learned of it."
+    name: {note: "census"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.question.id
+        requirement_level: required
+      - ref: murmur.census.outcome
         requirement_level: required
   - type: murmur.ledger.replicate.internal
     kind: internal
@@ -451,6 +583,17 @@ spans:
         requirement_level: required
       - ref: murmur.ledger.shard
         requirement_level: required
+  - type: murmur.ledger.administer.client
+    kind: client
+    stability: development
+    requirement_level: recommended
+    brief: The calls to the ledger's shards for a step of a backup, a restore, an erasure or a snapshot; a child of the request's span.
+    name: {note: "administer"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the step failed.
   - type: murmur.lock.client
     kind: client
     stability: development

@@ -13,7 +13,7 @@ from measure.fleet import command as fleet
 from measure.options import positive
 from measure.table import Comparison, Sample, row
 
-LAST_RELEASE = "1bb1b2e"
+LAST_RELEASE = (builds.ROOT / ".ci/last-release").read_text().strip()
 MILLION = 1_000_000
 
 

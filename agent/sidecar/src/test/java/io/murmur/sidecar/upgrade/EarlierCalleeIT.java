@@ -1,12 +1,14 @@
 package io.murmur.sidecar.upgrade;
 
-import static io.murmur.sidecar.feature.call.Calling.assertKind;
 import static io.murmur.sidecar.feature.call.Calling.awaitInstances;
+import static io.murmur.sidecar.feature.call.Calling.inBackground;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.sidecar.api.http.Events;
+import io.murmur.sidecar.api.http.Requests;
+import io.murmur.sidecar.feature.call.CallDocuments.IncomingCallDocument;
 import io.murmur.sidecar.feature.call.CallDocuments.WorkerDocument;
 import io.murmur.sidecar.feature.telemetry.OtlpReceiver;
 import java.nio.file.Path;
@@ -18,22 +20,35 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real agents of release 0.3 beside callers and workers. */
+/** Real agents of the last release exchange calls with those of this one. */
 @Timeout(300)
 @Tag("slow")
 class EarlierCalleeIT {
     @Test
     void inAFlatSwarm(@TempDir Path folder) throws Exception {
-        assertRefusesCalls(folder, MixedAgents.FLAT, 2);
+        assertExchangesCalls(folder, MixedAgents.FLAT, 2);
     }
 
     /** Callers of both groups call it. */
     @Test
     void inATree(@TempDir Path folder) throws Exception {
-        assertRefusesCalls(folder, MixedAgents.TREE, 5);
+        assertExchangesCalls(folder, MixedAgents.TREE, 5);
     }
 
-    private static void assertRefusesCalls(Path folder, String topology, int size) throws Exception {
+    private static void assertCalls(Requests caller, Requests callee, String service) throws Exception {
+        try (Events worker = callee.events("/v1/calls/" + service + "?tag=size=large", null)) {
+            worker.next("ready", WorkerDocument.class);
+            awaitInstances(caller, service + "?where=size=large", 1);
+            for (String body : List.of("x", "x".repeat(100_000))) {
+                var response = inBackground(() -> caller.post("/v1/calls?service=" + service, body));
+                IncomingCallDocument call = worker.next("call", IncomingCallDocument.class);
+                callee.post("/v1/call-responses/" + call.id(), call.body() + "!");
+                assertEquals(body + "!", response.get().body());
+            }
+        }
+    }
+
+    private static void assertExchangesCalls(Path folder, String topology, int size) throws Exception {
         MixedAgents.oldClassPath();
         try (OtlpReceiver receiver = new OtlpReceiver();
                 MixedAgents agents = new MixedAgents(folder)) {
@@ -49,20 +64,9 @@ class EarlierCalleeIT {
                 agents.awaitTree();
             }
             agents.awaitServices();
-            try (Events worker = agents.api(1).events("/v1/calls/job?tag=size=large", null)) {
-                worker.next("ready", WorkerDocument.class);
-                for (int agent = 1; agent < size; agent++) {
-                    for (String body : List.of("", "x".repeat(100_000))) {
-                        // without a response, the call would end as unreachable
-                        assertKind("callee-release", agents.api(agent).post("/v1/calls?agent=a0", body));
-                    }
-                    assertKind("no-instance", agents.api(agent).post("/v1/calls?service=web", ""));
-                }
-                for (int agent = 1; agent < size; agent++) {
-                    awaitInstances(agents.api(agent), "job?where=size=large", 1);
-                }
-                awaitInstances(agents.api(0), "job", 0); // it ignores an instance without a port
-                agents.awaitServices();
+            for (int agent = 1; agent < size; agent++) {
+                assertCalls(agents.api(agent), agents.api(0), "old" + agent);
+                assertCalls(agents.api(0), agents.api(agent), "new" + agent);
             }
             agents.leave(0); // which exports its last metrics
             assertFalse(receiver.sum(MurmurMetrics.WIRE_REFUSALS.name()).isEmpty());
@@ -73,9 +77,9 @@ class EarlierCalleeIT {
                                     MurmurMetrics.TRUST_REFUSALS,
                                     MurmurMetrics.HIERARCHY_REFUSALS)
                             .flatMap(metric -> receiver.sum(metric.name()).stream())
-                            // a forming tree has stale messages of elections
+                            // a forming tree has stale messages of elections, and late responses
                             .filter(point ->
-                                    point.getAsInt() > 0 && !point.toString().contains("election"))
+                                    point.getAsInt() > 0 && !point.toString().matches("(?s).*(election|unasked).*"))
                             .toList());
         }
     }

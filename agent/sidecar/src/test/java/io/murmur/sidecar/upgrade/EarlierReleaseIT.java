@@ -23,12 +23,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real agents of release 0.3 share a swarm with those of this release. */
+/** Real agents of the last release share a swarm with those of this one. */
 @Timeout(600)
 @Tag("slow")
 class EarlierReleaseIT {
     @BeforeAll
-    static void needsTheRelease() {
+    static void needsTheRelease() throws Exception {
         MixedAgents.oldClassPath();
     }
 
@@ -59,7 +59,7 @@ class EarlierReleaseIT {
     }
 
     @Test
-    void anOldAgentSkipsOnlyListsAndWorkers(@TempDir Path folder) throws Exception {
+    void anOldAgentReadsListsWorkersAndKeysOfApplications(@TempDir Path folder) throws Exception {
         try (MixedAgents agents = new MixedAgents(folder)) {
             agents.startOld(0, TREE, 0);
             agents.start(1, TREE, 0);
@@ -82,18 +82,17 @@ class EarlierReleaseIT {
                                 .size()
                         == 1);
                 agents.awaitAll(
-                        "the worker is skipped, or listed",
+                        "the worker is listed",
                         agent -> agents.get(agent, "/v1/services/web")
                                                 .path("instances")
                                                 .size()
-                                        == 2 + agent
+                                        == 3
                                 ? ""
                                 : "is not");
-                assertEquals(
-                        0,
-                        agents.get(0, "/v1/members?where=skills=code")
+                Eventually.until(() -> agents.get(0, "/v1/members?where=skills=code")
                                 .path("members")
-                                .size());
+                                .size()
+                        == 1);
                 Eventually.until(() -> agents.get(0, "/v1/entries/key")
                         .path("lifetime")
                         .asText()

@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 
 /**
  * Real agents that keep their addresses and data directories across restarts. Those of this release run in this JVM,
- * and those of release 0.3 as processes. Agent {@code aN} has the tag {@code host=aN} and an instance of {@code web}.
+ * and those of the last as processes. Agent {@code aN} has the tag {@code host=aN} and an instance of {@code web}.
  */
 final class MixedAgents implements AutoCloseable {
     static final String FLAT = "flat";
@@ -59,14 +59,15 @@ final class MixedAgents implements AutoCloseable {
         authority = key.toString();
     }
 
-    /** Returns the class path of release 0.3, which {@code .ci/run} builds, or skips the test. */
-    static String oldClassPath() {
+    /** Returns the class path of the last release, which {@code .ci/run} builds, or skips the test. */
+    static String oldClassPath() throws IOException {
+        String commit = Files.readString(Path.of("../../.ci/last-release")).strip();
         String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache");
-        Path checkout = Path.of(System.getProperty("murmur.release", cache + "/murmur/release-1bb1b2e"));
+        Path checkout = Path.of(System.getProperty("murmur.release", cache + "/murmur/release-" + commit));
         Path target = checkout.resolve("agent/sidecar/target");
         assumeTrue(
                 Files.isDirectory(target.resolve("lib")),
-                "skipped: there is no built checkout of release 0.3 in " + checkout
+                "skipped: there is no built checkout of the last release in " + checkout
                         + "; name one with -Dmurmur.release");
         return target + "/*" + File.pathSeparator + target.resolve("lib") + "/*";
     }
@@ -93,7 +94,7 @@ final class MixedAgents implements AutoCloseable {
         Eventually.until(() -> api(agent).get("/v1/health/ready").statusCode() == 200);
     }
 
-    /** Starts an agent of release 0.3, and waits until it is ready. */
+    /** Starts an agent of the last release, and waits until it is ready. */
     void startOld(int agent, String topology, int seed) throws Exception {
         startOld(agent, topology, seed, Map.of());
     }
@@ -173,7 +174,7 @@ final class MixedAgents implements AutoCloseable {
             for (int agent : running()) {
                 String fault = check.fault(agent);
                 if (!fault.isEmpty()) {
-                    found.add("a" + agent + (old.containsKey(agent) ? " (0.3): " : ": ") + fault);
+                    found.add("a" + agent + (old.containsKey(agent) ? " (old): " : ": ") + fault);
                 }
             }
             return found;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Voters of release 0.3 and of this release change to a rule with factors, once both have signed their support. */
+/** Voters of the last release and of this one change to a rule with factors, once both have signed their support. */
 @Timeout(180)
 @Tag("slow")
 class WeightFactorsIT {
