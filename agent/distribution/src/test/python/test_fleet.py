@@ -4,7 +4,7 @@ import unittest
 from dataclasses import replace
 from typing import Any
 
-from measure.fleet.health import AgentState, Outages, faults, leaderless_groups, parse_state, wrong_answer
+from measure.fleet.health import AgentState, Outages, faults, judge_apart, leaderless_groups, parse_state, wrong_answer
 from measure.fleet.verdict import Verdict
 
 FOLLOWER = AgentState(ready=True, led=True, top="1:top", groups=("0:a",), members=2)
@@ -55,6 +55,19 @@ class HealthTest(unittest.TestCase):
         self.assertTrue(wrong_answer(9, members, count | {"live": 8}))
         self.assertTrue(wrong_answer(9, members | {"coverage": {"partial": True}}, count))
         self.assertTrue(wrong_answer(9, members, count | {"partial": True}))
+
+    def test_a_whole_answer_must_account_for_the_other_half(self) -> None:
+        def judge(live: int, *statuses: str, partial: bool = False) -> list[str]:
+            members = [{"name": f"a{agent}", "status": status} for agent, status in enumerate(statuses)]
+            pages = [{"members": [member], "coverage": {"partial": partial}} for member in members]
+            return list(judge_apart(2, {"a1"}, pages, {"live": live, "partial": partial}).values())
+
+        self.assertEqual(["misleading", "misleading"], judge(1, "alive"))
+        self.assertEqual(["misleading", "misleading"], judge(1, "alive", "left"))
+        self.assertEqual(["whole", "misleading"], judge(1, "alive", "alive"))
+        self.assertEqual(["whole", "whole"], judge(1, "alive", "dead"))
+        self.assertEqual(["whole", "whole"], judge(2, "alive", "suspect"))
+        self.assertEqual(["partial", "partial"], judge(1, "alive", partial=True))
 
 
 class VerdictTest(unittest.TestCase):

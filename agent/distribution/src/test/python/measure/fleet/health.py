@@ -77,14 +77,34 @@ def wrong_answer(agents: int, members: Mapping[str, Any], count: Mapping[str, An
     return ""
 
 
+def judge_apart(
+    running: int, beyond: set[str], pages: Sequence[Mapping[str, Any]], count: Mapping[str, Any]
+) -> dict[str, str]:
+    """Returns whether the responses of /v1/members and /v1/count are partial, whole or misleading.
+
+    A misleading one claims to be whole, but omits agents that run `beyond` a partition and are not listed as dead.
+    """
+    members = [member for page in pages for member in page["members"]]
+    listed = {member["name"] for member in members if member["status"] != "left"}
+    dead = {member["name"] for member in members if member["status"] == "dead"}
+
+    def kind(is_partial: bool, omits: bool) -> str:
+        return "partial" if is_partial else "misleading" if omits else "whole"
+
+    return {
+        "members": kind(any(page["coverage"]["partial"] for page in pages), bool(beyond - listed)),
+        "count": kind(count["partial"], bool(beyond - dead) and count["live"] + len(dead) < running),
+    }
+
+
 class Outages:
-    """The longest time for which one group was leaderless without a break."""
+    """The longest time for which one group was leaderless, or one route misleading, without a break."""
 
     def __init__(self) -> None:
         self.since: dict[str, float] = {}
         self.longest, self.group = 0.0, ""
 
-    def update(self, now: float, leaderless: Collection[str]) -> None:
+    def update(self, now: float, failing: Collection[str]) -> None:
         for group, since in self.since.items():
             self.longest, self.group = max((self.longest, self.group), (now - since, group))
-        self.since = {group: self.since.get(group, now) for group in leaderless}
+        self.since = {group: self.since.get(group, now) for group in failing}

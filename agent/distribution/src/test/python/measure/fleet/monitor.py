@@ -17,6 +17,13 @@ STEADY_SECONDS = 3
 """Health counts only if it lasts this long, because the effects of a fault can be late."""
 
 
+def ask(seed: int, path: str) -> Any:
+    status, body = request(f"http://127.0.0.1:{API_PORT + seed}/v1/{path}", headers={"Cache-Control": "no-cache"})
+    if status != 200:
+        raise HTTPException(f"{path} gives {status}")
+    return json.loads(body)
+
+
 class Span:
     """What has happened since a moment."""
 
@@ -96,16 +103,10 @@ class Monitor:
     def wrong_answer(self) -> str:
         """Asks the next seed about the whole swarm."""
         self.gathers += 1
-        port = API_PORT + SEEDS[self.gathers % len(SEEDS)]
-
-        def get(path: str) -> Any:
-            status, body = request(f"http://127.0.0.1:{port}/v1/{path}", headers={"Cache-Control": "no-cache"})
-            if status != 200:
-                raise HTTPException(f"{path} gives {status}")
-            return json.loads(body)
-
+        seed = SEEDS[self.gathers % len(SEEDS)]
         try:
-            wrong = health.wrong_answer(len(self.fleet.members), get("members?status=live&limit=1"), get("count"))
+            members, count = ask(seed, "members?status=live&limit=1"), ask(seed, "count")
+            wrong = health.wrong_answer(len(self.fleet.members), members, count)
         except (OSError, HTTPException) as failure:
             wrong = f"no answer: {failure}"
         self.note(wrong or "the answers are whole and exact")

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 from functools import partial
 
-from measure.fleet import calm, changes, faults
+from measure.fleet import calm, changes, faults, halves
 from measure.fleet.fleet import SEEDS, Plan
 from measure.fleet.trial import Trial
 from measure.fleet.verdict import Verdict
@@ -36,6 +36,7 @@ STAGES = {
     "partition": Stage("the halves are cut off from each other", faults.partition),
     "crash": Stage("a third crash and restart", faults.crash),
     "power-cut": Stage("all JVMs are killed, and all agents restart at once", faults.power_cut),
+    "power-cut-halves": Stage("all are killed, and return in two halves", halves.power_cut, halves.short_retention),
     "rolling-restart": Stage("all restart in batches", changes.rolling_restart),
     "churn": Stage("0.5 % are replaced each second", changes.churn),
     "scale-in": Stage("14 of 15 leave at once", changes.scale_in),

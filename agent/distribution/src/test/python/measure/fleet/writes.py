@@ -18,6 +18,7 @@ class Writes:
         self.numbers = itertools.count()
         self.acknowledged: list[str] = []
         """Each is KEY=BYTES."""
+        self.deleted: list[str] = []
 
     def put(self, agent: int, prefix: str = "kept", size: int = SMALL_BYTES) -> tuple[str, Response]:
         """Writes a new key. The response has whether the agent accepted it, and when the write began."""
@@ -30,6 +31,19 @@ class Writes:
 
         response.add_done_callback(record)
         return key, response
+
+    def delete(self, agent: int, key: str) -> bool:
+        """Deletes the key of an acknowledged write. Returns whether the agent accepted that."""
+        if results([self.fleet.jvm(agent).request("delete", f"a{agent}", key)]) != [["true"]]:
+            return False
+        entry = next(entry for entry in self.acknowledged if entry.startswith(f"{key}="))
+        self.acknowledged.remove(entry)
+        self.deleted.append(entry)
+        return True
+
+    def revived(self) -> int:
+        """Returns how many deleted keys have their value at some agent."""
+        return len(self.deleted) - self.missing(self.deleted)[0]
 
     @contextmanager
     def continually(self, interval: float, spared: Collection[int] = ()) -> Iterator[None]:

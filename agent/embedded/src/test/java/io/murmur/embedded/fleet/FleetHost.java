@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
  * ID leave NAME
  * ID crash NAME
  * ID put NAME KEY BYTES              whether the agent accepted the write, and when it began
+ * ID delete NAME KEY                 whether the agent accepted the deletion
  * ID holders KEY=BYTES...            the number of agents, and how many of them have each entry
  *
  * unrequested
@@ -89,6 +90,9 @@ public final class FleetHost {
             case "put" -> {
                 long began = System.nanoTime();
                 return agent(name).put(words.get(1), Integer.parseInt(words.get(2))) + "\t" + began;
+            }
+            case "delete" -> {
+                return Boolean.toString(agent(name).delete(words.get(1)));
             }
             default -> throw new IllegalArgumentException("there is no command " + command);
         }

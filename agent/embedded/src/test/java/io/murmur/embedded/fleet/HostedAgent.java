@@ -71,6 +71,10 @@ final class HostedAgent {
         return agent.call(context -> context.put(key, value));
     }
 
+    boolean delete(String key) throws InterruptedException {
+        return agent.call(context -> context.delete(key));
+    }
+
     void leave() {
         agent.close();
     }
