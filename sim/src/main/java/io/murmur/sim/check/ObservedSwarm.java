@@ -26,6 +26,11 @@ public interface ObservedSwarm {
     /** Returns the maximum number of agents. Their indices start at 0. */
     int capacity();
 
+    /** Returns whether an agent has had its peers' state, even if it is between two groups now. */
+    default boolean isSynchronised(int agent) {
+        return isReady(agent);
+    }
+
     /** Returns whether an agent is running. Returns false for index -1. */
     boolean running(int agent);
 

@@ -97,6 +97,12 @@ public sealed class SwarmView implements ObservedSwarm {
     }
 
     @Override
+    public boolean isSynchronised(int agent) {
+        Agent seen = swarm.agent(agent);
+        return seen != null && seen.sync().isSynchronised();
+    }
+
+    @Override
     public @Nullable State state(int agent) {
         Agent seen = swarm.agent(agent);
         return seen == null || !swarm.honest(agent) ? null : seen.stateToSave();

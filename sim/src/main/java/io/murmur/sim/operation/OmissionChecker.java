@@ -151,7 +151,10 @@ final class OmissionChecker {
                         .orElse(NEVER)
                 - roundsMax;
         record(asked, IntStream.of(absent).filter(index -> whole && !listed.get(index) && since[index] <= known));
-        if (absent.length == 0 && whole && !swarm.isPartitioned()) {
+        // new agents that find only each other are another swarm
+        boolean continues = live.stream().anyMatch(index -> since[index] != NEVER)
+                || IntStream.of(since).allMatch(round -> round == NEVER);
+        if (continues && absent.length == 0 && whole && !swarm.isPartitioned()) {
             live.stream().forEach(index -> {
                 until[index] = (int) swarm.rounds();
                 since[index] = since[index] == NEVER ? until[index] : since[index];

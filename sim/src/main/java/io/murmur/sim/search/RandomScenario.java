@@ -147,7 +147,12 @@ public final class RandomScenario {
     /** Returns the last round with writes. */
     private int workload(int first, RandomFaults faults) {
         boolean collects = settings.containsKey("tombstoneMillis");
-        crowded = collects && !settings.containsKey("entriesMax") && !faults.has("lie") && draws.chance(0.15);
+        // under pressure, the swarm does not wait for a side that restarts behind a partition
+        crowded = collects
+                && faults.divided() == null
+                && !settings.containsKey("entriesMax")
+                && !faults.has("lie")
+                && draws.chance(0.15);
         if (crowded) {
             settings.put("entriesMax", 120);
             workload.putAll(keys("from", first, "to", first + 150, "perRound", 1, "keys", 100, "deletes", 0.6));

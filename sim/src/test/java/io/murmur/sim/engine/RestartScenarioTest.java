@@ -245,7 +245,9 @@ class RestartScenarioTest {
             advance(swarm, ORPHANED);
             swarm.start(agents, kept);
             advance(swarm, RELAYED);
-            assertTrue(view(swarm, agents).memberships().isEmpty(), "a group that may be defunct admits no agent");
+            assertTrue(
+                    view(swarm, agents).memberships().stream().noneMatch(joined -> joined.group() == old),
+                    "a group that may be defunct admits no agent");
             advance(swarm, 2 * SETTLED);
             assertEquals(group(swarm, 2), group(swarm, agents));
             List<Long> led = new ArrayList<>();

@@ -255,9 +255,10 @@ class TopScenarioTest {
             tree.run(10);
             SwarmTerm before = term(tree);
             List.of(0, 1, 2, 3).forEach(tree.swarm::crash);
-            tree.run(55);
+            tree.run(10);
             assertEquals(List.of(), tree.acting());
-            assertSoon(tree, 15, () -> tree.isOne() && tree.allKnowAsLost(Set.of(before.group())));
+            assertSoon(tree, 5, () -> tree.acting().size() == 1);
+            assertSoon(tree, 5, () -> tree.isOne() && tree.allKnowAsLost(Set.of(before.group())));
             assertTrue(term(tree).covers(before));
         }
     }

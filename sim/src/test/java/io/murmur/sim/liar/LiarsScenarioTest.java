@@ -146,6 +146,7 @@ class LiarsScenarioTest {
                 agents: 9
                 roundsMax: 250
                 settings: {tombstoneMillis: 31000}
+                workload: {to: 4}
                 faults: [{kind: lie, from: 130, to: 200, count: 6, behaviour: colluding}]
                 """);
         assertTrue(broken(result).contains("only the deleted vanishes"), result.violations()::toString);

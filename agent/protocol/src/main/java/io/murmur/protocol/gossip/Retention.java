@@ -99,7 +99,7 @@ final class Retention implements KeyExpirer.Completeness {
         return longOutageMillis <= millis ? longOutageMillis : formerOutageMillis;
     }
 
-    /** Restarts the retention period after a long suspend, during which member failures went unobserved. */
+    /** Restarts the retention period after a long suspend or pause, during which member failures went unobserved. */
     void slept(long nanos) {
         if (nanos > gossip.settings().quietIntervalNanosMax()) {
             restart();
@@ -148,6 +148,7 @@ final class Retention implements KeyExpirer.Completeness {
     }
 
     private void observe() {
+        slept(local.lagNanos());
         if (outageMillis > longOutageMillis && outageMillis <= local.nowMillis() - millis()) {
             formerOutageMillis = longOutageMillis;
             longOutageMillis = outageMillis;

@@ -150,12 +150,25 @@ final class WatermarkFollower {
         return Math.min(DETECTION_MILLIS, gossip.retention().millis() / 2);
     }
 
-    /** Returns since when the agent would have seen the deletion of anything that it wrote. */
+    /**
+     * Returns since when the agent would have seen the deletion of anything that it wrote. If the witnesses have one of its
+     * writes, they had the earlier ones too.
+     */
     private long watchedMillis(WatermarkPoll ended) {
-        return gossip.sync().isReturning()
-                ? Long.MAX_VALUE
-                : gossip.retention().longOutageUpTo(Version.millis(ended.confirmed()) + marginMillis())
-                        - marginMillis();
+        if (gossip.sync().isReturning()) {
+            return Long.MAX_VALUE;
+        }
+        long[] since = {
+            gossip.retention().longOutageUpTo(Version.millis(ended.confirmed()) + marginMillis()) - marginMillis()
+        };
+        if (local.state().watermark() >= ended.confirmed()) {
+            local.state().forEach(Scope.SWARM, entry -> {
+                if (entry.owner() == local.id() && entry.version() <= ended.confirmed()) {
+                    since[0] = Math.max(since[0], Version.millis(entry.version()) + 1);
+                }
+            });
+        }
+        return since[0];
     }
 
     /** If the group does not confirm a watermark, all of it may be behind, so every other poll goes to other groups. */

@@ -37,6 +37,10 @@ class FactsScenarioTest {
     private Swarm swarm = swarm(GossipSettings.lan().tombstoneNanos());
 
     private static Swarm swarm(long retentionNanos) {
+        return swarm(retentionNanos, FormationSettings.lan());
+    }
+
+    private static Swarm swarm(long retentionNanos, FormationSettings formation) {
         GossipSettings lan = GossipSettings.lan();
         GossipSettings gossip = new GossipSettings(
                 lan.fanout(),
@@ -53,8 +57,7 @@ class FactsScenarioTest {
                 retentionNanos,
                 lan.contentBytesMax(),
                 lan.convergenceSamples());
-        HierarchySettings tree =
-                HierarchySettings.lan().with(FormationSettings.lan().withGroups(6, 2));
+        HierarchySettings tree = HierarchySettings.lan().with(formation.withGroups(6, 2));
         return new Swarm(Settings.lan().with(gossip), 35)
                 .extending(local ->
                         new Hierarchy(local, tree, KnownTree.NONE, ElectionStore.FORGETFUL, ValueInterner.NONE));
@@ -193,7 +196,9 @@ class FactsScenarioTest {
 
     @Test
     void anAgentRewritesFactsThatItLosesUnderAHigherWatermark() {
-        swarm = swarm(RETENTION);
+        // a long orphan timeout keeps the agent in its group
+        swarm = swarm(
+                RETENTION, new FormationSettings(6, 2, SECOND, 5 * SECOND, 60 * SECOND, 0, 86_400 * SECOND, 16, 7));
         grow(4);
         long id = Swarm.member(3).id();
         swarm.network().only((from, to) -> (from == 3) == (to == 3));
