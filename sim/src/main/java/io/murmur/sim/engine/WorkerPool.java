@@ -51,6 +51,10 @@ final class WorkerPool implements AutoCloseable {
     /** Runs a task on every shard and waits for all to finish. */
     @SuppressWarnings("NonAtomicVolatileUpdate") // only the caller's thread writes it
     void each(Consumer<Shard> work) {
+        if (shards.length == 1) {
+            runAlone(work);
+            return;
+        }
         task = work;
         next.set(0);
         busy.set(threads.length);
@@ -63,6 +67,16 @@ final class WorkerPool implements AutoCloseable {
         }
         Throwable thrown = failure;
         if (thrown != null) {
+            throw new IllegalStateException("a shard failed", thrown);
+        }
+    }
+
+    /** The barrier would take a tenth of a small swarm's time. */
+    private void runAlone(Consumer<Shard> work) {
+        try {
+            shards[0].assign(workers[0]);
+            work.accept(shards[0]);
+        } catch (RuntimeException | Error thrown) {
             throw new IllegalStateException("a shard failed", thrown);
         }
     }

@@ -6,6 +6,7 @@ import io.murmur.sim.run.Progress;
 import io.murmur.sim.run.Simulation;
 import io.murmur.sim.scenario.Scenario;
 import java.util.List;
+import java.util.Objects;
 import java.util.PrimitiveIterator;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -38,8 +39,9 @@ public final class Search {
             return Simulation.run(scenario, new Options(scenario.seed(), 1, 0), Progress.NONE)
                     .violations();
         } catch (RuntimeException | AssertionError e) {
-            StackTraceElement[] trace = e.getStackTrace();
-            return List.of(new Violation(NO_EXCEPTION, 0, e + (trace.length == 0 ? "" : " at " + trace[0])));
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            StackTraceElement[] trace = cause.getStackTrace();
+            return List.of(new Violation(NO_EXCEPTION, 0, cause + (trace.length == 0 ? "" : " at " + trace[0])));
         }
     }
 

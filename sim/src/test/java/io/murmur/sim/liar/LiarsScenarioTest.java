@@ -146,8 +146,10 @@ class LiarsScenarioTest {
                 agents: 9
                 roundsMax: 250
                 settings: {tombstoneMillis: 31000}
-                workload: {to: 4}
-                faults: [{kind: lie, from: 130, to: 200, count: 6, behaviour: colluding}]
+                faults:
+                  - {kind: leave, at: 40, count: 9, inTurn: true} # authors would put their entries back
+                  - {kind: join, from: 10, perRound: 9}
+                  - {kind: lie, from: 130, to: 200, count: 6, behaviour: colluding}
                 """);
         assertTrue(broken(result).contains("only the deleted vanishes"), result.violations()::toString);
     }

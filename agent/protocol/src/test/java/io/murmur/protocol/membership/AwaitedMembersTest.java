@@ -1,0 +1,46 @@
+package io.murmur.protocol.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.testing.Swarm;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class AwaitedMembersTest {
+    private static final long SECOND = 1_000_000_000L;
+
+    private final Swarm swarm = Swarm.of(4, Settings.lan(), 5);
+
+    @Test
+    void aMemberThatDoesNotReturnFromAPowerCutIsDeadEvenAfterASecondOne() {
+        swarm.run(10 * SECOND);
+        IntStream.range(0, 4).forEach(swarm::crash);
+        swarm.run(20 * SECOND);
+        for (long seconds : List.of(1L, 5L)) {
+            swarm.reboot(0, true, 1);
+            swarm.reboot(1, true, 0);
+            swarm.run(seconds * SECOND);
+        }
+        assertEquals(2, swarm.agent(0).roster().dead());
+        assertEquals(List.of(), swarm.agent(0).awaited());
+    }
+
+    @Test
+    void aMemberThatTheRunningSwarmHasForgottenDoesNotReturnAsDead() {
+        swarm.run(10 * SECOND);
+        swarm.crash(0);
+        swarm.act(1, agent -> agent.leave(swarm.nowNanos()));
+        swarm.run(10 * SECOND);
+        int successor = swarm.join(2); // it never learns of a member that has left
+        swarm.run(20 * SECOND);
+        List.of(2, 3).forEach(index -> swarm.act(index, agent -> agent.leave(swarm.nowNanos())));
+        swarm.run(10 * SECOND);
+        swarm.reboot(0, true, successor);
+        swarm.run(10 * SECOND);
+        assertNull(swarm.agent(0).roster().find(Swarm.member(1).id()));
+        assertEquals(List.of(), swarm.agent(0).awaited());
+    }
+}

@@ -1,0 +1,102 @@
+package io.murmur.sim.search;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.sim.scenario.ScenarioReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Restarts that leave no agent which remembers the swarm in memory. */
+class PowerCutScenarioTest {
+    private static final String TWO_SITES = """
+        settings: {tombstoneMillis: 31000, groupMax: %d}
+        network: {regions: {names: [a, b], block: %d}}
+        workload: {from: 150, to: 300, perRound: 1, deletes: 0.3}
+        expectations:
+          {healthyWithinRounds: 600, deletionsSurvive: true, keysGoneWithinRounds: 900, omittedRoundsMax: 25}
+        """;
+
+    private final Path directory;
+
+    PowerCutScenarioTest(@TempDir Path directory) {
+        this.directory = directory;
+    }
+
+    private void assertHolds(String topology, int agents, String rest) throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("scenario.yaml"),
+                "topology: " + topology + "\nagents: " + agents + "\nfanout: 0\ntiming: network\nroundsMax: 2500\n"
+                        + rest);
+        assertEquals(List.of(), Search.violations(ScenarioReader.read(file.toString())));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "flat, 6, 128, false",
+        "hierarchical, 6, 128, false",
+        "hierarchical, 20, 8, false",
+        "hierarchical, 20, 8, true"
+    })
+    void sitesThatReturnBeforeTheirLinkWaitForEachOther(String topology, int agents, int groupMax, boolean moved)
+            throws IOException {
+        assertHolds(topology, agents, TWO_SITES.formatted(groupMax, agents / 2) + """
+        bootstrap: seeds
+        faults:
+          - {kind: crash, at: 200, share: 1}
+          - {kind: partition, from: 200, to: 1000, region: b}
+          - {kind: restart, at: 210, kept: true, moved: %s}
+        """.formatted(moved));
+    }
+
+    @Test
+    void aSiteThatRestartsBehindAPartitionStaysPartial() throws IOException {
+        assertHolds("hierarchical", 20, TWO_SITES.formatted(8, 10) + """
+        bootstrap: seeds
+        faults:
+          - {kind: partition, from: 170, to: 1000, region: b}
+          - {kind: crash, at: 260, region: b}
+          - {kind: restart, at: 270, kept: true}
+        """);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a", "b"})
+    void aMergeKeepsTheDeadMembers(String shrinking) throws IOException {
+        assertHolds("hierarchical", 20, """
+        bootstrap: seeds
+        settings: {groupMax: 16}
+        network: {regions: {names: [a, b], block: 10}}
+        faults:
+          - {kind: partition, from: 170, to: 600, share: 0.3}
+          - {kind: leave, at: 220, count: 2, every: 30, times: 3, region: %s}
+        expectations: {omittedRoundsMax: 25}
+        """.formatted(shrinking));
+    }
+
+    @Test
+    void twoNewSwarmsKeepTheirWritesWhenTheyMeet() throws IOException {
+        assertHolds("hierarchical", 12, """
+        bootstrap: seeds
+        settings: {tombstoneMillis: 31000}
+        network: {regions: {names: [a, b], block: 1}}
+        workload: {from: 100, to: 140, perRound: 1, deletes: 0.3}
+        faults: [{kind: partition, from: 0, to: 800, region: b}]
+        expectations: {healthyWithinRounds: 600}
+        """);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 1", "3, 2", "10, 6", "10, 9", "100, 60"})
+    void aGroupThatLosesItsQuorumHasALeaderInFifteenSeconds(int agents, int crashed) throws IOException {
+        assertHolds("hierarchical", agents, """
+        faults: [{kind: crash, at: 20, count: %d}]
+        expectations: {groupsWithinRounds: 74}
+        """.formatted(crashed));
+    }
+}
