@@ -64,6 +64,7 @@ final class Attempt {
 
     /** Sends the start of the request in the link's session. It is never sent in another. */
     void send() {
+        assert id == null && !closing : "a request is sent twice, or after its outcome";
         link.waiting.remove(this);
         int slot = link.occupy(this);
         if (slot < 0) {

@@ -86,6 +86,7 @@ final class CallContext {
     /** Counts bytes against the memory of calls. A negative number releases them. */
     void hold(long bytes) {
         heldBytes += bytes;
+        assert heldBytes >= 0 : "memory was released twice";
     }
 
     void send(Peer to, CallMessage message) {

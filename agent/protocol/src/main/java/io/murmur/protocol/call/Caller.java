@@ -56,6 +56,7 @@ final class Caller {
     }
 
     void complete(CallRequest request, Completed result) {
+        assert open.containsKey(result.number()) : "a call has two outcomes";
         open.remove(result.number());
         context.hold(-bytes(request));
         context.local.observe(result);

@@ -44,6 +44,7 @@ final class OpenCall {
 
     /** Starts an attempt at the best callee that has not been tried. */
     void tryNext() {
+        assert runs == 0 || Objects.requireNonNull(request).idempotent() : "repeats a call that may have run";
         Callee best = Collections.min(untried, caller.preference());
         untried.remove(best);
         Attempt next = caller.attempt(this, best);

@@ -152,6 +152,7 @@ final class Responder {
     }
 
     private void start(IncomingCall call, Bytes request) {
+        assert call.isClosed() : "a call runs twice";
         RecordReader from = new RecordReader(request);
         long timeoutNanos = Math.min(Integer.toUnsignedLong(from.u32()) * 1_000_000, CallRequest.TIMEOUT_NANOS_MAX);
         List<String> texts = from.list(4, next -> next.text(CallRequest.TEXT_BYTES_MAX));

@@ -38,7 +38,10 @@ public final class Agreement {
     private final int[] proposers;
     private final TreeMap<Integer, Round> rounds = new TreeMap<>();
     private final int[] latestRounds;
+
+    /** Invariant: its round and its lock only advance, and it has every message that this voter has sent in the round. */
     private VoterState state;
+
     private boolean hasLaterRound;
 
     /** A message that could not be persisted. Until it is, the voter signs nothing else in this round. */
@@ -291,6 +294,7 @@ public final class Agreement {
     }
 
     private void startRound(int round) {
+        assert round > state.round() : "the round fell";
         if (round > ROUND_MAX) {
             return;
         }
@@ -443,6 +447,7 @@ public final class Agreement {
      * @return whether the message was sent
      */
     private boolean signAndSend(VoterState from, Signed draft) {
+        assert unsaved == null && decision == null : "signs with a write pending, or after the decision";
         Bytes signature = host.sign(draft);
         Signed message = switch (draft) {
             case Proposal proposal -> proposal.signed(signature);
@@ -456,6 +461,8 @@ public final class Agreement {
      * be waiting for its vote, and a slow disk will have completed the write by then.
      */
     private boolean save(Unsaved signed) {
+        assert signed.next().round() == state.round() : "a message of another round";
+        assert signed.next().lockedRound() >= state.lockedRound() : "the lock fell";
         if (!host.persist(signed.next())) {
             unsaved = signed;
             if (!isRetryScheduled) {

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 final class Follower implements Role {
     private static final int DOUBLINGS_MAX = 16;
     private final ElectionContext context;
+
+    /** Invariant: not before the end of a lease that this member has granted to another. */
     private long campaignNanos;
 
     Follower(ElectionContext context) {
@@ -125,6 +127,7 @@ final class Follower implements Role {
             context.deferredUntilNanos = context.nowNanos + context.settings.heartbeatNanos();
             enter();
         } else if (context.mayCampaign()) {
+            assert !context.followed.lease.excludes(context.id, context.nowNanos) : "campaigns during a lease";
             context.enter(new PreCandidate(context));
         }
     }

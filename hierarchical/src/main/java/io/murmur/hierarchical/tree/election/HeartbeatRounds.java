@@ -122,7 +122,7 @@ final class HeartbeatRounds {
     }
 
     /** Marks the last round's relays, so that other members relay next. */
-    void markRelays() {
+    private void markRelays() {
         for (FollowerProgress follower : followers.all()) {
             follower.justRelayed = follower.relayRound == count;
         }
@@ -167,5 +167,25 @@ final class HeartbeatRounds {
                 round.configuration.stamp().number(),
                 lacking ? Ids.NONE : context.followed.deputies,
                 lacking ? round.configuration.electorate() : Electorate.NONE);
+    }
+
+    /** Names the successor to all members, through the relays of the heartbeats. */
+    void sendTransfer(long successor) {
+        markRelays();
+        sendTransfer(Slice.NONE, successor, successor);
+        List<FollowerProgress> rest = followers.all().stream()
+                .filter(follower -> follower.id != successor)
+                .toList();
+        for (List<FollowerProgress> slice : Slices.even(rest, context.settings.directMax())) {
+            long relay = FollowerTracker.relay(slice).id;
+            List<Long> others = slice.stream().map(follower -> follower.id).toList();
+            sendTransfer(context.configuration().slice(others, relay), relay, successor);
+        }
+    }
+
+    private void sendTransfer(Slice slice, long to, long successor) {
+        int number = context.configuration().stamp().number();
+        context.send(
+                to, new ElectionMessage.Transfer(context.group, context.term(), context.id, slice, number, successor));
     }
 }

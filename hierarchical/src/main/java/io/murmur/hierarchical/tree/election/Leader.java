@@ -3,11 +3,9 @@ package io.murmur.hierarchical.tree.election;
 import io.murmur.hierarchical.tree.election.ElectionEvent.Reason;
 import io.murmur.hierarchical.tree.wire.ElectionMessage;
 import io.murmur.hierarchical.tree.wire.Ids;
-import io.murmur.hierarchical.tree.wire.Slice;
 import io.murmur.hierarchical.tree.wire.Stamp;
 import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +24,10 @@ final class Leader implements Role {
     private static final double INITIAL_RELAY_TIMEOUT = 0.25;
 
     private final ElectionContext context;
+
+    /** Invariant: the member's term for as long as it has this role. */
     private final long term;
+
     private final long electedNanos;
     private final FollowerTracker followers;
     private final HeartbeatRounds rounds;
@@ -36,9 +37,7 @@ final class Leader implements Role {
     /** When unresponsive relays are replaced. */
     private long relayDeadlineNanos;
 
-    /**
-     * When the leader gives up because the next configuration cannot be persisted; {@link Long#MAX_VALUE} for never.
-     */
+    /** When the leader gives up because the next configuration cannot be persisted, or {@link Long#MAX_VALUE}. */
     private long persistDeadlineNanos = Long.MAX_VALUE;
 
     /** The responsive members that the latest step removed. They are notified once it is committed. */
@@ -57,6 +56,7 @@ final class Leader implements Role {
     /** A relayed vote takes three hops, and the acknowledgement of a relayed heartbeat four. */
     Leader(ElectionContext context, Poll votes, long voteNanos) {
         this(context, votes.granted(), votes.relays(), voteNanos * 4 / 3, votes.hasRetried());
+        assert context.vote() == context.id : "elected without its own vote";
     }
 
     private Leader(ElectionContext context, Ids voters, Ids relays, long delayNanos, boolean lossy) {
@@ -127,7 +127,7 @@ final class Leader implements Role {
     public void fire() {
         if (context.nowNanos >= lease.expiryNanos()) {
             stepDown(Reason.LEASE_ENDED);
-        } else if (context.configuration().stamp().term() < term) {
+        } else if (context.configuration().stamp().term() != term) {
             restamp();
         } else if (context.nowNanos >= nextHeartbeatNanos) {
             sendHeartbeats();
@@ -150,6 +150,7 @@ final class Leader implements Role {
     }
 
     private void sendHeartbeats() {
+        assert context.role() == this && context.term() == term : "a deposed leader sends heartbeats";
         long better = holdsLease(context.nowNanos) ? betterLeader() : HardState.NO_MEMBER;
         if (better != HardState.NO_MEMBER) {
             transferLeadership(better);
@@ -435,6 +436,9 @@ final class Leader implements Role {
     }
 
     private boolean configure(Configuration next) {
+        assert next.stamp().term() == term : "a configuration of another term";
+        assert next.electorate().equals(context.configuration().electorate()) || holdsLease(context.nowNanos)
+                : "a step without a lease";
         boolean kept = context.configure(next);
         if (kept) {
             matched = null;
@@ -478,22 +482,8 @@ final class Leader implements Role {
         context.followed.lease.grant(HardState.NO_MEMBER, context.nowNanos);
         context.defer();
         context.host.observe(new ElectionEvent.LeadershipTransferred(term, successor));
-        rounds.markRelays();
-        sendTransfer(Slice.NONE, successor, successor);
-        List<FollowerProgress> rest = followers.all().stream()
-                .filter(follower -> follower.id != successor)
-                .toList();
-        for (List<FollowerProgress> slice : Slices.even(rest, context.settings.directMax())) {
-            long relay = FollowerTracker.relay(slice).id;
-            List<Long> others = slice.stream().map(follower -> follower.id).toList();
-            sendTransfer(context.configuration().slice(others, relay), relay, successor);
-        }
+        rounds.sendTransfer(successor);
         context.enter(new Follower(context));
-    }
-
-    private void sendTransfer(Slice slice, long to, long successor) {
-        int number = context.configuration().stamp().number();
-        context.send(to, new ElectionMessage.Transfer(context.group, term, context.id, slice, number, successor));
     }
 
     private void stepDown(Reason reason) {

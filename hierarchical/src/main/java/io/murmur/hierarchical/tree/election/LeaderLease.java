@@ -76,6 +76,7 @@ final class LeaderLease {
 
     /** Records that a quorum has acknowledged a round. Returns whether that granted the first lease of the term. */
     boolean renew(HeartbeatRound round) {
+        assert !covers(round) : "renewed by an earlier round";
         long tookNanos = context.nowNanos - round.sentNanos;
         delayNanos = Math.max(tookNanos, delayNanos - (delayNanos - tookNanos) / DECAY_DIVISOR);
         renewedNanos = round.sentNanos;
