@@ -43,9 +43,13 @@ public final class EntryMerger {
         List<Message.Push> fresh = List.of();
         long watermark = gossip.watermarks().forMerge(datagram, reach);
         for (int i = 0; i < datagram.size(); i++) {
-            if (datagram.message(i) instanceof Message.Push push
-                    && admit(push, fresh, watermark, datagram.sender(), reach)) {
-                fresh = with(fresh, push);
+            if (datagram.message(i) instanceof Message.Push push) {
+                IgnoreReason reason = screen(push, fresh, watermark, datagram.sender(), reach);
+                if (reason == null) {
+                    fresh = with(fresh, push);
+                } else if (reason == IgnoreReason.FORGED) {
+                    local.refuse(datagram.sender(), Refusal.FORGED_ENTRY);
+                }
             }
         }
         appliedAny = !fresh.isEmpty();
@@ -80,14 +84,15 @@ public final class EntryMerger {
     }
 
     /**
-     * Merges an entry that was reassembled from fragments.
+     * Merges an entry that was reassembled from fragments. An invalid seal proves no fault: the fragments may be from
+     * several peers, or of two owners' entries with the same version.
      *
      * @param last the datagram with the last fragment
      */
     void mergeReceived(Message.Push assembled, DatagramReader last, Reply reply) {
         Scope reach = reply.reach();
         long watermark = gossip.watermarks().forMerge(last, reach);
-        if (admit(assembled, List.of(), watermark, last.sender(), reach)) {
+        if (screen(assembled, List.of(), watermark, last.sender(), reach) == null) {
             merge(List.of(assembled.entry()), watermark);
             applied(assembled, last, reply);
         }
@@ -225,7 +230,9 @@ public final class EntryMerger {
         return grown;
     }
 
-    private boolean admit(Message.Push push, List<Message.Push> before, long theirWatermark, long from, Scope reach) {
+    /** Reports and returns why an entry is ignored, or returns null. */
+    private @Nullable IgnoreReason screen(
+            Message.Push push, List<Message.Push> before, long theirWatermark, long from, Scope reach) {
         Entry entry = push.entry();
         IgnoreReason reason = !entry.scope().reaches(reach)
                 ? IgnoreReason.OUT_OF_SCOPE
@@ -233,7 +240,7 @@ public final class EntryMerger {
         if (reason != null) {
             ignored(push, from, reason);
         }
-        return reason == null;
+        return reason;
     }
 
     private void ignored(Message.Push push, long from, IgnoreReason reason) {
@@ -241,9 +248,6 @@ public final class EntryMerger {
             fullState = new FullState(local.state().bytes(), local.nowNanos());
         }
         local.observe(new Event.EntryIgnored(push.entry(), from, reason, push.context(), crossesGroups(push.entry())));
-        if (reason == IgnoreReason.FORGED) {
-            local.refuse(from, Refusal.FORGED_ENTRY);
-        }
     }
 
     /** Returns whether the entry already occurred in the same datagram. */
