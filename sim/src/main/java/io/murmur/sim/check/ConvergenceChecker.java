@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAccumulator;
+import java.util.stream.IntStream;
 
 /**
  * Invariant 4: without a partition, all live agents converge on one root within a bounded number of rounds after the
@@ -17,6 +18,9 @@ import java.util.concurrent.atomic.LongAccumulator;
  * does a result that the leader of the swarm publishes for an aggregate.
  */
 public final class ConvergenceChecker implements Checker {
+    /** The minute for which an agent searches for a group that a liar has ordered it into. */
+    private static final int SEARCH_ROUNDS = 300;
+
     private final ViolationLog findings = new ViolationLog("all agree when calm");
     private final int roundsMax;
     private long watermarks;
@@ -45,6 +49,9 @@ public final class ConvergenceChecker implements Checker {
         if (calm <= roundsMax || view.round() - resultRound <= roundsMax) {
             return;
         }
+        if (calm <= roundsMax + SEARCH_ROUNDS && !view.allHonest() && isAnySearching(view)) {
+            return;
+        }
         int disagreeing = disagreeing(view);
         long newest = disagreeing == 0 ? resultVersion : newestResult(view);
         if (newest > resultVersion) {
@@ -56,6 +63,15 @@ public final class ConvergenceChecker implements Checker {
                     disagreeing + " live agents still hold another root than the first, " + calm
                             + " calm rounds on; the bound is " + roundsMax);
         }
+    }
+
+    private static boolean isAnySearching(ObservedSwarm view) {
+        return IntStream.range(0, view.capacity())
+                .anyMatch(agent -> view.running(agent)
+                        && view.group(agent) == 0
+                        && !view.isReady(agent)
+                        && view.roster(agent) instanceof Roster roster
+                        && roster.live() == 1);
     }
 
     @SuppressWarnings("ReferenceEquality") // neighbours share one state

@@ -7,7 +7,6 @@ import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.ValueInterner;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Retains the orders that dissolved recent groups, to redirect agents that still use their ids. */
@@ -19,7 +18,9 @@ final class DissolvedGroups {
     private static final int FOLLOWED_MAX = 5;
 
     private final ValueInterner interner;
-    private final RecentGroups<List<TreeMessage>> dissolved = new RecentGroups<>(RETAINED_MAX);
+    private final RecentGroups<Orders> dissolved = new RecentGroups<>(RETAINED_MAX);
+
+    private record Orders(List<TreeMessage> forms, long receivedNanos) {}
 
     /**
      * Starts empty.
@@ -31,13 +32,24 @@ final class DissolvedGroups {
     }
 
     /** Records an order that dissolved a group. */
-    void remember(long group, TreeMessage order) {
+    void remember(long group, TreeMessage order, long nowNanos) {
         List<TreeMessage> known = orders(group);
         if (known.isEmpty() || (listsFounders(order) && known.size() < FORMS_MAX && !known.contains(order))) {
             List<TreeMessage> more = new ArrayList<>(known);
             more.add(interner.intern(order));
-            dissolved.put(group, List.copyOf(more));
+            known = List.copyOf(more);
         }
+        dissolved.put(group, new Orders(known, nowNanos));
+    }
+
+    void forget(long group) {
+        if (contains(group)) {
+            dissolved.put(group, new Orders(List.of(), Long.MIN_VALUE));
+        }
+    }
+
+    boolean wasOrderedSince(long group, long nanos) {
+        return dissolved.get(group) instanceof Orders known && known.receivedNanos >= nanos;
     }
 
     /** Returns whether an order lists founders. Without them, one order describes both halves. */
@@ -47,7 +59,7 @@ final class DissolvedGroups {
     }
 
     private List<TreeMessage> orders(long group) {
-        return Objects.requireNonNullElse(dissolved.get(group), List.of());
+        return dissolved.get(group) instanceof Orders known ? known.forms : List.of();
     }
 
     /** Returns a split order for either half of a group, or null. */
@@ -58,7 +70,7 @@ final class DissolvedGroups {
 
     /** Returns whether a group is known to be dissolved. */
     boolean contains(long group) {
-        return dissolved.get(group) != null;
+        return !orders(group).isEmpty();
     }
 
     /**
@@ -71,8 +83,8 @@ final class DissolvedGroups {
         }
         List<Long> followed = new ArrayList<>(List.of(group));
         for (int i = 0; i < Math.min(followed.size(), FOLLOWED_MAX); i++) {
-            @Nullable List<TreeMessage> known = dissolved.get(followed.get(i));
-            if (known != null) {
+            List<TreeMessage> known = orders(followed.get(i));
+            if (!known.isEmpty()) {
                 TreeMessage order = orderFor(known, agent);
                 reply.addTogether(TreeCodec.wrapSigned(order));
                 followed.addAll(successors(order));

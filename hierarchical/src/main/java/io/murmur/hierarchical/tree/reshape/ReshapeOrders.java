@@ -55,8 +55,8 @@ public final class ReshapeOrders {
                 new GroupSplit(groups, membership, members.reporting(membership.level()), new OrderSignatures(local));
         local.observe(new TreeEvent.Split(membership.level(), membership.group(), split.size()));
         split.enqueue(queue, settings.formation().relays());
-        dissolved.remember(membership.group(), split.lower());
-        dissolved.remember(membership.group(), split.upper());
+        dissolved.remember(membership.group(), split.lower(), local.nowNanos());
+        dissolved.remember(membership.group(), split.upper(), local.nowNanos());
         boolean founds = membership.level() + 1 > groups.tree().top();
         apply(isFor(split.lower()) ? split.lower() : split.upper());
         if (founds) {
@@ -71,7 +71,7 @@ public final class ReshapeOrders {
      */
     public void receive(TreeMessage.Split order) {
         TreeMessage.Split forwarded = order.relayedTo(List.of());
-        dissolved.remember(order.group(), forwarded);
+        dissolved.remember(order.group(), forwarded, local.nowNanos());
         order.relayTo().stream().limit(settings.formation().relays()).forEach(member -> queue.add(member, forwarded));
         queue.schedule();
         if (order.founders().size() == 0 || isFor(order)) {
@@ -84,10 +84,24 @@ public final class ReshapeOrders {
         for (int level = 0; level <= groups.highest(); level++) {
             LocalGroup membership = groups.at(level);
             TreeMessage.Split order = membership == null ? null : dissolved.split(membership.group());
-            if (order != null) {
+            if (membership != null && !isBinding(membership.group())) {
+                if (membership.isLed()) {
+                    dissolved.forget(membership.group());
+                }
+            } else if (order != null) {
                 applySide(order);
             }
         }
+    }
+
+    /**
+     * If senders are proven, a group outlives an order that most members reject: a liar's, or a deposed leader's. An old
+     * order must not keep the few that obeyed it from returning, or from noticing who has moved there.
+     */
+    private boolean isBinding(long group) {
+        return !local.host().provesSenders()
+                || dissolved.wasOrderedSince(
+                        group, local.nowNanos() - settings.formation().orphanNanos());
     }
 
     private void applySide(TreeMessage.Split order) {
@@ -159,7 +173,7 @@ public final class ReshapeOrders {
                 .sign(new TreeMessage.Merge(
                         membership.group(), membership.election().term(), into.brief()));
         members.all(membership.level()).forEach(member -> queue.add(member.contact(), order));
-        dissolved.remember(membership.group(), order);
+        dissolved.remember(membership.group(), order, local.nowNanos());
         local.observe(new TreeEvent.Merged(membership.level(), membership.group(), into.group()));
         join(order);
         queue.flush();
@@ -167,7 +181,7 @@ public final class ReshapeOrders {
 
     /** Handles a merge order from the leader or a peer. */
     public void receive(TreeMessage.Merge order) {
-        dissolved.remember(order.group(), order);
+        dissolved.remember(order.group(), order, local.nowNanos());
         join(order);
     }
 
@@ -199,9 +213,12 @@ public final class ReshapeOrders {
         return order != null && order.above().group() == unit;
     }
 
-    /** Redirects an agent that uses the id of a dissolved group. Returns whether the group is dissolved. */
+    /** Redirects an agent that uses the id of a dissolved group. Returns false if the group may exist. */
     public boolean redirect(long group, long sender, Reply reply) {
-        return dissolved.redirect(group, sender, reply);
+        boolean binding = isBinding(group);
+        // two agents that each take the other's group for dissolved must not exchange orders for ever
+        boolean sends = binding || (dissolved.contains(group) && local.random().nextInt(2) == 0);
+        return sends && dissolved.redirect(group, sender, reply) && binding;
     }
 
     /** Sends the next batch of queued orders. */
