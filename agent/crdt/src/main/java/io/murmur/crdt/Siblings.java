@@ -32,12 +32,15 @@ public record Siblings(List<Part> current, List<Part> superseded) {
         if (ranked.getFirst().kind().isExtreme()) {
             return new Siblings(ranked.subList(0, 1), ranked.subList(1, ranked.size()));
         }
-        // Only a newer part supersedes, so that a cycle of tags cannot hide every part.
+        // Versions do not decide: their repair after a wrong clock can reorder them.
         Set<Long> replaced = new HashSet<>();
+        ranked.forEach(part -> replaced.addAll(part.superseded()));
+        if (ranked.stream().allMatch(part -> replaced.contains(part.tag()))) {
+            replaced.remove(ranked.getFirst().tag()); // a cycle of tags must not hide every part
+        }
         Siblings siblings = new Siblings(new ArrayList<>(), new ArrayList<>());
         for (Part part : ranked) {
             (replaced.contains(part.tag()) ? siblings.superseded : siblings.current).add(part);
-            replaced.addAll(part.superseded());
         }
         return siblings;
     }

@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
  * <li>a newer entry replaces it,
  * <li>it is a tombstone below a watermark that the agent has raised,
  * <li>it has scope group, and so stays behind when the agent or its owner changes groups,
- * <li>the highest watermark covers it, which {@link DurabilityChecker} judges, or
+ * <li>the highest watermark covers it, which {@link DurabilityChecker} judges,
+ *   <li>the agent's clock has just been set back: since the last check, it may have received a newer entry and dropped
+ *       that as too far ahead, or
  * <li>a skewed clock gave it a version that the agent or its peers do not accept, or its owner has corrected the version.
  * </ul>
  */
@@ -33,6 +35,7 @@ public final class MonotonicVersionChecker implements Checker {
     private @Nullable Object[] processes = new Object[0];
     private @Nullable State[] states = new State[0];
     private long[] groups = new long[0];
+    private long[] clockMillis = new long[0];
 
     public MonotonicVersionChecker(GossipSettings settings) {
         this.settings = settings;
@@ -52,6 +55,7 @@ public final class MonotonicVersionChecker implements Checker {
             processes = new Object[view.capacity()];
             states = new State[view.capacity()];
             groups = new long[view.capacity()];
+            clockMillis = new long[view.capacity()];
         }
         State mostCollected = mostCollected(view);
         for (int agent = 0; agent < states.length; agent++) {
@@ -64,6 +68,7 @@ public final class MonotonicVersionChecker implements Checker {
             }
             groups[agent] = view.group(agent);
             states[agent] = now;
+            clockMillis[agent] = view.nowMillis(agent);
             processes[agent] = life;
         }
     }
@@ -87,6 +92,7 @@ public final class MonotonicVersionChecker implements Checker {
             return;
         }
         boolean[] valid = {true};
+        boolean setBack = view.nowMillis(agent) < clockMillis[agent];
         boolean raised = now.watermark() > before.watermark();
         now.trie().forEachMissing(before.trie(), entry -> {
             Entry held = now.get(entry.key());
@@ -102,7 +108,7 @@ public final class MonotonicVersionChecker implements Checker {
                     && !regrouped
                     && !corrected
                     && !view.isAhead(agent, entry, settings)
-                    && (held == null || !held.supersedes(entry))) {
+                    && (held == null ? !setBack : !held.supersedes(entry))) {
                 valid[0] = false;
                 findings.add(view.round(), "agent " + agent + " held " + entry + " and now holds " + held);
             }

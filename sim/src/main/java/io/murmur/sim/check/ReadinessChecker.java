@@ -15,12 +15,14 @@ import org.jspecify.annotations.Nullable;
  * Invariant 9: an agent that turns ready has every key that all its ready peers had when it started, and still have.
  *
  * <p>Exempt are an agent that is alone, one that may have matched another starting agent, and one that stopped waiting.
+ * So is an entry whose version is too far ahead to be accepted.
  */
 public final class ReadinessChecker implements Checker {
     /** Less than an agent waits for entries that do not arrive. */
     private static final long WAIT_NANOS = 25_000_000_000L;
 
     private final ViolationLog findings = new ViolationLog("ready means synchronised");
+    private final GossipSettings settings;
     private final long waitRounds;
     private final List<Starting> starting = new ArrayList<>();
     private @Nullable Object[] processes = new Object[0];
@@ -30,6 +32,7 @@ public final class ReadinessChecker implements Checker {
     private record Starting(int agent, Object process, long round, List<@Nullable State> before) {}
 
     public ReadinessChecker(GossipSettings settings) {
+        this.settings = settings;
         waitRounds = WAIT_NANOS / settings.intervalNanos();
     }
 
@@ -73,7 +76,9 @@ public final class ReadinessChecker implements Checker {
         List<State> peers = statesOfPeers(view, each, roster);
         if (!peers.isEmpty() && view.allHonest()) {
             state.trie().forEachMissing(peers.getFirst().trie(), entry -> {
-                if (state.get(entry.key()) == null && isHeldByAll(entry, peers)) {
+                if (state.get(entry.key()) == null
+                        && isHeldByAll(entry, peers)
+                        && !view.isAhead(each.agent, entry, settings)) {
                     findings.add(view.round(), "agent " + each.agent + " is ready without " + entry);
                 }
             });

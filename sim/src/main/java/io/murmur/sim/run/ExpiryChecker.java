@@ -3,6 +3,7 @@ package io.murmur.sim.run;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Version;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.scenario.Fault;
@@ -31,6 +32,7 @@ final class ExpiryChecker {
     private final Swarm swarm;
     private final int roundsMax;
     private final long ttlRounds;
+    private final long ttlMillis;
     private final List<Expiring> open = new ArrayList<>();
     private final Set<Entry> written = new HashSet<>();
     private final Map<Hash, Entry> newest = new HashMap<>();
@@ -49,7 +51,8 @@ final class ExpiryChecker {
                         || fault instanceof Fault.Pause);
         this.roundsMax = skewed ? SKEWED_ROUNDS_MAX : ROUNDS_MAX;
         long intervalMillis = swarm.plan().settings().gossip().intervalNanos() / 1_000_000;
-        this.ttlRounds = (scenario.workload().ttlMillis() + intervalMillis - 1) / intervalMillis;
+        this.ttlMillis = scenario.workload().ttlMillis();
+        this.ttlRounds = (ttlMillis + intervalMillis - 1) / intervalMillis;
     }
 
     /** Records a write by the workload. */
@@ -81,6 +84,8 @@ final class ExpiryChecker {
             boolean shows = holds
                     && agent != null
                     && !swarm.paused(index)
+                    // a clock that was ahead has set a later expiry
+                    && agent.nowMillis() >= Version.millis(ending.entry.version()) + ttlMillis
                     && !agent.expiries().isExpired(ending.entry);
             ending.shownFor.set(index, shows ? ending.shownFor.get(index) + 1 : 0);
             if (ending.shownFor.get(index) > roundsMax && shown == null) {

@@ -36,8 +36,8 @@ final class EntryWriter {
     private final Gossip gossip;
     private final Extension extension;
     private State home;
-    /** How far the wall clock has been stepped back since versions were last corrected. */
-    private long setBackNanos;
+    /** The furthest that the time in use, its own or its peers', has been ahead of input time since it was last confirmed. */
+    private long highestOffsetNanos;
     /** Null until the first batch or expiring write. */
     private @Nullable BatchWriter batchWriter;
     /** Null until a version repair drops an entry that this agent may write. */
@@ -212,7 +212,6 @@ final class EntryWriter {
         }
         long setNanos = wallAheadNanos - local.wallAheadNanos();
         if (setNanos != 0) {
-            setBackNanos = Math.max(0, setBackNanos - setNanos);
             local.observe(new Event.ClockChanged(Event.ClockChange.SET, setNanos));
             local.clockSkew().onStep(wallAheadNanos);
             gossip.checkWatermark();
@@ -227,37 +226,40 @@ final class EntryWriter {
      */
     boolean repairVersions() {
         ClockSkew skew = local.clockSkewOrNull();
-        if (skew == null
-                || !skew.isConfirmed()
-                || local.clock().accepts(local.clock().last(), local.wallNanos())) {
+        long offsetNanos = local.wallNanos() - local.nowNanos();
+        highestOffsetNanos = Math.max(highestOffsetNanos, offsetNanos);
+        if (skew == null || !skew.isConfirmed()) {
+            return false;
+        }
+        long aheadNanos = highestOffsetNanos - offsetNanos;
+        highestOffsetNanos = offsetNanos;
+        if (local.clock().accepts(local.clock().last(), local.wallNanos())) {
             return false;
         }
         gossip.checkWatermark();
-        long aheadNanos = Math.max(setBackNanos, skew.skewNanos());
         // peers that shared the wrong time have corrected these entries already, and may have overwritten them since
         boolean shared = !local.clock().accepts(Version.of(gossip.sync().sharedMillis(), 0), local.wallNanos());
         long ageNanos = shared ? gossip.settings().tombstoneNanos() / 2 : 0;
-        VersionRepair repair = new VersionRepair(local, signer, aheadNanos / 1_000_000, ageNanos / 1_000_000);
+        VersionRepair repair =
+                new VersionRepair(local, signer, expiries(), aheadNanos / 1_000_000, ageNanos / 1_000_000);
         Map<Hash, Lifetime> lifetimes =
                 expiries().size() == 0 ? new LinkedHashMap<>() : batchWriter().lifetimesAhead();
-        ExpiryIndex expiries = expiries();
         local.state(repair.of(local.state()));
         home = repair.of(home);
         local.clock().reset(Math.max(local.state().lastVersion(), home.lastVersion()));
-        setBackNanos = 0;
         if (!lifetimes.isEmpty()) {
             batchWriter().rewriteRecords(lifetimes);
         }
-        repair.dropped().forEach(entry -> dropped(entry, repair.copy(entry), expiries));
+        repair.dropped().forEach(entry -> dropped(entry, repair));
         gossip.expedite();
         return true;
     }
 
-    private void dropped(Entry entry, Entry copy, ExpiryIndex expiries) {
+    private void dropped(Entry entry, VersionRepair repair) {
+        Entry copy = repair.copy(entry);
         if (!copy.isAuthorised()) {
             extension.dropped(entry);
-        } else if (expiries.expiryMillis(entry) == 0
-                && !expiries.expiresWithOwner(entry)) { // a copy of an expiring entry would never expire
+        } else if (!repair.expires(entry)) {
             if (awaited == null) {
                 awaited = new AwaitedCorrections(local, signer);
             }

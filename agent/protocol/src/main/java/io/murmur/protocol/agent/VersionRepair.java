@@ -1,5 +1,6 @@
 package io.murmur.protocol.agent;
 
+import io.murmur.protocol.expiry.ExpiryIndex;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.merkle.Hash;
@@ -23,6 +24,7 @@ import java.util.List;
 final class VersionRepair {
     private final AgentContext local;
     private final Signer signer;
+    private final ExpiryIndex expiries;
     private final long aheadMillis;
     private final long nowMillis;
     private final List<Entry> dropped = new ArrayList<>();
@@ -31,17 +33,18 @@ final class VersionRepair {
      * @param aheadMillis how far ahead the clock was, or 0 if unknown, as after a restart
      * @param ageMillis if that is unknown, the age that the highest version is given
      */
-    VersionRepair(AgentContext local, Signer signer, long aheadMillis, long ageMillis) {
+    VersionRepair(AgentContext local, Signer signer, ExpiryIndex expiries, long aheadMillis, long ageMillis) {
         this.local = local;
         this.signer = signer;
+        this.expiries = expiries;
         this.nowMillis = local.nowMillis();
         this.aheadMillis =
                 aheadMillis > 0 ? aheadMillis : Version.millis(local.clock().last()) - nowMillis + ageMillis;
     }
 
     /**
-     * Returns the state with corrected versions. Drops the entries of other live members, which correct their own, and
-     * entries under keys that this agent may not write.
+     * Returns the state with corrected versions. Drops the entries of other live members, which correct their own, the
+     * expiring entries of others, and entries under keys that this agent may not write.
      */
     State of(State state) {
         List<Entry> ahead = new ArrayList<>();
@@ -59,7 +62,8 @@ final class VersionRepair {
         long last = state.watermark();
         for (Entry entry : ahead) {
             Entry own = copy(entry, Math.max(last + 1, corrected(entry)));
-            if (!own.isAuthorised() || (entry.owner() != local.id() && isLive(local, entry.owner()))) {
+            if (!own.isAuthorised()
+                    || (entry.owner() != local.id() && (isLive(local, entry.owner()) || expires(entry)))) {
                 dropped.add(entry);
             } else {
                 last = own.version();
@@ -67,6 +71,11 @@ final class VersionRepair {
             }
         }
         return state.without(keys).apply(rewritten);
+    }
+
+    /** Returns whether only its owner may correct an entry, because a copy would never expire. */
+    boolean expires(Entry entry) {
+        return expiries.expiryMillis(entry) > 0 || expiries.expiresWithOwner(entry);
     }
 
     /** Returns the entries that {@link #of} dropped. */

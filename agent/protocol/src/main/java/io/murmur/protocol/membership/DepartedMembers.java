@@ -36,6 +36,11 @@ final class DepartedMembers {
     private final List<Gone> all = new ArrayList<>(1);
     private int next;
 
+    /**
+     * Invariant: a step of the wall clock neither shortens nor prolongs an absence.
+     *
+     * @param sinceMillis in input time, and never in the future
+     */
     private record Gone(long id, long sinceMillis, boolean died) {}
 
     DepartedMembers(AgentContext local) {
@@ -67,7 +72,8 @@ final class DepartedMembers {
         all.removeIf(gone -> gone.id == member.id());
         if (!member.status().live()) {
             boolean died = member.status() == Status.DEAD;
-            all.add(new Gone(member.id(), died ? source : local.nowMillis(), died));
+            assert !died || source <= local.nowMillis() : "a death in the future";
+            all.add(new Gone(member.id(), (died ? source : local.nowMillis()) - wallAheadMillis(), died));
         }
     }
 
@@ -84,7 +90,7 @@ final class DepartedMembers {
             next = next >= all.size() ? 0 : next;
             Gone gone = all.get(next);
             Member dead = dead(gone);
-            if (dead != null && !sink.test(new Message.Update(dead, gone.sinceMillis))) {
+            if (dead != null && !sink.test(new Message.Update(dead, wallMillis(gone)))) {
                 return;
             }
             appended += dead == null ? 0 : 1;
@@ -98,7 +104,7 @@ final class DepartedMembers {
         for (Gone gone : all) {
             Member member = dead(gone);
             if (member != null) {
-                dead.add(new Departure(member, gone.sinceMillis));
+                dead.add(new Departure(member, wallMillis(gone)));
             }
         }
         return dead;
@@ -107,7 +113,7 @@ final class DepartedMembers {
     long deathMillis(long member) {
         return all.stream()
                 .filter(gone -> gone.id == member && gone.died)
-                .mapToLong(Gone::sinceMillis)
+                .mapToLong(this::wallMillis)
                 .findAny()
                 .orElse(local.nowMillis());
     }
@@ -116,7 +122,15 @@ final class DepartedMembers {
     boolean mayBeLeaving(Member member) {
         long sinceMillis = local.nowMillis() - RECENT_MILLIS;
         return member.status() == Status.LEFT
-                && all.stream().anyMatch(gone -> gone.id == member.id() && gone.sinceMillis > sinceMillis);
+                && all.stream().anyMatch(gone -> gone.id == member.id() && wallMillis(gone) > sinceMillis);
+    }
+
+    private long wallMillis(Gone gone) {
+        return gone.sinceMillis + wallAheadMillis();
+    }
+
+    private long wallAheadMillis() {
+        return (local.wallNanos() - local.nowNanos()) / NANOS_PER_MILLI;
     }
 
     private @Nullable Member dead(Gone gone) {
@@ -128,7 +142,7 @@ final class DepartedMembers {
     void forget(long forgetNanos) {
         long before = local.nowMillis() - forgetNanos / NANOS_PER_MILLI;
         all.removeIf(gone -> {
-            boolean old = gone.sinceMillis <= before || isSurplus(gone);
+            boolean old = wallMillis(gone) <= before || isSurplus(gone);
             if (old) {
                 Member known = local.roster().find(gone.id);
                 local.forget(gone.id);
@@ -141,7 +155,7 @@ final class DepartedMembers {
     private boolean isSurplus(Gone gone) {
         Roster roster = local.roster();
         return roster.size() - roster.live() - roster.dead() > Math.max(LEFT_RETAINED, roster.live())
-                && gone.sinceMillis <= local.nowMillis() - RECENT_MILLIS
+                && wallMillis(gone) <= local.nowMillis() - RECENT_MILLIS
                 && dead(gone) == null;
     }
 }

@@ -2,8 +2,10 @@ package io.murmur.protocol.agent;
 
 import static io.murmur.protocol.testing.Swarm.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.host.Event.ClockChange;
 import io.murmur.protocol.host.Event.ClockChanged;
 import io.murmur.protocol.host.WriteRejection;
@@ -12,6 +14,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Datagram;
 import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.Message;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -147,6 +150,30 @@ class ClocksTest {
         swarm.run(LONG);
         Entry entry = swarm.agent(0).state().get(Scope.SWARM, Swarm.bytes("kept"), new Hasher());
         assertEquals(swarm.agent(owner).id(), Objects.requireNonNull(entry).owner());
+    }
+
+    @Test
+    void anExpiringEntryOfADeadOwnerDoesNotBecomePermanent() {
+        int owner = joinAndSetAllClocksAhead();
+        Bytes name = Bytes.of(Swarm.bytes("lease"));
+        EntryDraft draft = new EntryDraft(name, new EntryDraft.Value(name), Scope.SWARM, new Lifetime(60_000, false));
+        swarm.act(owner, agent -> assertTrue(agent.write(swarm.nowNanos(), draft) instanceof Outcome.Written));
+        swarm.run(2 * SECOND);
+        swarm.crash(owner);
+        swarm.run(20 * SECOND);
+        setAllClocks(owner, 0);
+        swarm.run(2 * LONG);
+        assertNull(value(0, "lease"));
+    }
+
+    @Test
+    void aStepOfAllClocksForgetsNoDeadMember() {
+        int dead = joinAndSetAllClocksAhead();
+        swarm.crash(dead);
+        swarm.run(LONG);
+        setAllClocks(dead, 200_000 * SECOND);
+        swarm.run(LONG);
+        assertEquals(1, swarm.agent(0).roster().dead());
     }
 
     @Test
