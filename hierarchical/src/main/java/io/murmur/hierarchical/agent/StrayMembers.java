@@ -25,6 +25,9 @@ final class StrayMembers {
     /** The same for one group, at least. */
     private static final int GROUP_INTERVALS = 5;
 
+    /** In a larger tree only leaders search. */
+    private static final int RECHECKED_GROUPS_MAX = 1_024;
+
     private static final long WITHIN_NANOS = 4_000_000_000L;
 
     private final AgentContext local;
@@ -45,18 +48,19 @@ final class StrayMembers {
         this.pending = gather.start(0, new MemberQuery(filter, 0, MemberFilter.IDS_MAX), WITHIN_NANOS);
     }
 
-    /** Draws whether a group's leader searches in this report interval. An unknown unit counts as full. */
+    /** Draws whether this agent searches in this report interval. An unknown unit counts as full. */
     static boolean isDue(AgentContext local, LocalGroups groups, int reach) {
         if (local.roster().dead() == 0
                 || reach < Math.max(1, groups.tree().top())
-                || !(groups.at(0) instanceof LocalGroup own && own.leads())) {
+                || !(groups.at(0) instanceof LocalGroup own && own.isLed())) {
             return false;
         }
         double intervals = INTERVALS;
         for (int level = 1; level <= groups.tree().top(); level++) {
             intervals *= groups.size(level) == 0 ? groups.settings().formation().groupMax() : groups.size(level);
         }
-        return local.random().nextDouble() * Math.max(GROUP_INTERVALS, intervals) < 1;
+        return (intervals <= INTERVALS * RECHECKED_GROUPS_MAX && groups.rechecksDead())
+                || (own.leads() && local.random().nextDouble() * Math.max(GROUP_INTERVALS, intervals) < 1);
     }
 
     /** Marks those as left that were found in a later incarnation. Returns false while the search is running. */

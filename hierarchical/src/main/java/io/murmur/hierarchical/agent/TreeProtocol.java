@@ -23,6 +23,7 @@ import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -156,7 +157,9 @@ final class TreeProtocol {
         }
         GroupMoves.dismissReplaced(local, datagram, reply.to());
         Member sender = local.roster().find(datagram.sender());
-        if (!hasExtension && sender != null && sender.status() != Status.LEFT) {
+        if (sender != null
+                && sender.status() != Status.LEFT
+                && (!hasExtension || (sender.status() == Status.DEAD && datagram.contains(DatagramLayout.PING)))) {
             reply.add(TreeCodec.wrap(new TreeMessage.Inquiry(local.group())));
         }
     }

@@ -69,6 +69,11 @@ final class HealthCheck {
             awaitProbe(probe);
             return;
         }
+        if (judged().findAny().isEmpty() && !swarm.allHonest()) { // only liars are left
+            healthy = true;
+            over = true;
+            return;
+        }
         String found = trouble(injector);
         SwarmCounters since = window;
         if (found != null) {
@@ -122,7 +127,9 @@ final class HealthCheck {
         double seconds = (swarm.rounds() - windowRound)
                 * swarm.plan().settings().gossip().intervalNanos()
                 / 1e9;
-        double rate = (swarm.counters().sent() - since.sent()) / seconds / Math.max(1, judged().count());
+        long senders =
+                IntStream.range(0, swarm.capacity()).filter(swarm::running).count();
+        double rate = (swarm.counters().sent() - since.sent()) / seconds / Math.max(1, senders);
         if (rate > IDLE_DATAGRAMS_PER_SECOND && !scenario.program().isSet()) {
             trouble = String.format(Locale.ROOT, "idle agents send %.1f datagrams a second", rate);
             return;

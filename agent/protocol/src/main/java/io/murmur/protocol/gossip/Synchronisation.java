@@ -233,8 +233,9 @@ public final class Synchronisation {
         state.peers = state.peers.union(theirs.upTo(local.nowMillis()));
         state.matchedNanos = state.matchedNanos == NEVER ? local.nowNanos() : state.matchedNanos;
         // a history that ended with a restart can also end just now, but not after this agent's start
-        if (theirs.endMillis() >= Math.max(sinceMillis, local.nowMillis() - driftMillis())) {
-            long stoppedMillis = earlier.endMillis();
+        if (theirs.endMillis() >= sinceMillis && Math.abs(theirs.endMillis() - local.nowMillis()) <= driftMillis()) {
+            // a stop after the start was timed by a wrong clock
+            long stoppedMillis = earlier.endMillis() <= sinceMillis + 1 ? earlier.endMillis() : 0;
             resume(state, state.peers.endMillis());
             sharedMillis = local.nowMillis();
             report(stoppedMillis > 0 && gapAfter(stoppedMillis) == Long.MAX_VALUE);

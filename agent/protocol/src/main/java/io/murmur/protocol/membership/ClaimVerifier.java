@@ -6,6 +6,7 @@ import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.membership.Check.Kind;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -235,6 +236,13 @@ final class ClaimVerifier {
             suspicion.probeNanos = local.nowNanos() + (direct ? settings.probeIntervalNanos() / 2 : 0);
         } else if (checks.remove(check) && direct && (check.kind == Kind.PRESENCE || isOwnLeave(check))) {
             membership.apply(check.claim, check.source, true);
+        } else if (direct
+                && local.group() != 0
+                && check.kind == Kind.DEPARTURE
+                && check.claim.status() == Status.DEAD
+                && local.roster().find(check.sender) instanceof Member accuser) {
+            // a member of another group refutes nothing here, so the accuser must see for itself
+            local.send(accuser.address(), new Message.PingRequest(0, check.claim.id(), check.claim.address()));
         }
         advance();
     }

@@ -124,7 +124,17 @@ public final class Membership implements Piggyback {
             return; // probably refuted by now; otherwise it arrives again
         }
         Member current = local.roster().find(claimed.id());
-        if (current == null && !replaces(claimed) && isRecentDeath(claimed, source) && hasRoom()) {
+        if (claimed.status() == Status.LEFT && current == null && verifier != null) {
+            verifier.onApplied(claimed); // its death need not be checked any more
+        }
+        if (claimed.status() == Status.DEAD
+                && current != null
+                && current.status() == Status.LEFT
+                && !claimed.overrides(current)
+                && local.group() != 0) {
+            // gossip may not reach the sender, because members that never knew this one do not forward the claim
+            local.tools().reply().add(new Message.Known(current));
+        } else if (current == null && !replaces(claimed) && isRecentDeath(claimed, source) && hasRoom()) {
             verifier().open(Check.Kind.DEPARTURE, claimed, source, sender);
         } else if (current != null
                 && ClaimVerifier.needsVerification(claimed, current)

@@ -36,6 +36,9 @@ public final class Prober {
     /** A monitored agent probes in one interval of this many, in case the monitor overlooks a failure. */
     private static final int MONITORED_INTERVALS = 8;
 
+    /** With many dead members it probes more often, so that its pings carry each of them every 16 intervals. */
+    private static final int DEAD_INTERVALS = 128;
+
     private static final int POSTPONEMENTS_MAX = 2;
 
     /** A probe lasts for a direct round trip and a relayed one. */
@@ -88,7 +91,10 @@ public final class Prober {
         return local.isMonitored()
                 && awareness == 0
                 && !membership.isChecking()
-                && Math.floorMod(turn + local.id(), MONITORED_INTERVALS) != 0;
+                && Math.floorMod(
+                                turn + local.id(),
+                                Math.clamp(DEAD_INTERVALS / (local.roster().dead() + 1), 1, MONITORED_INTERVALS))
+                        != 0;
     }
 
     int awareness() {

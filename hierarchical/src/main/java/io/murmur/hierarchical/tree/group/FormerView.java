@@ -27,6 +27,8 @@ public final class FormerView {
     /** How many dead members a leader verifies in a report interval, at least. */
     private static final int VERIFIED = 4;
 
+    private static final int RECHECKS_MAX = 64;
+
     private final AgentContext local;
     private final LocalGroups groups;
 
@@ -42,6 +44,10 @@ public final class FormerView {
     private int handover;
 
     private boolean accounting;
+    private boolean restarted;
+
+    /** The report intervals since it listed any after a restart, up to {@link #RECHECKS_MAX}, or 0. */
+    private int sinceListed;
 
     private enum Cause {
         RESTART,
@@ -59,6 +65,7 @@ public final class FormerView {
     void restore(KnownTree saved) {
         tree = saved;
         cause = Cause.RESTART;
+        restarted = true;
     }
 
     KnownTree toSave() {
@@ -71,6 +78,11 @@ public final class FormerView {
 
     boolean isAccounting() {
         return accounting;
+    }
+
+    /** Returns whether to look for dead members now. After a power cut many return, perhaps at new addresses. */
+    public boolean rechecks() {
+        return sinceListed > 1 && Integer.bitCount(sinceListed) == 1;
     }
 
     /** Must be called while the roster is still that of the group that the agent leaves. */
@@ -131,6 +143,11 @@ public final class FormerView {
                 ? 0
                 : AwaitedMembers.of(local).tick(this::probe);
         handover = own.leads() ? 0 : Math.max(0, handover - 1) + (dead == 0 ? 0 : 2 + dead / VERIFIED);
+        if (dead > 0 && restarted) {
+            sinceListed = 1;
+        } else if (sinceListed > 0) {
+            sinceListed = (sinceListed + 1) % (RECHECKS_MAX + 1);
+        }
         if (handover > 0) {
             local.probe(own.election().leader()); // a ping carries dead members
         }

@@ -69,6 +69,11 @@ public final class LocalGroups extends TreeKnowledge {
         return absences != null && absences.isAccounting();
     }
 
+    /** See {@link FormerView#rechecks}. */
+    public boolean rechecksDead() {
+        return absences != null && absences.former().rechecks();
+    }
+
     /** Accounts for what has dropped out of this agent's view. Runs once per report interval. */
     public void account(int reach) {
         if (absences != null) {
