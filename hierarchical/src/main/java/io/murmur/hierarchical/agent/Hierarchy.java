@@ -497,6 +497,7 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
     @Override
     public void leave() {
         super.leave();
+        groups.absences().onLeavingSwarm();
         bridged(FlatBridge::leave);
         for (int level = groups.highest(); level >= 0; level--) {
             LocalGroup membership = groups.at(level);

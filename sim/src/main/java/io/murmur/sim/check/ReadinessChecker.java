@@ -1,6 +1,7 @@
 package io.murmur.sim.check;
 
 import io.murmur.protocol.gossip.GossipSettings;
+import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
@@ -71,7 +72,8 @@ public final class ReadinessChecker implements Checker {
             return false;
         }
         if (!view.isReady(each.agent)) {
-            return view.isSynchronised(each.agent); // it was ready, and has left its group in the same round
+            // it may turn ready in one group, and leave that in the same round
+            return view.isSynchronised(each.agent) || roster.any(member -> isStarting(view, each, member));
         }
         List<State> peers = statesOfPeers(view, each, roster);
         if (!peers.isEmpty() && view.allHonest()) {
@@ -84,6 +86,11 @@ public final class ReadinessChecker implements Checker {
             });
         }
         return true;
+    }
+
+    private static boolean isStarting(ObservedSwarm view, Starting each, Member member) {
+        int peer = view.indexOf(member);
+        return member.status().live() && peer != each.agent && view.running(peer) && each.before.get(peer) == null;
     }
 
     /** Returns the earlier and present states of the running peers, or none if one of them was not ready then. */

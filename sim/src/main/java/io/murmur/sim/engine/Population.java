@@ -57,6 +57,10 @@ public final class Population {
         renewed.put(index, mix(id(index)));
     }
 
+    boolean hasHad(int index, long id) {
+        return id == id(index) || identities(index).anyMatch(former -> former == id);
+    }
+
     /** Returns all ids that an agent has had. */
     public LongStream identities(int index) {
         return LongStream.concat(

@@ -374,7 +374,7 @@ final class Shard implements ShardPrograms.Shard {
         if (pairs != null) {
             pairs.onReceived(first + local, sender);
         }
-        if (pairs != null && DatagramLayout.sender(bytes, offset) != population.id(sender)) {
+        if (pairs != null && !population.hasHad(sender, DatagramLayout.sender(bytes, offset))) {
             observe(new Refused(population.id(sender), Refusal.IMPERSONATION));
             return;
         }

@@ -9,6 +9,7 @@ import io.murmur.hierarchical.query.gather.question.MemberQuery;
 import io.murmur.hierarchical.query.gather.question.Page;
 import io.murmur.hierarchical.query.gather.question.PagedQuery;
 import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.roster.Member;
 import io.murmur.sim.engine.Population;
 import io.murmur.sim.engine.Swarm;
@@ -92,6 +93,9 @@ final class OmissionChecker {
                 since[index] = NEVER;
                 until[index] = NEVER;
             }
+            if (!isRunning(index)) {
+                omissions.remove(index);
+            }
             if (agent != null && swarm.rounds() % secondRounds == 0 && isRunning(index) && !swarm.paused(index)) {
                 ask(index, agent);
             }
@@ -155,7 +159,7 @@ final class OmissionChecker {
         boolean continues = live.stream().anyMatch(index -> since[index] != NEVER)
                 || IntStream.of(since).allMatch(round -> round == NEVER);
         if (continues && absent.length == 0 && whole && !swarm.isPartitioned()) {
-            live.stream().forEach(index -> {
+            live.stream().filter(this::hasJoined).forEach(index -> {
                 until[index] = (int) swarm.rounds();
                 since[index] = since[index] == NEVER ? until[index] : since[index];
             });
@@ -187,5 +191,9 @@ final class OmissionChecker {
                 && swarm.running(index)
                 && !swarm.suspended(index)
                 && !agent.lifecycle().leaving();
+    }
+
+    private boolean hasJoined(int index) {
+        return swarm.agent(index) instanceof Agent agent && agent.lifecycle() == Lifecycle.READY;
     }
 }

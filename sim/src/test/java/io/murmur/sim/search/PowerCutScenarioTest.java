@@ -55,6 +55,17 @@ class PowerCutScenarioTest {
     }
 
     @Test
+    void aSwarmThatIsShutDownSiteBySiteIsAwaitedWhole() throws IOException {
+        assertHolds("flat", 6, TWO_SITES.formatted(128, 3) + """
+        faults:
+          - {kind: leave, at: 180, region: b}
+          - {kind: leave, at: 200, region: a}
+          - {kind: partition, from: 200, to: 1000, region: b}
+          - {kind: restart, at: 220, kept: true}
+        """);
+    }
+
+    @Test
     void aSiteThatRestartsBehindAPartitionStaysPartial() throws IOException {
         assertHolds("hierarchical", 20, TWO_SITES.formatted(8, 10) + """
         bootstrap: seeds

@@ -24,6 +24,9 @@ public final class AwaitedMembers {
     /** The members that are saved or awaited. In a larger flat swarm, those with the ids that follow the agent's own. */
     public static final int MAX = 1_024;
 
+    /** Agents that leave within this time of each other are probably being shut down together. */
+    public static final long TOGETHER_MILLIS = 60_000;
+
     /** The intervals for which a member may be silent before it is listed as dead. */
     private static final int ATTEMPTS = 3;
 
@@ -149,9 +152,9 @@ public final class AwaitedMembers {
         }
     }
 
-    /** Remembers the peers of an agent that leaves. Those that leave with it are probably restarting too. */
-    public void onLeaving() {
-        toSave(local.id(), local.roster(), List.of()).forEach(this::add);
+    /** Remembers the peers of an agent that leaves, and the members that have just left. */
+    public void onLeaving(List<Member> before) {
+        toSave(local.id(), local.roster(), before).forEach(member -> add(member.with(Status.ALIVE)));
     }
 
     /** Records that an agent is running at an address, in whichever tree. */

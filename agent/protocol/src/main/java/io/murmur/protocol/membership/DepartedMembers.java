@@ -1,6 +1,7 @@
 package io.murmur.protocol.membership;
 
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
@@ -9,6 +10,7 @@ import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,8 +42,9 @@ final class DepartedMembers {
      * Invariant: a step of the wall clock neither shortens nor prolongs an absence.
      *
      * @param sinceMillis in input time, and never in the future
+     * @param graceful whether it left without having been dead
      */
-    private record Gone(long id, long sinceMillis, boolean died) {}
+    private record Gone(long id, long sinceMillis, boolean died, boolean graceful) {}
 
     DepartedMembers(AgentContext local) {
         this.local = local;
@@ -69,11 +72,12 @@ final class DepartedMembers {
      * @param source the source field that it is forwarded with
      */
     void onClaim(Member member, long source) {
-        all.removeIf(gone -> gone.id == member.id());
+        boolean wasLive = !all.removeIf(gone -> gone.id == member.id());
         if (!member.status().live()) {
             boolean died = member.status() == Status.DEAD;
             assert !died || source <= local.nowMillis() : "a death in the future";
-            all.add(new Gone(member.id(), (died ? source : local.nowMillis()) - wallAheadMillis(), died));
+            all.add(new Gone(
+                    member.id(), (died ? source : local.nowMillis()) - wallAheadMillis(), died, wasLive && !died));
         }
     }
 
@@ -123,6 +127,14 @@ final class DepartedMembers {
         long sinceMillis = local.nowMillis() - RECENT_MILLIS;
         return member.status() == Status.LEFT
                 && all.stream().anyMatch(gone -> gone.id == member.id() && wallMillis(gone) > sinceMillis);
+    }
+
+    /** Returns the members that have just left by themselves. */
+    List<Member> justLeft() {
+        return all.stream()
+                .filter(gone -> gone.graceful && wallMillis(gone) > local.nowMillis() - AwaitedMembers.TOGETHER_MILLIS)
+                .flatMap(gone -> Stream.ofNullable(local.roster().find(gone.id)))
+                .toList();
     }
 
     private long wallMillis(Gone gone) {

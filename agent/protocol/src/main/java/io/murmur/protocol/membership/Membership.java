@@ -539,7 +539,7 @@ public final class Membership implements Piggyback {
         if (extension.formsGroups()) { // they may be awaiting this agent too
             AwaitedMembers.list(local).forEach(peer -> local.send(peer.address(), new Message.Known(gone)));
         }
-        AwaitedMembers.of(local).onLeaving();
+        AwaitedMembers.of(local).onLeaving(discovery.justLeft());
         if (local.group() != 0) { // a claim at first hand needs neither a check nor gossip
             local.roster().forEach(peer -> {
                 // one that is leaving too would wait for this agent's vote, and declare it dead

@@ -152,6 +152,10 @@ public final class SwarmDiscovery {
         return departed != null && departed.mayBeLeaving(member);
     }
 
+    List<Member> justLeft() {
+        return departed == null ? List.of() : departed.justLeft();
+    }
+
     /** Returns when a member died, even if that was in a former group, or else the present time. */
     long deathMillis(long member) {
         return departed == null ? local.nowMillis() : departed.deathMillis(member);

@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.tree.group;
 
+import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.model.Directory;
 import io.murmur.hierarchical.tree.model.KnownTree;
@@ -11,6 +12,7 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.roster.Address;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What an agent knows about the parts of the swarm that it cannot reach. Allocates nothing until a part is lost. */
@@ -26,6 +28,7 @@ public final class Absences {
     private @Nullable LostGroups losses;
     private @Nullable LostGroupResolver resolver;
     private @Nullable FormerView former;
+    private @Nullable SavedTree atLeave;
     private boolean flatAgents;
 
     Absences(AgentContext local, LocalGroups groups, FormationSettings settings) {
@@ -81,8 +84,21 @@ public final class Absences {
     }
 
     SavedTree saved() {
-        return new SavedTree(
-                former == null ? groups.tree() : former.toSave(), losses == null ? List.of() : losses.records());
+        return atLeave != null
+                ? atLeave
+                : new SavedTree(
+                        former == null ? groups.tree() : former.toSave(),
+                        losses == null ? List.of() : losses.records());
+    }
+
+    /** Fixes what a leaving agent saves. Groups that leave with it are probably restarting too. */
+    public void onLeavingSwarm() {
+        long sinceMillis = local.nowMillis() - AwaitedMembers.TOGETHER_MILLIS;
+        atLeave = new SavedTree(
+                saved().view(),
+                saved().losses().stream()
+                        .filter(loss -> loss.state() != Loss.State.GONE || loss.atMillis() < sinceMillis)
+                        .toList());
     }
 
     /** Restores what {@link #saved} returned before a restart. */
@@ -156,7 +172,9 @@ public final class Absences {
     }
 
     private void markSeparated(Descriptor group, long sinceMillis) {
-        losses().record(new Loss(group.group(), Loss.State.SEPARATED, sinceMillis, group.node(0)));
+        // some agent must be able to resolve the record
+        Contact last = Objects.requireNonNullElse(group.node(0), groups.self());
+        losses().record(new Loss(group.group(), Loss.State.SEPARATED, sinceMillis, last));
     }
 
     /** Records a directory's absent groups as lost, unless they are known. */
