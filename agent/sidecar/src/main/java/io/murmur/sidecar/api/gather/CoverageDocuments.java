@@ -3,6 +3,7 @@ package io.murmur.sidecar.api.gather;
 import io.murmur.hierarchical.query.gather.Coverage;
 import io.murmur.hierarchical.query.gather.Gathered;
 import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.host.node.Node;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +68,14 @@ public final class CoverageDocuments {
             return new CoverageDocument(hierarchical ? GROUP : SWARM, agents, 1, 0, 0, false, null, 0);
         }
 
+        /** Describes such an answer of a running agent. That of a flat one is partial while it awaits members. */
+        public static CoverageDocument ofRoster(int agents, Node node) {
+            boolean hierarchical = node.config().hierarchical();
+            return hierarchical || !node.view().awaitsMembers()
+                    ? ofRoster(agents, hierarchical)
+                    : of(Coverage.ofGroup(agents), Gathered.Outcome.PARTIAL, 0);
+        }
+
         /** Returns whether the answer is about the agent's group only, as was requested. */
         public boolean coversGroupOnly() {
             return scope.equals(GROUP);
@@ -86,7 +95,7 @@ public final class CoverageDocuments {
                             + (missingGroups > 0 && missingAgents > 0 ? " and " : "")
                             + (missingAgents > 0 ? count(missingAgents, "agent") : "")
                             + " did not respond";
-                case "changing" -> "groups are being formed or split; retry shortly";
+                case "changing" -> "members are restarting, or groups are being formed or split; retry shortly";
                 case "cut_off" -> "the top of the tree did not respond in time";
                 case "throttled" -> "the swarm is answering too many requests; retry shortly";
                 case "too_large" -> "the filter is too long to send to other groups";

@@ -47,8 +47,7 @@ public record GatherRequest(boolean group, Duration within) {
         if (group) {
             GroupState own = await(node.gathers().group());
             return new Covered<>(
-                    query.answer(own),
-                    CoverageDocument.ofRoster(own.roster().live(), node.config().hierarchical()));
+                    query.answer(own), CoverageDocument.ofRoster(own.roster().live(), node));
         }
         Gathered<A> result = await(node.gathers().start(query, within));
         return new Covered<>(result.answer(), CoverageDocument.of(result));

@@ -79,9 +79,7 @@ public final class MemberFinder {
             }
         });
         if (!found.isEmpty() || !RecentGathers.hasOtherGroups(node)) {
-            return new Covered<>(
-                    found,
-                    CoverageDocument.ofRoster(roster.live(), node.config().hierarchical()));
+            return new Covered<>(found, CoverageDocument.ofRoster(roster.live(), node));
         }
         Covered<Page<MemberQuery.Row>> page =
                 recent.get(new MemberQuery(MemberFilter.named(name), 0, MemberFilter.IDS_MAX));

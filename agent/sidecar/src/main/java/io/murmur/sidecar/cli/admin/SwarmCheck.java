@@ -125,7 +125,7 @@ record SwarmCheck(VersionDocument agent, HealthDocument health, SwarmDocument sw
         return "tombstones are held back for "
                 + absent.stream().limit(NAMED_MAX).collect(Collectors.joining(", "))
                 + (absent.size() > NAMED_MAX ? " and others" : "")
-                + ": until they return, `murmur forget` removes them, or membership.forget has passed";
+                + ", for up to membership.forget. Restart them, or run `murmur forget` if they are gone for good";
     }
 
     private static String describe(LegacyDocument legacy) {

@@ -95,8 +95,8 @@ public final class SwarmKeys {
     Listing list(GatherRequest request, long after, int limit) throws OperationException {
         List<Holder> group = group();
         if (request.group() || !node.config().hierarchical()) {
-            CoverageDocument coverage = CoverageDocument.ofRoster(
-                    node.view().roster().live(), node.config().hierarchical());
+            CoverageDocument coverage =
+                    CoverageDocument.ofRoster(node.view().roster().live(), node);
             return new Listing(after == 0 ? group : List.of(), 0, group.size(), coverage);
         }
         Covered<Page<MemberQuery.Row>> found = run(request, new MemberQuery(MemberFilter.ALL, after, limit));

@@ -122,7 +122,7 @@ final class QueryRequests {
             return new Targets(
                     known,
                     known.size(),
-                    CoverageDocument.ofRoster(node.view().roster().live(), false));
+                    CoverageDocument.ofRoster(node.view().roster().live(), node));
         }
         Covered<Page<MemberQuery.Row>> count =
                 COUNT.run(node, new MemberQuery(MemberFilter.live(audience.zone(), where), 0, PagedQuery.LIMIT_MAX));

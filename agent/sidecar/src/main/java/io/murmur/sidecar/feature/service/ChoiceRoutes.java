@@ -128,7 +128,7 @@ public record ChoiceRoutes(Node node, TagMatcher tags) implements Feature {
         return new Covered<>(
                 new BestQuery.Best(
                         AgentSelector.of(members, tags.services()::condition, query.request()), members.size()),
-                CoverageDocument.ofRoster(view.roster().live(), node.config().hierarchical()));
+                CoverageDocument.ofRoster(view.roster().live(), node));
     }
 
     private static ChosenDocument document(RankedAgent agent, SelectionRequest wish) {

@@ -177,8 +177,7 @@ public final class Services implements Feature {
     }
 
     CoverageDocument coverageOfGroup() {
-        return CoverageDocument.ofRoster(
-                node.view().roster().live(), node.config().hierarchical());
+        return CoverageDocument.ofRoster(node.view().roster().live(), node);
     }
 
     /** The agent counts only its own group, although copies come from all groups. */

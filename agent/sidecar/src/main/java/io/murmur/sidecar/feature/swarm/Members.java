@@ -83,7 +83,7 @@ record Members(Node node, Catalogue catalogue) {
     }
 
     private CoverageDocument coverage(Roster roster) {
-        return CoverageDocument.ofRoster(roster.live(), node.config().hierarchical());
+        return CoverageDocument.ofRoster(roster.live(), node);
     }
 
     private MembersDocument document(Page<Row> page, CoverageDocument coverage) {

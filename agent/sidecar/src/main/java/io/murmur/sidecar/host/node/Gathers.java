@@ -52,11 +52,12 @@ public final class Gathers {
     @SuppressWarnings("unchecked") // the kernel answers with the query's type
     public <A> CompletableFuture<Gathered<A>> start(GatherQuery<A> query, Duration within) {
         if (!node.config().hierarchical()) {
+            boolean awaits = node.view().awaitsMembers();
             return group().thenApplyAsync(
                             all -> new Gathered<>(
                                     query.answer(all),
-                                    Coverage.ofGroup(all.roster().live()),
-                                    Gathered.Outcome.WHOLE,
+                                    new Coverage(all.roster().live(), 1, 0, 0, awaits),
+                                    awaits ? Gathered.Outcome.PARTIAL : Gathered.Outcome.WHOLE,
                                     0),
                             TaskThreads::start)
                     .thenCompose(unsigned -> sign(query, unsigned));

@@ -117,6 +117,11 @@ public record View(
         return lifecycle == Lifecycle.READY && !synchronised ? Lifecycle.JOINING : lifecycle;
     }
 
+    /** Returns whether a member of the previous run is not in the roster yet, not even as dead. */
+    public boolean awaitsMembers() {
+        return awaited.stream().anyMatch(member -> roster.find(member.id()) == null);
+    }
+
     /** Returns true only if both views have the same {@link #savedState}. Heartbeats alone do not change that. */
     @SuppressWarnings("ReferenceEquality") // equals would hash the states
     boolean savesTheSameAs(View other) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.Requests;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
 import io.murmur.sidecar.feature.swarm.TreeDocuments.LeaderDocument;
 import io.murmur.sidecar.feature.swarm.TreeDocuments.TreeDocument;
 import io.murmur.sidecar.run.Sidecar;
@@ -18,12 +19,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Agents of a hierarchical swarm that have a data directory rejoin their group after a restart. */
+/** Agents that have a data directory remember their group and its members after a restart. */
 @Timeout(120)
 @Tag("slow")
 class RestartIT {
@@ -64,6 +66,25 @@ class RestartIT {
         fixture.awaitTree();
         assertTrue(awaitLeaderTerm() >= term, "terms never decrease");
         assertGroups(groups);
+    }
+
+    @Test
+    void aFlatAgentIsPartialUntilItHasAccountedForItsFormerMembers() throws Exception {
+        IntStream.range(0, 3).forEach(index -> swarm.add(fixture.start(settings(index))));
+        fixture.awaitMembers();
+        swarm.forEach(fixture::stop);
+        String join = "{agent: {join: ['127.0.0.1:%d']}}";
+
+        Sidecar first = fixture.start(fixture.config(settings(0), join.formatted(ports.get(1))));
+        assertTrue(members(first).coverage().partial());
+
+        fixture.start(fixture.config(settings(1), join.formatted(ports.get(0))));
+        Eventually.until(() -> first.node().view().roster().dead() == 1
+                && !members(first).coverage().partial());
+    }
+
+    private static MembersDocument members(Sidecar agent) throws Exception {
+        return Json.read(Requests.to(agent).get("/v1/members").body(), MembersDocument.class);
     }
 
     /** Asserts that each agent is in its group, and has that group's entry. */
