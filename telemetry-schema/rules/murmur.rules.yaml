@@ -173,6 +173,14 @@ groups:
         annotations:
           summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) cannot join its swarm: no seed responds, or not at the agent's advertised address."
           description: "`./murmur health` on this agent shows the seeds and the cause. At least one seed must be running, be reachable over UDP, and have the same `security.keys` and `swarm.id`."
+      - alert: MurmurAgentIsolated
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"isolated\"}) > 0"
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) reaches none of the members that it knows."
+          description: "`./murmur members` on this agent lists them. Restart or reconnect them, or run `./murmur forget` for those that are gone for good."
       - alert: MurmurIdentityTwice
         expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"identity\"}) > 0"
         for: 15s

@@ -236,6 +236,13 @@ params:
       summary: "Agent AGENT cannot join its swarm: no seed responds, or not at the agent's advertised address."
       description: "`./murmur health` on this agent shows the seeds and the cause. At least one seed must be running, be reachable over UDP, and have the same `security.keys` and `swarm.id`."
 
+    - alert: MurmurAgentIsolated
+      expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="isolated"}) > 0
+      for: 5m
+      severity: warning
+      summary: "Agent AGENT reaches none of the members that it knows."
+      description: "`./murmur members` on this agent lists them. Restart or reconnect them, or run `./murmur forget` for those that are gone for good."
+
     - alert: MurmurIdentityTwice
       expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="identity"}) > 0
       for: 15s

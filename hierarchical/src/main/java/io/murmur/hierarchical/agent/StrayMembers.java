@@ -50,9 +50,8 @@ final class StrayMembers {
 
     /** Draws whether this agent searches in this report interval. An unknown unit counts as full. */
     static boolean isDue(AgentContext local, LocalGroups groups, int reach) {
-        if (local.roster().dead() == 0
-                || reach < Math.max(1, groups.tree().top())
-                || !(groups.at(0) instanceof LocalGroup own && own.isLed())) {
+        LocalGroup own = groups.at(0);
+        if (local.roster().dead() == 0 || reach < Math.max(1, groups.tree().top()) || own == null || !own.isLed()) {
             return false;
         }
         double intervals = INTERVALS;

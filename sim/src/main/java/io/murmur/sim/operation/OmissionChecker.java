@@ -194,6 +194,7 @@ final class OmissionChecker {
     }
 
     private boolean hasJoined(int index) {
-        return swarm.agent(index) instanceof Agent agent && agent.lifecycle() == Lifecycle.READY;
+        Agent agent = swarm.agent(index);
+        return agent != null && agent.lifecycle() == Lifecycle.READY;
     }
 }

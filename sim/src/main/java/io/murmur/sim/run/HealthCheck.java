@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Outcome;
+import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.state.Entry;
 import io.murmur.sim.check.ConvergenceChecker;
 import io.murmur.sim.check.ObservedSwarm;
@@ -63,6 +64,13 @@ final class HealthCheck {
     /** Examines the swarm after a round. */
     void check(FaultInjector injector) {
         if (over || swarm.rounds() <= scenario.quiescentFrom()) {
+            return;
+        }
+        if (judged().limit(2).count() == 1
+                && all(agent -> agent.lifecycle() == Lifecycle.JOINING)
+                && injector.running() == 1) {
+            healthy = true; // its seeds are all gone, so it waits
+            over = true;
             return;
         }
         if (probe != null) {

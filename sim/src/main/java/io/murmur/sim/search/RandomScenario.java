@@ -160,7 +160,8 @@ public final class RandomScenario {
         }
         boolean large = draws.chance(0.15) && !faults.staysApart();
         int last = first + (large ? 5 : agents < 140 ? draws.oneOf(5, 30, 100, 100) : draws.oneOf(5, 20));
-        if (!large && agents < 140 && faults.divided() instanceof RandomFaults.Span divided) {
+        RandomFaults.Span divided = faults.divided();
+        if (!large && agents < 140 && divided != null) {
             last = divided.to() + 30;
         }
         workload.putAll(keys("from", first, "to", last, "perRound", 1));

@@ -86,8 +86,16 @@ class PowerCutScenarioTest {
         faults:
           - {kind: partition, from: 170, to: 600, share: 0.3}
           - {kind: leave, at: 220, count: 2, every: 30, times: 3, region: %s}
-        expectations: {omittedRoundsMax: 25}
+        expectations: {heldByAllLive: false, omittedRoundsMax: 25}
         """.formatted(shrinking));
+    }
+
+    @Test
+    void membersThatRegroupBehindAOneWayPartitionStayDead() throws IOException {
+        assertHolds("hierarchical", 16, """
+        faults: [{kind: partition, from: 20, to: 300, share: 0.65, oneWay: true}]
+        expectations: {healthyWithinRounds: 300, omittedRoundsMax: 25}
+        """);
     }
 
     @Test

@@ -101,6 +101,7 @@ class CounterWriterTest {
         swarm.reboot(0, true, 1);
         swarm.reboot(1, true, 0);
         swarm.run(2 * CountingSwarm.RETENTION);
+        swarm.act(0, agent -> agent.dismiss(swarm.nowNanos(), Swarm.member(2).id()));
         counting.add(0, 10);
         swarm.delete(0, "scratch");
         swarm.run(6 * CountingSwarm.RETENTION);

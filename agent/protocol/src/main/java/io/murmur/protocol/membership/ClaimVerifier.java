@@ -239,16 +239,22 @@ final class ClaimVerifier {
         } else if (direct
                 && local.group() != 0
                 && check.kind == Kind.DEPARTURE
-                && check.claim.status() == Status.DEAD
-                && local.roster().find(check.sender) instanceof Member accuser) {
-            // a member of another group refutes nothing here, so the accuser must see for itself
-            local.send(accuser.address(), new Message.PingRequest(0, check.claim.id(), check.claim.address()));
+                && check.claim.status() == Status.DEAD) {
+            referToAccuser(check);
         }
         advance();
     }
 
     private static boolean isOwnLeave(Check check) {
         return check.asserted && check.claim.status() == Status.LEFT;
+    }
+
+    /** A member of another group refutes nothing in this one, so its accuser must see for itself. */
+    private void referToAccuser(Check check) {
+        Member accuser = local.roster().find(check.sender);
+        if (accuser != null) {
+            local.send(accuser.address(), new Message.PingRequest(0, check.claim.id(), check.claim.address()));
+        }
     }
 
     /** Handles the end of a check's probe that failed. It counts only if the send budget allowed its pings. */

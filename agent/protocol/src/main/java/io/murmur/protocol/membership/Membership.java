@@ -114,7 +114,11 @@ public final class Membership implements Piggyback {
             onClaimAboutSelf(claimed);
             return;
         }
-        if (!claimed.status().live() && AwaitedMembers.orNull(local) instanceof AwaitedMembers awaited) {
+        if (broadcast && claimed.status() == Status.LEFT && isDeadInGroup(sender) && isDeadInGroup(claimed.id())) {
+            return; // behind a one-way partition, members move to a tree of their own
+        }
+        AwaitedMembers awaited = AwaitedMembers.orNull(local);
+        if (awaited != null && !claimed.status().live()) {
             awaited.onClaim(claimed);
         }
         if (sender == claimed.id() && verifier != null) {
@@ -160,6 +164,11 @@ public final class Membership implements Piggyback {
 
     private boolean hasRoom() {
         return local.roster().size() < settings.membersMax();
+    }
+
+    private boolean isDeadInGroup(long id) {
+        Member member = local.group() == 0 ? null : local.roster().find(id);
+        return member != null && member.status() == Status.DEAD;
     }
 
     /** Applies a claim made by this agent. A claim about the agent itself announces it to a new group. */

@@ -97,7 +97,13 @@ class MemberCommandsIT {
                 "GET /v1/swarm",
                 "{'deadMembers':[],'cutOff':true,'lostGroups':[{'group':'g'}],'waitsFor':[],%s}".formatted(PARTIAL));
         assertEquals(
-                List.of("cut off", "lost group", "partial", "ada is in a swarm of at least 2", "protection"),
+                List.of(
+                        "cut off",
+                        "lost group",
+                        "partial",
+                        "ada is in a swarm of at least 2",
+                        "tombstones",
+                        "protection"),
                 run("doctor")
                         .expect(1)
                         .lines()

@@ -54,7 +54,7 @@ final class AlertMatrix {
                             deployment -> deployment.partition(List.of("ada", "ben", "dan"), List.of("eve")),
                             Deployment::heal)
                     .fires("MurmurMembersParted", SOON, "eve", "south", "orchard")
-                    .mayFire("MurmurMembershipDisagrees"),
+                    .mayFire("MurmurMembershipDisagrees", "MurmurAgentIsolated"),
             Row.of(
                             "wrong clock",
                             FLAT,
@@ -100,14 +100,14 @@ final class AlertMatrix {
                             deployment -> deployment.restart(FOUR))
                     .fires("MurmurNothingTold", SOON),
             Row.of(
-                            "no leader",
+                            "lost quorum",
                             Layout.hierarchical(FOUR),
                             deployment -> deployment.each(
                                     HALF, machine -> machine.agent().kill()),
                             deployment -> deployment.restart(HALF))
-                    .fires("MurmurNoLeader", SOON, "orchard")
                     .fires("MurmurMembersDead", SOON, "dan", "eve", "south", "orchard")
-                    .mayFire("MurmurNoSwarmLeader"),
+                    // the survivors found a new group within 15 s
+                    .mayFire("MurmurNoLeader", "MurmurNoSwarmLeader"),
             Row.of("lost group", groups(), deployment -> deployment.isolateGroupOf("fay"), Deployment::heal)
                     .fires("MurmurGroupLost", Duration.ofMinutes(3), "orchard")
                     // the side without the top has none until it forms its own

@@ -74,7 +74,7 @@ final class LostGroupResolver {
     /** Runs once per report interval, while this agent reaches the top. */
     void tick(LostGroups losses) {
         Arrays.stream(rosters.groups()).filter(losses::isGone).forEach(this::dismissVoters);
-        probes.keySet().removeIf(group -> !(losses.find(group) instanceof Loss loss && loss.isLost()));
+        probes.keySet().removeIf(group -> !losses.isLost(group));
         for (Loss loss : losses.stream().toList()) {
             if (!groups.tree().isInChain(loss.group()) && accountsFor(loss, losses)) {
                 losses.merge(loss.found());

@@ -93,6 +93,11 @@ public final class LostGroups {
         return held != null && held.state() == Loss.State.GONE;
     }
 
+    boolean isLost(long group) {
+        Loss held = find(group);
+        return held != null && held.isLost();
+    }
+
     /**
      * Returns whether a lost group was found since {@code sinceNanos}. The record of that can arrive before the group
      * has reported to its new unit.

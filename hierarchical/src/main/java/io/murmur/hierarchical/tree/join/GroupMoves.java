@@ -361,7 +361,7 @@ public final class GroupMoves {
 
     /**
      * Notifies the leader and a few members that this agent has left. A group that is ending cannot be relied on for
-     * gossip, so all its live members are notified. One that seems dead may hear this agent, and must go on waiting for it.
+     * gossip, so all its members are notified. Those that seem dead may be paused, and read it later.
      */
     private void announceDeparture() {
         LocalGroup membership = groups.at(0);
@@ -369,7 +369,7 @@ public final class GroupMoves {
                 || !membership.isLed()
                 || local.roster().live() < settings.formation().groupMin()) {
             local.roster().forEach(member -> {
-                if (member.id() != local.id() && member.status().live()) {
+                if (member.id() != local.id() && member.status() != Status.LEFT) {
                     announceDeparture(member.address());
                 }
             });

@@ -122,7 +122,7 @@ record SwarmCheck(VersionDocument agent, HealthDocument health, SwarmDocument sw
                         swarm.deadMembers().stream()
                                 .map(member -> member.name().isEmpty() ? member.id() : member.name()))
                 .toList();
-        return "tombstones are held back for "
+        return "tombstones: held back for "
                 + absent.stream().limit(NAMED_MAX).collect(Collectors.joining(", "))
                 + (absent.size() > NAMED_MAX ? " and others" : "")
                 + ", for up to membership.forget. Restart them, or run `murmur forget` if they are gone for good";

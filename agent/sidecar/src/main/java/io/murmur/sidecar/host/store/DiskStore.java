@@ -238,7 +238,8 @@ public final class DiskStore implements Store, Saver.Source {
         if (saved != null && history == null) {
             throw new CorruptException(HISTORY + " is malformed");
         }
-        if (facts.get(StoredElections.TREE) instanceof byte[] bytes && SavedTreeCodec.read(bytes) == null) {
+        byte[] bytes = facts.get(StoredElections.TREE);
+        if (bytes != null && SavedTreeCodec.read(bytes) == null) {
             throw new CorruptException(StoredElections.TREE + " is malformed");
         }
         return new RestoredState(
