@@ -67,11 +67,9 @@ public final class ConvergenceChecker implements Checker {
 
     private static boolean isAnySearching(ObservedSwarm view) {
         return IntStream.range(0, view.capacity())
-                .anyMatch(agent -> view.running(agent)
-                        && view.group(agent) == 0
-                        && !view.isReady(agent)
-                        && view.roster(agent) instanceof Roster roster
-                        && roster.live() == 1);
+                .filter(agent -> view.running(agent) && view.group(agent) == 0 && !view.isReady(agent))
+                .mapToObj(view::roster)
+                .anyMatch(roster -> roster != null && roster.live() == 1);
     }
 
     @SuppressWarnings("ReferenceEquality") // neighbours share one state

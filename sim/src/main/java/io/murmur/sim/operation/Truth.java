@@ -28,6 +28,12 @@ final class Truth {
     private final Swarm swarm;
     private final int boundRounds;
     private final BitSet live = new BitSet();
+    private final BitSet suspended = new BitSet();
+
+    /** When the machine that resumed last was suspended, and when it resumed. Its failure detector did not run between. */
+    private int suspendedRound = LONG_AGO;
+
+    private int resumedRound = LONG_AGO;
     /** The live agents that a peer has declared dead, and that have not refuted it yet. */
     private final BitSet buried = new BitSet();
 
@@ -97,6 +103,11 @@ final class Truth {
                 started.set(index);
                 processes[index] = agent;
             }
+            if (up && suspended.get(index)) {
+                suspendedRound = downRounds[index];
+                resumedRound = round;
+            }
+            suspended.set(index, swarm.suspended(index));
             upRounds[index] = fresh || (up && !live.get(index)) ? round : upRounds[index];
             downRounds[index] = !up && live.get(index) ? round : downRounds[index];
             live.set(index, up);
@@ -220,7 +231,10 @@ final class Truth {
     boolean isPossible(int index, long asked) {
         return index >= 0
                 && index < processes.length
-                && (live.get(index) || isRecent(downRounds[index], asked) || isJoining(index));
+                && (live.get(index)
+                        || isRecent(downRounds[index], asked)
+                        || (isRecent(resumedRound, asked) && isRecent(downRounds[index], suspendedRound))
+                        || isJoining(index));
     }
 
     /** A group may count an agent before that has learned that it is a member. */

@@ -88,7 +88,7 @@ public final class AwaitedMembers {
     /** Returns the members that an agent awaits. The list is the same object until they change. */
     public static List<Member> list(AgentContext local) {
         AwaitedMembers awaited = orNull(local);
-        if (awaited == null || awaited.waits.isEmpty()) {
+        if (awaited == null) {
             return List.of();
         }
         if (awaited.members == null) {
@@ -101,19 +101,15 @@ public final class AwaitedMembers {
     /** Returns what a host saves for {@link #restore}: the awaited members and the live peers. */
     public static List<Member> toSave(long self, Roster roster, List<Member> awaited) {
         Set<Long> ids = awaited.stream().map(Member::id).collect(Collectors.toSet());
-        List<Member> later = new ArrayList<>();
-        List<Member> earlier = new ArrayList<>();
-        roster.any(member -> {
-            List<Member> side = Long.compareUnsigned(member.id(), self) > 0 ? later : earlier;
-            if (member.status().live() && member.id() != self && side.size() < MAX && !ids.contains(member.id())) {
-                side.add(member);
+        List<Member> saved = new ArrayList<>(awaited);
+        int own = roster.slotOf(self);
+        for (int i = 1; i <= roster.slots() && saved.size() < MAX; i++) {
+            Member member = roster.at((own + i) % roster.slots());
+            if (member != null && member.status().live() && member.id() != self && !ids.contains(member.id())) {
+                saved.add(member);
             }
-            return later.size() == MAX;
-        });
-        return Stream.of(awaited, later, earlier)
-                .flatMap(List::stream)
-                .limit(MAX)
-                .toList();
+        }
+        return saved;
     }
 
     /** Awaits the members of an earlier run. */
@@ -126,7 +122,9 @@ public final class AwaitedMembers {
     public void add(Member member) {
         if (member.status() == Status.LEFT) {
             onClaim(member);
-        } else if (member.id() != local.id() && waits.size() < MAX) {
+        } else if (member.id() != local.id()
+                && waits.size() < MAX
+                && !local.lifecycle().leaving()) {
             waits.put(member.id(), new Wait(member));
             members = null;
         }
@@ -142,7 +140,7 @@ public final class AwaitedMembers {
     /** Handles a claim, which need not have been verified. One from before the member was last seen does not count. */
     public void onClaim(Member claim) {
         Wait wait = waits.get(claim.id());
-        if (wait == null || !claim.overrides(wait.member) || local.lifecycle().leaving()) {
+        if (wait == null || !claim.overrides(wait.member)) {
             return;
         }
         if (claim.status() == Status.LEFT) {
@@ -154,7 +152,12 @@ public final class AwaitedMembers {
 
     /** Remembers the peers of an agent that leaves, and the members that have just left. */
     public void onLeaving(List<Member> before) {
-        toSave(local.id(), local.roster(), before).forEach(member -> add(member.with(Status.ALIVE)));
+        // a leaving agent decides nothing more, so only the list is needed
+        members = toSave(
+                local.id(),
+                local.roster(),
+                Stream.concat(list(local).stream(), before.stream()).limit(MAX).toList());
+        waits.clear();
     }
 
     /** Records that an agent is running at an address, in whichever tree. */

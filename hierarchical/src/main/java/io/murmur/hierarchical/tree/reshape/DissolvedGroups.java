@@ -49,7 +49,8 @@ final class DissolvedGroups {
     }
 
     boolean wasOrderedSince(long group, long nanos) {
-        return dissolved.get(group) instanceof Orders known && known.receivedNanos >= nanos;
+        Orders known = dissolved.get(group);
+        return known != null && known.receivedNanos >= nanos;
     }
 
     /** Returns whether an order lists founders. Without them, one order describes both halves. */
@@ -59,7 +60,8 @@ final class DissolvedGroups {
     }
 
     private List<TreeMessage> orders(long group) {
-        return dissolved.get(group) instanceof Orders known ? known.forms : List.of();
+        Orders known = dissolved.get(group);
+        return known == null ? List.of() : known.forms;
     }
 
     /** Returns a split order for either half of a group, or null. */

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -76,15 +77,16 @@ class RestartIT {
         String join = "{agent: {join: ['127.0.0.1:%d']}}";
 
         Sidecar first = fixture.start(fixture.config(settings(0), join.formatted(ports.get(1))));
-        assertTrue(members(first).coverage().partial());
+        assertTrue(isPartial(first));
 
         fixture.start(fixture.config(settings(1), join.formatted(ports.get(0))));
-        Eventually.until(() -> first.node().view().roster().dead() == 1
-                && !members(first).coverage().partial());
+        Eventually.until(() -> first.node().view().roster().dead() == 1 && !isPartial(first));
     }
 
-    private static MembersDocument members(Sidecar agent) throws Exception {
-        return Json.read(Requests.to(agent).get("/v1/members").body(), MembersDocument.class);
+    private static boolean isPartial(Sidecar agent) throws Exception {
+        MembersDocument members =
+                Json.read(Requests.to(agent).get("/v1/members").body(), MembersDocument.class);
+        return Objects.requireNonNull(members.coverage()).partial();
     }
 
     /** Asserts that each agent is in its group, and has that group's entry. */
