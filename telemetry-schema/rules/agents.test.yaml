@@ -92,11 +92,12 @@ tests:
     input_series:
       - {series: 'murmur_agent_troubles{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_agent_trouble="isolated"}', values: "1x28 stale"}
     promql_expr_test:
-      - {expr: 'ALERTS{alertname="MurmurAgentIsolated", alertstate="firing"}', eval_time: 4m, exp_samples: []}
-      - expr: ALERTS{alertname="MurmurAgentIsolated", alertstate="firing"}
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 4m, exp_samples: []}
+      - expr: ALERTS{alertstate="firing"}
         eval_time: 6m
         exp_samples:
           - {labels: 'ALERTS{alertname="MurmurAgentIsolated", alertstate="firing", severity="warning", job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada"}', value: 1}
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 7m30s, exp_samples: []}
 
   - name: two agents with one identity, one of which stops gossiping on purpose
     interval: 15s
