@@ -77,9 +77,9 @@ class EarlierCalleeIT {
                                     MurmurMetrics.TRUST_REFUSALS,
                                     MurmurMetrics.HIERARCHY_REFUSALS)
                             .flatMap(metric -> receiver.sum(metric.name()).stream())
-                            // a forming tree has stale messages of elections, and late responses
-                            .filter(point ->
-                                    point.getAsInt() > 0 && !point.toString().matches("(?s).*(election|unasked).*"))
+                            // a forming tree has late messages, and senders that it does not know yet
+                            .filter(point -> point.getAsInt() > 0
+                                    && !point.toString().matches("(?s).*(election|unasked|stranger|foreign).*"))
                             .toList());
         }
     }
