@@ -18,7 +18,7 @@ final class Refounding {
     /** The report intervals for which the first member searches before it founds a group, and each further one waits. */
     private static final int SEARCHES = 2;
 
-    /** In a larger group, a member that hears nobody is far more likely cut off than the only survivor. */
+    /** In a larger group, a member that is late or hears nobody is more likely at fault than a majority. */
     private static final int SMALL_GROUP = 12;
 
     private final AgentContext local;
@@ -29,6 +29,9 @@ final class Refounding {
     private final Set<Long> heard = new LinkedHashSet<>();
 
     private int searches;
+
+    /** Whether this agent has run late. Silence then proves little, and regrouping would add to its load. */
+    private boolean late;
 
     Refounding(AgentContext local, FormationSettings settings, LocalGroup group) {
         this.local = local;
@@ -46,6 +49,7 @@ final class Refounding {
     }
 
     void onHeard(long member) {
+        late |= local.lagNanos() > settings.reportNanos() / 2;
         if (local.roster().find(member) != null) {
             heard.add(member);
         }
@@ -68,7 +72,8 @@ final class Refounding {
     }
 
     private boolean seemsCutOff() {
-        return heard.isEmpty() && group.election().configuration().members().size() > SMALL_GROUP;
+        int voters = group.election().configuration().members().size();
+        return (late || heard.isEmpty()) && Math.max(voters, local.roster().live()) > SMALL_GROUP;
     }
 
     /** Returns whether this agent is the next to found a group. */
