@@ -104,7 +104,7 @@ public final class Censuses {
                 host.signer().publicKey(),
                 CensusResult.none(asked));
         AskOutcome outcome = known().ask(entry);
-        schedule();
+        publish(entry.id());
         return outcome;
     }
 
@@ -137,8 +137,18 @@ public final class Censuses {
         if (found == null || asker == null || !asker.cancel()) {
             return Cancellation.REFUSED;
         }
-        schedule();
+        publish(census);
         return found.isOpen() ? Cancellation.NOT_SAVED : Cancellation.CLOSED;
+    }
+
+    /** Queues the write within the request. A timer that is already due would do it outside the request's trace. */
+    private void publish(Hash census) {
+        schedule();
+        Census found = find(census);
+        Asker asker = found == null ? null : found.asker();
+        if (asker != null) {
+            asker.advance();
+        }
     }
 
     /** Returns the open censuses and the latest closed ones, in the order in which they became known. */

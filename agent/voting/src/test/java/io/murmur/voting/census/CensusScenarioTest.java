@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
@@ -47,6 +48,19 @@ class CensusScenarioTest {
         flat.swarm.history().clear();
         flat.swarm.run(90 * Swarm.SECOND);
         assertEquals(List.of(), flat.sent());
+    }
+
+    @Test
+    void aRequestWritesItsEntryWithoutATimer() {
+        Hash id = assertInstanceOf(AskOutcome.Opened.class, flat.ask(flat.question(60)))
+                .census();
+        flat.swarm.act(ASKER, Agent::runPending);
+        long opened = flat.swarm.agent(ASKER).state().lastVersion();
+        assertEquals(1, flat.swarm.agent(ASKER).state().size());
+
+        flat.call(ASKER, censuses -> censuses.cancel(flat.swarm.nowNanos(), id));
+        flat.swarm.act(ASKER, Agent::runPending);
+        assertTrue(flat.swarm.agent(ASKER).state().lastVersion() > opened);
     }
 
     @Test

@@ -42,7 +42,12 @@ public record Voting(Node node, DecisionBoard board, Authorities authorities) {
     /** Runs a command on the agent's censuses, and again after a sync if its result says that the disk was slow. */
     public <T> CompletableFuture<T> census(BiFunction<Censuses, Long, T> command, Predicate<T> isLate) {
         return node.executeWithRetry(
-                (agent, now) -> command.apply(running(agent, DecisionBoard.censusesOf(agent)), now), isLate);
+                (agent, now) -> {
+                    T result = command.apply(running(agent, DecisionBoard.censusesOf(agent)), now);
+                    agent.runPending();
+                    return result;
+                },
+                isLate);
     }
 
     /** A silent agent shares its key pair with a duplicate, which may vote differently. */
