@@ -246,9 +246,9 @@ public final class DiskStore implements Store, Saver.Source {
                 fact(INCARNATION, -1),
                 last,
                 fact(WATERMARK, Version.NEVER),
-                file.peers(),
-                file.members(),
-                file.dead(),
+                file.members.peers(),
+                file.members.awaited(),
+                file.members.dead(),
                 entries,
                 history);
     }
@@ -368,13 +368,14 @@ public final class DiskStore implements Store, Saver.Source {
             source = agent;
         }
         SavedState saved = source == null ? null : source.get();
+        boolean membersDue = saved != null && file.members.isDue(saved, System.nanoTime());
         Map<String, byte[]> snapshot;
         synchronized (this) {
             if (saved != null) {
                 facts.put(LAST_VERSION, bytes(saved.lastVersion()));
                 facts.put(WATERMARK, bytes(saved.state().watermark()));
                 facts.put(HISTORY, saved.history().bytes().toArray());
-                if (!saved.tree().equals(tree)) {
+                if (membersDue && !saved.tree().equals(tree)) {
                     tree = saved.tree();
                     facts.put(StoredElections.TREE, SavedTreeCodec.write(tree));
                 }
@@ -386,7 +387,10 @@ public final class DiskStore implements Store, Saver.Source {
         StoreFile.write(written, file.elections);
         file.write(decisions);
         if (saved != null) {
-            file.write(saved, contents, owner.id());
+            file.write(saved, contents);
+            if (membersDue) {
+                file.members.write(saved, owner.id(), System.nanoTime());
+            }
         }
     }
 

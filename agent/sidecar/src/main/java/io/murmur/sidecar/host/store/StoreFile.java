@@ -1,13 +1,7 @@
 package io.murmur.sidecar.host.store;
 
-import io.murmur.protocol.host.AwaitedMembers;
-import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
-import io.murmur.protocol.roster.Address;
-import io.murmur.protocol.roster.Member;
-import io.murmur.protocol.roster.Roster;
-import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.State;
@@ -16,8 +10,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * needs a new instance. Not thread-safe.
  */
 final class StoreFile {
-    private static final int PEERS_MAX = 64;
+
     private static final int CACHE_MEGABYTES = 1;
     private static final int STORAGE_KEY_BYTES = Long.BYTES + Hash.BYTES;
 
@@ -51,23 +43,19 @@ final class StoreFile {
     final MVMap<String, byte[]> facts;
     final MVMap<Long, byte[]> elections;
     final MVMap<String, byte[]> decisions;
+    final StoredMembers members;
 
     private final MVStore file;
     private final MVMap<byte[], byte[]> entries;
     private final MVMap<byte[], byte[]> homeEntries;
-    private final MVMap<byte[], byte[]> peers;
-    private final MVMap<Long, byte[]> members;
-    private final MVMap<Long, byte[]> dead;
+
     private final MVMap<byte[], byte[]> contents;
     private final MVMap<String, Long> times;
     /** The state that the maps contain, or null until they have been compared with one. */
     private @Nullable State state;
 
     private @Nullable State home;
-    private @Nullable Roster roster;
-    private Set<Address> savedPeers = Set.of();
-    private List<Address> contacts = List.of();
-    private List<Member> awaited = List.of();
+
     private boolean decisionsWritten;
 
     /** Whether the next commit contains a compaction. */
@@ -89,9 +77,7 @@ final class StoreFile {
         facts = file.openMap("facts");
         entries = file.openMap("entries");
         homeEntries = file.openMap("home");
-        peers = file.openMap("peers");
-        members = file.openMap("members");
-        dead = file.openMap("dead");
+        members = new StoredMembers(file);
         contents = file.openMap("contents");
         elections = file.openMap("elections");
         decisions = file.openMap("decisions");
@@ -126,28 +112,6 @@ final class StoreFile {
         return found;
     }
 
-    List<Address> peers() {
-        return peers.keySet().stream().map(AddressCodec::read).toList();
-    }
-
-    List<Member> members() throws CorruptException {
-        return read(members).stream()
-                .map(saved -> saved.member().with(Status.ALIVE))
-                .toList();
-    }
-
-    List<Departure> dead() throws CorruptException {
-        return read(dead);
-    }
-
-    private static List<Departure> read(MVMap<Long, byte[]> map) throws CorruptException {
-        List<Departure> found = new ArrayList<>();
-        for (Map.Entry<Long, byte[]> saved : map.entrySet()) {
-            found.add(DepartureCodec.read(saved.getKey(), saved.getValue()));
-        }
-        return found;
-    }
-
     void contents(ContentStore into, Hasher hasher) {
         for (byte[] content : contents.values()) {
             Bytes bytes = Bytes.copyOf(content, 0, content.length);
@@ -174,30 +138,13 @@ final class StoreFile {
         decisionsWritten = true;
     }
 
-    /**
-     * Writes large values before the entries that refer to them.
-     *
-     * @param self the agent's own id
-     */
-    void write(SavedState held, ContentStore values, long self) {
+    /** Writes large values before the entries that refer to them. */
+    void write(SavedState held, ContentStore values) {
         write(values);
         write(state, held.state(), entries);
         write(home, held.home(), homeEntries);
         state = held.state();
         home = held.home();
-        if (held.roster() != roster
-                || !held.contacts().equals(contacts)
-                || !held.awaited().equals(awaited)) {
-            awaited = held.awaited();
-            roster = held.roster();
-            contacts = held.contacts();
-            write(held.roster(), self, held.keepsPeers());
-            write(DepartureCodec.bytes(held.dead()), dead);
-            List<Departure> known = AwaitedMembers.toSave(self, held.roster(), awaited).stream()
-                    .map(member -> new Departure(member, 0))
-                    .toList();
-            write(DepartureCodec.bytes(known), members);
-        }
     }
 
     @SuppressWarnings("ReferenceEquality") // compared by identity, because equals would hash both states
@@ -268,38 +215,6 @@ final class StoreFile {
             if (bytes != null) {
                 contents.put(keyBytes(fresh), bytes.toArray());
             }
-        }
-    }
-
-    /**
-     * Writes the addresses of live peers and contacts. Without a live peer, the saved ones stay, except for members that have left.
-     */
-    private void write(Roster known, long self, boolean keepsPeers) {
-        Set<Address> live = new LinkedHashSet<>();
-        known.any(member -> {
-            if (member.status().live() && member.id() != self) {
-                live.add(member.address());
-            }
-            return live.size() >= PEERS_MAX;
-        });
-        if (!live.isEmpty()) {
-            live.addAll(contacts);
-        }
-        if (keepsPeers) {
-            live.forEach(address -> peers.putIfAbsent(AddressCodec.bytes(address), new byte[0]));
-        } else if (!live.isEmpty() && !live.equals(savedPeers)) {
-            savedPeers = live;
-            Set<Address> gone = new HashSet<>(peers());
-            gone.removeAll(live);
-            gone.forEach(address -> peers.remove(AddressCodec.bytes(address)));
-            live.forEach(address -> peers.putIfAbsent(AddressCodec.bytes(address), new byte[0]));
-        } else if (live.isEmpty()) {
-            savedPeers = Set.of();
-            known.forEach(member -> {
-                if (member.status() == Status.LEFT) {
-                    peers.remove(AddressCodec.bytes(member.address()));
-                }
-            });
         }
     }
 
