@@ -13,7 +13,7 @@ const OUTAGES_MAX = 3;
 const SEARCHED_MAX = 100;
 export const PARTIAL_BECAUSE = {
   missing: 'Some groups did not respond.',
-  changing: 'Groups are being formed or split.',
+  changing: 'Members are restarting, or groups are being formed or split.',
   cut_off: 'The top of the tree did not respond in time.',
   throttled: 'The swarm is answering too many requests.',
   too_large: 'The filter is too long to send to other groups.',

@@ -76,7 +76,10 @@ public final class CollectionWatch implements Observer, Feature {
         switch (event) {
             case CollectionEvent.Reconciled(int rescued, List<Entry> discarded) -> {
                 if (rescued > 0) {
-                    LOG.log(Level.INFO, "kept {0} old entries that the swarm never received", rescued);
+                    LOG.log(
+                            Level.INFO,
+                            "kept {0} old {0,choice,1#entry|1<entries} that the swarm never received",
+                            rescued);
                 }
                 reportDiscarded(
                         discarded.stream().filter(Entries::isOfApplication).toList());
