@@ -485,6 +485,11 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
     }
 
     @Override
+    public boolean hasOtherGroups() {
+        return tree().top() > 0;
+    }
+
+    @Override
     public long forgetNanos() {
         return groups.settings().formation().forgetNanos();
     }

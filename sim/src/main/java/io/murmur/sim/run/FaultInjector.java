@@ -297,7 +297,11 @@ final class FaultInjector {
         for (int index : leavers) {
             falseDeaths.expect(index);
             leaving.add(index);
-            swarm.leave(index);
+            if (leave.kept()) {
+                swarm.command(index, agent -> agent.leaveWithState(swarm.nowNanos()));
+            } else {
+                swarm.leave(index);
+            }
         }
         return leavers.size();
     }

@@ -94,7 +94,7 @@ public sealed interface Fault {
             case Partition cut -> new Partition(start, end, cut.share, cut.oneWay, cut.regions);
             case Loss loss -> new Loss(start, end, loss.share, loss.regions);
             case Join join -> new Join(start, end, join.perRound, join.share, join.first);
-            case Leave leave -> new Leave(start, leave.share, leave.count, leave.inTurn, leave.regions);
+            case Leave leave -> new Leave(start, leave.share, leave.count, leave.inTurn, leave.kept, leave.regions);
             case Hostile hostile -> new Hostile(start, end, hostile.perRound);
             case Clock clock -> new Clock(start, end, clock.share, clock.seconds, clock.together, clock.regions);
             case Sleep sleep -> new Sleep(start, end, sleep.share, sleep.count, sleep.regions);
@@ -256,12 +256,17 @@ public sealed interface Fault {
      * Agents leave gracefully.
      *
      * @param inTurn whether agents leave in index order instead of at random
+     * @param kept whether they keep a data directory
      */
-    record Leave(int at, double share, int count, boolean inTurn, List<String> regions) implements Fault {
+    record Leave(int at, double share, int count, boolean inTurn, boolean kept, List<String> regions) implements Fault {
         public Leave {
             if (inTurn && count == 0) {
                 throw new IllegalArgumentException("inTurn needs a count");
             }
+        }
+
+        public Leave(int at, double share, int count, boolean inTurn, List<String> regions) {
+            this(at, share, count, inTurn, false, regions);
         }
 
         /** Creates a fault in which a fraction of the agents leave. */

@@ -145,6 +145,10 @@ final class FaultKeys {
                     SHARE,
                     Key.integer("count", 0, "the number of agents that leave"),
                     Key.flag("inTurn", false, "whether agents leave in index order instead of at random"),
+                    Key.flag(
+                            "kept",
+                            false,
+                            "whether they keep a data directory, so that the swarm keeps tombstones for them"),
                     REGION),
             kind(
                     "hostile",

@@ -105,6 +105,9 @@ final class RandomFaults {
         } else if (leavesAbsences() && !shape.ages) {
             at("forget", end + FORGET_AFTER_ROUNDS);
         }
+        faults.stream()
+                .filter(fault -> "leave".equals(fault.get("kind")))
+                .forEach(leave -> leave.put("kept", restarts()));
     }
 
     private void draw(String kind, int from, int to) {
@@ -128,8 +131,9 @@ final class RandomFaults {
             case "restartBehind" -> restartBehindPartition(from, to, share);
             case "reshape" -> crashWhileReshaping(from, to, count);
             case "leave" -> {
-                at(kind, from, "count", Math.max(1, count / 2));
-                if (draws.chance(0.5)) {
+                boolean returns = draws.chance(0.5);
+                at(kind, from, "count", returns && share < 0.3 ? shape.agents - count : Math.max(1, count / 2));
+                if (returns) {
                     restart(returnAfter(to + 30));
                 }
             }
@@ -334,7 +338,7 @@ final class RandomFaults {
         return allReturn() && !has("lie") && !absentForLong && faults.stream().noneMatch(this::leavesForGood);
     }
 
-    /** Returns whether the swarm waits for every agent that returns. It does not for one that has left. */
+    /** Returns whether the swarm waits for every agent that returns. */
     boolean awaitsAll() {
         // agents on empty disks that find only each other are a new swarm
         boolean strangers = renewsIdentities()
@@ -344,8 +348,16 @@ final class RandomFaults {
                 && !has("lie")
                 && !has("clock")
                 && !strangers
-                && !(has("leave") && rounds("restart").findAny().isPresent())
                 && faults.stream().noneMatch(fault -> fault.containsKey("backupAge"));
+    }
+
+    /** Returns whether the swarm keeps its tombstones to the end, for agents that have left. */
+    boolean awaitsLeavers() {
+        return restarts() && (has("leave") || has("rolling"));
+    }
+
+    private boolean restarts() {
+        return rounds("restart").findAny().isPresent();
     }
 
     private boolean leavesForGood(Map<String, Object> fault) {
@@ -361,7 +373,7 @@ final class RandomFaults {
 
     /** Returns whether every crashed agent returns with all that it had. */
     private boolean allReturn() {
-        boolean outdated = has("disk") && rounds("restart").findAny().isPresent();
+        boolean outdated = has("disk") && restarts();
         return !losesDisks && !outdated && (lastCrash < 0 || lastRestart > lastCrash);
     }
 }

@@ -179,7 +179,7 @@ public final class RandomScenario {
         }
         if (collects && overwrites && faults.awaitsAll()) {
             expectations.put("deletionsSurvive", true);
-            if (faults.losesNothing()) {
+            if (faults.losesNothing() && !faults.awaitsLeavers()) {
                 expectations.putAll(keys("keysGoneWithinRounds", TAIL_ROUNDS, "keysStayGoneForRounds", 50));
             }
         }

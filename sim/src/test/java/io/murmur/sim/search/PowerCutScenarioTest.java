@@ -65,6 +65,21 @@ class PowerCutScenarioTest {
         """);
     }
 
+    @ParameterizedTest
+    @CsvSource({"flat, 6, 128", "hierarchical, 6, 128", "hierarchical, 24, 8"})
+    void aMajorityThatLeavesForSeveralRetentionsUndoesNoDeletion(String topology, int agents, int groupMax)
+            throws IOException {
+        assertHolds(topology, agents, """
+                bootstrap: seeds
+                settings: {tombstoneMillis: 31000, forgetMillis: 200000, groupMax: %d}
+                workload: {from: 150, to: 300, perRound: 1, keys: 40, deletes: 0.3}
+                faults:
+                  - {kind: leave, at: 200, count: %d, kept: true}
+                  - {kind: restart, at: 900, kept: true}
+                expectations: {heldByAllLive: false, healthyWithinRounds: 600, deletionsSurvive: true, keysGoneWithinRounds: 1400}
+                """.formatted(groupMax, agents - 2));
+    }
+
     @Test
     void aSiteThatRestartsBehindAPartitionStaysPartial() throws IOException {
         assertHolds("hierarchical", 20, TWO_SITES.formatted(8, 10) + """

@@ -5,6 +5,7 @@ import io.murmur.protocol.event.QueryHeader;
 import io.murmur.protocol.expiry.ExpiryIndex;
 import io.murmur.protocol.gossip.Convergence;
 import io.murmur.protocol.gossip.Gossip;
+import io.murmur.protocol.gossip.LeaveMarker;
 import io.murmur.protocol.gossip.PublicKeyContent;
 import io.murmur.protocol.gossip.Synchronisation;
 import io.murmur.protocol.host.AgentContext;
@@ -422,6 +423,16 @@ public final class Agent {
         boolean dismissed = membership.dismiss(member);
         followUp();
         return dismissed;
+    }
+
+    /** Leaves as an agent that keeps its state, so that the swarm keeps the tombstones that it will lack. */
+    public void leaveWithState(long nowNanos) {
+        local.now(nowNanos);
+        if (local.lifecycle() == Lifecycle.READY && (local.roster().size() > 1 || extension.hasOtherGroups())) {
+            LeaveMarker.write(local, settings.gossip());
+            runPending();
+        }
+        leave(nowNanos);
     }
 
     /** Leaves the swarm gracefully: announces the departure now, and stops after the leave period. */

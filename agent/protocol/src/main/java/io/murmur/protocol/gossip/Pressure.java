@@ -13,9 +13,7 @@ import java.nio.charset.StandardCharsets;
  * with other limits collect the same tombstones. The marker is itself a tombstone, which every release replicates.
  */
 final class Pressure {
-    /** The prefix is that of the values that merge, which every release hides from readers. */
-    private static final Bytes MARKER =
-            Bytes.of(("\0\3" + OwnedName.RESERVED + "\0pressure").getBytes(StandardCharsets.US_ASCII));
+    private static final Bytes MARKER = markerKey("pressure");
 
     /** The assumed size of a tombstone, with its key and seal. */
     private static final int TOMBSTONE_BYTES = 160;
@@ -44,8 +42,17 @@ final class Pressure {
                 || state.limits().fill(state.size(), state.bytes()) >= 7 / 8.0;
     }
 
+    /** The prefix is that of the values that merge, which every release hides from readers. */
+    static Bytes markerKey(String name) {
+        return Bytes.of(("\0\3" + OwnedName.RESERVED + "\0" + name).getBytes(StandardCharsets.US_ASCII));
+    }
+
     static boolean isMarker(Entry entry) {
-        return entry.keyLength() == MARKER.length() && entry.isTombstone() && MARKER.equals(Bytes.of(entry.keyBytes()));
+        return isMarker(entry, MARKER);
+    }
+
+    static boolean isMarker(Entry entry, Bytes key) {
+        return entry.keyLength() == key.length() && entry.isTombstone() && key.equals(Bytes.of(entry.keyBytes()));
     }
 
     void onMarker(Entry marker) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * lacks, and lack its tombstones. The wait ends a retention period after the latest of three times:
  *
  * <ul>
- * <li>now, if no member or group has been absent for a whole retention period;
+ * <li>now, if no member or group has been absent for a whole retention period, and there is no {@link LeaveMarker};
  * <li>the start of the oldest absence that may still be remembered, so that a series of absences does not add up;
  * <li>the last time at which an agent announced {@link Pressure}.
  * </ul>
@@ -39,6 +39,9 @@ final class Retention implements KeyExpirer.Completeness {
 
     /** Whether the last round saw an absence. It may have lasted until the next one, seconds later. */
     private boolean sawAbsence;
+
+    /** Whether the state has ever had a {@link LeaveMarker}. Looking for it costs a hash. */
+    private boolean sawLeave;
 
     /** When the current or recent outage of members or groups began, in Unix milliseconds. */
     private long outageMillis = NO_OUTAGE;
@@ -67,8 +70,9 @@ final class Retention implements KeyExpirer.Completeness {
         return nanos() / NANOS_PER_MILLI;
     }
 
-    /** Handles an entry of the state, which may announce pressure. */
+    /** Handles an entry of the state, which may be a marker. */
     void onEntry(Entry entry) {
+        sawLeave |= LeaveMarker.is(entry);
         if (Pressure.isMarker(entry)) {
             pressure().onMarker(entry);
         }
@@ -125,7 +129,7 @@ final class Retention implements KeyExpirer.Completeness {
             gossip.extension().onSettled(Version.millis(stepBefore(foldable)), millis());
         }
         State state = local.state();
-        long watermark = state.tombstones() == 0 ? Version.NEVER : target();
+        long watermark = state.tombstones() == 0 ? Version.NEVER : target(limit(true));
         if (watermark <= state.watermark() || watermark == triedWatermark) {
             return;
         }
@@ -141,10 +145,11 @@ final class Retention implements KeyExpirer.Completeness {
         }
     }
 
-    /** Raises the watermark under the same conditions, even if no tombstone is collected. */
-    void raise() {
+    /** Raises the watermark even if no tombstone is collected. A peer that is ahead has not waited for a leaver. */
+    void raise(long peerWatermark) {
         collect();
-        local.state(local.state().collect(target()));
+        long settled = isSettled() ? target(local.nowMillis() - millis()) : Version.NEVER;
+        local.state(local.state().collect(Math.max(target(limit(true)), Math.min(settled, peerWatermark))));
     }
 
     private void observe() {
@@ -166,7 +171,7 @@ final class Retention implements KeyExpirer.Completeness {
         if (pressure != null || Pressure.isHigh(local.state())) {
             boolean waiting =
                     local.state().tombstones() > 0 || gossip.expiries().size() > 0;
-            pressure().check(waiting && !isSettled() && isRunningFor(nanos()));
+            pressure().check(waiting && (!isSettled() || awaitsLeaver()) && isRunningFor(nanos()));
         }
     }
 
@@ -176,9 +181,13 @@ final class Retention implements KeyExpirer.Completeness {
                 || !gossip.extension().allGroupsReachable();
     }
 
-    /** Returns the highest watermark that this agent may set by itself. */
-    private long target() {
-        long watermark = gossip.watermarks().isFollowing() ? Version.NEVER : stepBefore(limit(true));
+    private boolean awaitsLeaver() {
+        return sawLeave && LeaveMarker.millis(local.state(), local.tools().hasher()) != 0;
+    }
+
+    /** Returns the highest watermark up to a time that this agent may set by itself. */
+    private long target(long limitMillis) {
+        long watermark = gossip.watermarks().isFollowing() ? Version.NEVER : stepBefore(limitMillis);
         KeyExpirer expirer = gossip.expirer();
         boolean passesExpiry = expirer != null && expirer.postponedMillis() <= Version.millis(watermark);
         return passesExpiry ? Version.NEVER : watermark;
@@ -190,7 +199,7 @@ final class Retention implements KeyExpirer.Completeness {
      */
     private long limit(boolean underPressure) {
         if (isSettled()) {
-            return local.nowMillis() - millis();
+            return (awaitsLeaver() ? waitedMillis() : local.nowMillis()) - millis();
         }
         return mayStopWaitingAfter(nanos()) ? (underPressure ? waitedMillis() : forgottenMillis()) - millis() : 0;
     }

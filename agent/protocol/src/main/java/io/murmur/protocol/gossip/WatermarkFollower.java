@@ -209,7 +209,7 @@ final class WatermarkFollower {
             local.refuse(hinter, Refusal.WATERMARK);
         }
         if (failed.confirmed() == Version.NEVER && failures > DOUBLINGS_MAX) {
-            gossip.retention().raise(); // otherwise an honest minority would stay ahead for ever
+            gossip.retention().raise(hint); // otherwise an honest minority would stay ahead for ever
         } else {
             gossip.retention().collect(); // a series of polls must not block collection
         }

@@ -138,6 +138,11 @@ public interface Extension {
         return false;
     }
 
+    /** Returns whether the swarm has agents beyond the roster. */
+    default boolean hasOtherGroups() {
+        return false;
+    }
+
     /** Returns this protocol's knowledge of other groups. Must always return the same object. */
     default TreeLinks links() {
         return TreeLinks.NONE;

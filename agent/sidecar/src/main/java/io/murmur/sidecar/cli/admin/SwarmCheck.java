@@ -38,7 +38,7 @@ record SwarmCheck(VersionDocument agent, HealthDocument health, SwarmDocument sw
         List<MemberDocument> dead =
                 roster.members().stream().filter(MemberDocument::isDead).toList();
         return new SwarmDocument(
-                dead.size(), dead, false, List.of(), List.of(), CoverageDocument.ofRoster(roster.live(), false));
+                dead.size(), dead, false, List.of(), List.of(), CoverageDocument.ofRoster(roster.live(), false), null);
     }
 
     /**
@@ -109,6 +109,10 @@ record SwarmCheck(VersionDocument agent, HealthDocument health, SwarmDocument sw
         swarm.waitsFor().forEach(legacy -> notes.add(describe(legacy)));
         if (swarm.dead() > 0 || !swarm.lostGroups().isEmpty()) {
             notes.add(collection());
+        } else if (swarm.leftMillis() != null) {
+            notes.add(
+                    "tombstones: kept for membership.forget, or until space is short, because an agent left with its data at "
+                            + Instant.ofEpochSecond(swarm.leftMillis() / 1_000) + ". Nothing needs to be done");
         }
         if (Boolean.FALSE.equals(health.provenSenders())) {
             notes.add("senders are not proven: any member can send in another's name. Set security.envelopeMin: 3");

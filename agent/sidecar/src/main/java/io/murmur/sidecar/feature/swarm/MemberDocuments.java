@@ -7,6 +7,8 @@ import io.murmur.hierarchical.agent.TreeView;
 import io.murmur.hierarchical.tree.bridge.FlatEvidence;
 import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.MissingGroup;
+import io.murmur.protocol.gossip.LeaveMarker;
+import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
@@ -92,6 +94,8 @@ public final class MemberDocuments {
      * @param lostGroups the groups that have stopped responding, and have not been forgotten
      * @param waitsFor the kinds of agent that have yet to be upgraded or restarted
      * @param coverage the number of live agents and groups, and whether some are missing
+     * @param leftMillis roughly when an agent last left with its data directory, in milliseconds since the Unix epoch;
+     *     absent unless tombstones are kept for that reason
      */
     public record SwarmDocument(
             int dead,
@@ -99,8 +103,10 @@ public final class MemberDocuments {
             boolean cutOff,
             List<LostDocument> lostGroups,
             List<LegacyDocument> waitsFor,
-            CoverageDocument coverage) {
+            CoverageDocument coverage,
+            @Nullable Long leftMillis) {
         static SwarmDocument of(MembersDocument dead, View view) {
+            long leftMillis = LeaveMarker.millis(view.state(), new Hasher());
             FlatEvidence flat = view.flatAgents();
             TreeView tree = view.tree();
             return new SwarmDocument(
@@ -111,7 +117,8 @@ public final class MemberDocuments {
                             ? List.of()
                             : tree.lost().stream().map(LostDocument::of).toList(),
                     flat == null ? List.of() : List.of(LegacyDocument.of(flat)),
-                    Objects.requireNonNull(dead.coverage()));
+                    Objects.requireNonNull(dead.coverage()),
+                    leftMillis == 0 ? null : leftMillis);
         }
     }
 

@@ -380,7 +380,11 @@ public final class Node implements AutoCloseable {
     /** Leaves the swarm. Completes when the other members have been notified. */
     public CompletableFuture<Void> leave() {
         CompletableFuture<Boolean> leaving = execute((agent, now) -> {
-            agent.leave(now);
+            if (config.store().dataDir().isEmpty()) {
+                agent.leave(now);
+            } else {
+                agent.leaveWithState(now);
+            }
             return true;
         });
         return leaving.thenCompose(requested -> left);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.Requests;
+import io.murmur.sidecar.cli.CommandRun;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
 import io.murmur.sidecar.feature.swarm.TreeDocuments.LeaderDocument;
 import io.murmur.sidecar.feature.swarm.TreeDocuments.TreeDocument;
@@ -81,6 +82,14 @@ class RestartIT {
 
         fixture.start(fixture.config(settings(1), join.formatted(ports.get(0))));
         Eventually.until(() -> first.node().view().roster().dead() == 1 && !isPartial(first));
+    }
+
+    @Test
+    void doctorSaysThatTombstonesAreKeptForAnAgentThatLeftWithItsData() throws Exception {
+        IntStream.range(0, 2).forEach(index -> swarm.add(fixture.start(settings(index))));
+        fixture.awaitMembers();
+        swarm.getLast().leave();
+        Eventually.until(() -> CommandRun.at(swarm.getFirst(), "doctor").out().contains("tombstones: kept for"));
     }
 
     private static boolean isPartial(Sidecar agent) throws Exception {
