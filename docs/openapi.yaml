@@ -9353,6 +9353,10 @@ components:
         coverage:
           $ref: "#/components/schemas/Coverage"
           description: "the number of live agents and groups, and whether some are missing"
+        leftMillis:
+          type: integer
+          format: int64
+          description: "roughly when an agent last left with its data directory, in milliseconds since the Unix epoch; absent unless tombstones are kept for that reason"
     Tags:
       description: The tags of an agent.
       type: object
