@@ -200,10 +200,12 @@ public final class ClockSkew {
         }
     }
 
-    /** Returns the median. This agent's own 0 decides between two middle values, so half of the peers cannot move it. */
+    /**
+     * Returns the median, including this agent's own 0. Of two middle clocks the later one counts, so that all agents with
+     * the same samples follow the same clock.
+     */
     private static long median(long[] ascending) {
-        long upper = ascending[ascending.length / 2];
-        long lower = ascending[(ascending.length - 1) / 2];
-        return Math.clamp(0, lower, upper);
+        int middle = ascending.length / 2;
+        return Math.clamp(0, ascending[Math.max(0, middle - 1)], ascending[middle]);
     }
 }

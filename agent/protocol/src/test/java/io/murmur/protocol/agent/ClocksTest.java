@@ -47,6 +47,19 @@ class ClocksTest {
     }
 
     @Test
+    void twoPairsOfClocksAgreeOnOneTime() {
+        swarm.sendTimestamps();
+        int early = join(120 * SECOND);
+        join(120 * SECOND);
+        swarm.run(10 * SECOND);
+        swarm.put(0, "shape", "square");
+        swarm.put(early, "color", "green");
+        swarm.run(2 * SECOND);
+        assertEverywhere("shape", "square");
+        assertEverywhere("color", "green");
+    }
+
+    @Test
     void versionsFromAFastClockNeverOverrideLaterWrites() {
         swarm.sendTimestamps();
         int early = join(40 * SECOND);
