@@ -242,6 +242,9 @@ final class FaultInjector {
             seedRefresher.move(Set.copyOf(chosen));
         }
         boolean any = !restart.staleSeeds() && choice.member(randomBits) >= 0;
+        if (restart.renewed() && !any) {
+            seedRefresher.share(first()); // otherwise the new agents and the old ones have no address in common
+        }
         for (int index : chosen) {
             if (backup != null) {
                 swarm.restore(index, backup);

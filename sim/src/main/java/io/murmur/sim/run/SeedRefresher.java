@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Refreshes the seeds of agents in a flat swarm. When all of an agent's seeds are gone it gets running ones, as a real
@@ -48,6 +49,19 @@ final class SeedRefresher {
             if (swarm.running(index) && its.stream().anyMatch(agents::contains)) {
                 outdated.add(index);
             }
+        });
+    }
+
+    /** Adds seeds to those of all running agents. */
+    void share(List<Integer> common) {
+        IntStream.range(0, swarm.capacity()).filter(swarm::running).forEach(index -> {
+            seeds.merge(
+                    index,
+                    common,
+                    (own, more) -> Stream.concat(own.stream(), more.stream())
+                            .distinct()
+                            .toList());
+            outdated.add(index);
         });
     }
 
