@@ -61,6 +61,9 @@ record TreeInbox(
             onReferral(referral, datagram.sender(), reply);
         } else if (!(message instanceof TreeMessage.Seek && hidesGroupFrom(datagram))) {
             treeProtocol.receive(message, datagram.sender(), reply);
+            if (message instanceof TreeMessage.Discovery && datagram.group() != local.group()) {
+                treeProtocol.moves().onDiscovery(reply);
+            }
             if (message instanceof TreeMessage.CountRequest) {
                 var _ = RequestServed.report(
                         local, RequestServed.Kind.COUNT, datagram.sender(), RequestTrace.in(datagram));

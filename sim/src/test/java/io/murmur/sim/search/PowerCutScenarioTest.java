@@ -114,6 +114,20 @@ class PowerCutScenarioTest {
     }
 
     @Test
+    void survivorsOfSeveralGroupsFindEachOtherWithoutASeedOrLeader() throws IOException {
+        assertHolds("hierarchical", 15, """
+                seed: 40095
+                bootstrap: seeds
+                settings: {groupMax: 8, pairKeys: true}
+                network: {duplication: 0.05}
+                machines: {agents: 10, cores: 1}
+                workload: {from: 154, to: 159}
+                faults: [{kind: crash, at: 157, count: 4}, {kind: crash, at: 158, count: 7}]
+                expectations: {heldByAllLive: false, healthyWithinRounds: 600}
+                """);
+    }
+
+    @Test
     void twoNewSwarmsKeepTheirWritesWhenTheyMeet() throws IOException {
         assertHolds("hierarchical", 12, """
         bootstrap: seeds

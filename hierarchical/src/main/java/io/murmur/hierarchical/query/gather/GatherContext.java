@@ -9,6 +9,7 @@ import io.murmur.hierarchical.tree.report.DirectorySync;
 import io.murmur.hierarchical.tree.report.Summaries;
 import io.murmur.hierarchical.tree.wire.RequestTrace;
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.DatagramWriter;
@@ -53,6 +54,7 @@ public record GatherContext(
             // The members of a group that stays leaderless move to others, and are in no roster on the way.
             changing = membership == null
                     || groups.isAccounting()
+                    || (!membership.isLed() && !AwaitedMembers.list(local).isEmpty())
                     || (membership.leads() && summaries.of(0).missing() > groups.missing(0))
                     || (young && (membership.replaced() != 0 || !isOriginal()))
                     || membership.leaderlessNanos() > settings.formation().orphanNanos() / ORPHAN_DIVISOR;

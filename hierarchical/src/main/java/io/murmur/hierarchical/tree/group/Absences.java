@@ -13,6 +13,7 @@ import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.roster.Address;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What an agent knows about the parts of the swarm that it cannot reach. Allocates nothing until a part is lost. */
@@ -131,6 +132,15 @@ public final class Absences {
     /** Returns whether a group that was lost may still be on its way into the tree. */
     public boolean isReuniting() {
         return losses != null && losses.wasFoundSince(local.nowNanos() - settings.transitNanos());
+    }
+
+    /** Returns the nodes that this agent knew in the groups from which it was separated. */
+    public Stream<Contact> separatedNodes() {
+        return Stream.ofNullable(losses)
+                .flatMap(LostGroups::stream)
+                .filter(loss -> loss.state() == Loss.State.SEPARATED)
+                .flatMap(loss -> Stream.ofNullable(resolver().descriptor(loss.group())))
+                .flatMap(group -> group.nodes().stream());
     }
 
     /** Records that a group or unit of this agent is split, merged or dropped, and so will never report again. */

@@ -160,7 +160,8 @@ final class LostGroupResolver {
     }
 
     /** Returns the latest descriptor that this agent has of a group outside its view. */
-    private @Nullable Descriptor descriptor(long group) {
+    @Nullable
+    Descriptor descriptor(long group) {
         Descriptor latest = unlisted.get(group);
         for (long unit : directories.groups()) {
             FormerUnit former = directories.get(unit);

@@ -237,6 +237,13 @@ public final class GroupMoves {
         }
     }
 
+    /** Asks to join the leader of another tree, whom an agent without a working group may know no way to. */
+    public void onDiscovery(Reply reply) {
+        if (orphaned) {
+            reply.add(new Message.Join(local.self()));
+        }
+    }
+
     private void requestOtherGroup() {
         Address other = other();
         if (other != null) {
@@ -334,10 +341,10 @@ public final class GroupMoves {
         if (!moves || datagram.group() == 0 || !listsMembers(datagram)) { // a flat agent has no group to offer
             return false;
         }
-        orphaned = false;
-        succession = null;
         finder().remember(sampleContacts());
         announceDeparture();
+        orphaned = false;
+        succession = null;
         groups.leave();
         groups.join(datagram.group(), Configuration.NONE);
         local.state(local.state().carried());
@@ -390,6 +397,10 @@ public final class GroupMoves {
     private void announceDeparture(Address to) {
         DatagramWriter datagram = local.open(to);
         datagram.update(local.self().with(Status.LEFT), local.id());
+        if (orphaned && local.roster().dead() > 0) {
+            // behind a one-way partition, the new group may be in another tree
+            datagram.write(TreeCodec.wrap(new TreeMessage.Left(local.group())));
+        }
         local.send(to, datagram);
     }
 
@@ -418,7 +429,10 @@ public final class GroupMoves {
         reply.add(TreeCodec.wrap(new TreeMessage.Left(group)));
     }
 
-    /** Marks a member as left after its departure notice was lost. Returns why the message is rejected, or null. */
+    /**
+     * Marks a member as left after its departure notice was lost. Awaits it if either side has dead members, as in
+     * a partition. Returns why the message is rejected, or null.
+     */
     public TreeEvent.@Nullable Reason onLeft(TreeMessage.Left left, long from, Address address) {
         Member member = local.roster().find(from);
         if (left.group() != local.group()) {
@@ -427,7 +441,7 @@ public final class GroupMoves {
         if (member != null && member.status() != Status.LEFT) {
             local.claim(member.with(Status.LEFT));
         }
-        if (member != null && member.status() == Status.DEAD) {
+        if (member != null && (!member.status().live() || local.roster().dead() > 0)) {
             groups.absences().former().onMoved(member.at(address));
         }
         return member == null ? TreeEvent.Reason.STRANGER : null;

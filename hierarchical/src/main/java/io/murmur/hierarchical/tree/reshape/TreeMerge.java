@@ -118,6 +118,11 @@ public final class TreeMerge {
                     .filter(node -> local.roster().find(node.id()) == null)
                     .forEach(node -> addLostNode(node, false));
         }
+        groups.absences()
+                .separatedNodes()
+                .filter(node -> local.roster().find(node.id()) == null)
+                .limit(LOST_NODES_MAX)
+                .forEach(node -> addLostNode(node, false));
     }
 
     /**
