@@ -114,7 +114,7 @@ public final class Membership implements Piggyback {
             onClaimAboutSelf(claimed);
             return;
         }
-        if (broadcast && claimed.status() == Status.LEFT && isDeadInGroup(claimed.id()) && seemsGone(sender)) {
+        if (broadcast && claimed.status() == Status.LEFT && isDeadInGroup(sender) && isDeadInGroup(claimed.id())) {
             return; // behind a one-way partition, members move to a tree of their own
         }
         AwaitedMembers awaited = AwaitedMembers.orNull(local);
@@ -169,11 +169,6 @@ public final class Membership implements Piggyback {
     private boolean isDeadInGroup(long id) {
         Member member = local.group() == 0 ? null : local.roster().find(id);
         return member != null && member.status() == Status.DEAD;
-    }
-
-    private boolean seemsGone(long id) {
-        Member member = local.roster().find(id);
-        return member != null && member.status() != Status.ALIVE;
     }
 
     /** Applies a claim made by this agent. A claim about the agent itself announces it to a new group. */

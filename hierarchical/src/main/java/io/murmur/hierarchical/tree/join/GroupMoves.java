@@ -288,6 +288,12 @@ public final class GroupMoves {
     /** Replaces a group that has lost its quorum, and invites its other members. */
     private void refound(List<Member> survivors) {
         local.observe(new TreeEvent.Abandoned(0, local.group()));
+        local.roster().forEach(member -> {
+            if (member.status() == Status.DEAD) {
+                // behind a one-way partition, it would otherwise only hear from others that this agent has left
+                local.send(member.address(), TreeCodec.wrap(new TreeMessage.Left(local.group())));
+            }
+        });
         finder().remember(sampleContacts());
         groups.leave();
         found();
