@@ -428,9 +428,11 @@ public final class Agent {
     /** Leaves as an agent that keeps its state, so that the swarm keeps the tombstones that it will lack. */
     public void leaveWithState(long nowNanos) {
         local.now(nowNanos);
-        if (local.lifecycle() == Lifecycle.READY && (local.roster().size() > 1 || extension.hasOtherGroups())) {
+        boolean active = !local.lifecycle().leaving() && local.lifecycle() != Lifecycle.SILENT;
+        if (active && (local.roster().size() > 1 || !awaited().isEmpty() || extension.hasOtherGroups())) {
             LeaveMarker.write(local, settings.gossip());
             runPending();
+            local.leaveWith(LeaveMarker.find(state(), hasher()));
         }
         leave(nowNanos);
     }

@@ -7,6 +7,7 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Bytes;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records that an agent has left with its disk, and may return with entries whose deletion it misses.
@@ -24,10 +25,16 @@ public final class LeaveMarker {
         return Pressure.isMarker(entry, KEY);
     }
 
+    /** Returns the marker of a state, or null. */
+    public static @Nullable Entry find(State state, Hasher hasher) {
+        Entry marker = state.get(Scope.SWARM, KEY.toArray(), hasher);
+        return marker != null && marker.isTombstone() ? marker : null;
+    }
+
     /** Returns when the marker of a state was written, in Unix milliseconds, or 0 if it has none. */
     public static long millis(State state, Hasher hasher) {
-        Entry marker = state.get(Scope.SWARM, KEY.toArray(), hasher);
-        return marker == null || !marker.isTombstone() ? 0 : Version.millis(marker.version());
+        Entry marker = find(state, hasher);
+        return marker == null ? 0 : Version.millis(marker.version());
     }
 
     /** Queues the marker's write. One that is younger than a retention lasts long enough for this agent too. */

@@ -182,7 +182,7 @@ final class Retention implements KeyExpirer.Completeness {
     }
 
     private boolean awaitsLeaver() {
-        return sawLeave && LeaveMarker.millis(local.state(), local.tools().hasher()) != 0;
+        return sawLeave && LeaveMarker.find(local.state(), local.tools().hasher()) != null;
     }
 
     /** Returns the highest watermark up to a time that this agent may set by itself. */

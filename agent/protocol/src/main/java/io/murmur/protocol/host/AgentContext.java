@@ -24,7 +24,6 @@ public final class AgentContext {
     /** A request that has waited this long for the agent gets no response, because its sender has given up. */
     public static final long STALE_NANOS = 1_000_000_000L;
 
-    private static final int DRAWS_MAX = 64;
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final Host host;
@@ -187,29 +186,7 @@ public final class AgentContext {
 
     /** Returns a random live member other than this agent, or null if there is none. */
     public @Nullable Member randomPeer() {
-        for (int attempt = 0; attempt < DRAWS_MAX && peers() > 0; attempt++) {
-            Member member = roster.draw(random.nextLong());
-            if (isPeer(member)) {
-                return member;
-            }
-        }
-        return peers() > 0 ? nextPeer(random.nextInt(roster.slots())) : null;
-    }
-
-    /** Scans for a live peer from a slot onwards. After a partition, random draws may hit only dead members. */
-    private @Nullable Member nextPeer(int first) {
-        int slots = roster.slots();
-        for (int i = 0; i < slots; i++) {
-            Member member = roster.at((first + i) % slots);
-            if (isPeer(member)) {
-                return member;
-            }
-        }
-        return null;
-    }
-
-    private boolean isPeer(@Nullable Member member) {
-        return member != null && member.id() != id && member.status().live();
+        return peers() > 0 ? RandomPeer.of(roster, id, random) : null;
     }
 
     // --- state -----------------------------------------------------------------------------------------------------
@@ -463,8 +440,16 @@ public final class AgentContext {
         return lifecycle != Lifecycle.SILENT && transmit(to, datagram);
     }
 
+    /** Appends this entry to every further datagram that has room, so that whoever learns of the leave has it. */
+    public void leaveWith(@Nullable Entry marker) {
+        extras().leaveMarker = marker;
+    }
+
     /** Passes the datagram to the host. The root is expensive, so it is computed only if a message needs it. */
     private boolean transmit(Endpoint to, DatagramWriter datagram) {
+        if (lifecycle == Lifecycle.LEAVING && extras != null && extras.leaveMarker != null) {
+            datagram.push(1, extras.leaveMarker, null);
+        }
         if (datagram.carriesEntries()) {
             limiter.countEntries(datagram.length());
         }

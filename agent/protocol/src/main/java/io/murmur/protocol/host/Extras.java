@@ -27,6 +27,10 @@ final class Extras {
     @Nullable
     AwaitedMembers awaited;
 
+    /** Null unless the agent is leaving with its state. */
+    @Nullable
+    Entry leaveMarker;
+
     /** Null while no long link is open. */
     private @Nullable LongLinks links;
 
