@@ -3,6 +3,7 @@ package io.murmur.sim.check;
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>a newer entry replaces it,
  * <li>it is a tombstone below a watermark that the agent has raised,
- * <li>it has scope group, and so stays behind when the agent or its owner changes groups,
+ * <li>it has scope group, and so stays behind when the agent or its owner changes groups; it may return with the
+ *     same value before the next check,
  * <li>the highest watermark covers it, which {@link DurabilityChecker} judges,
  *   <li>the agent's clock has just been set back: since the last check, it may have received a newer entry and dropped
  *       that as too far ahead, or
@@ -98,7 +100,9 @@ public final class MonotonicVersionChecker implements Checker {
             Entry held = now.get(entry.key());
             boolean own = raised && entry.isTombstone() && entry.version() <= now.watermark();
             boolean collected = own || collected(mostCollected, entry);
-            boolean regrouped = (held == null || moved) && entry.scope() == Scope.GROUP;
+            boolean refetched =
+                    held != null && held.kind() == Kind.INLINE && Arrays.equals(held.value(), entry.value());
+            boolean regrouped = (held == null || moved || refetched) && entry.scope() == Scope.GROUP;
             boolean corrected = held != null
                     && Version.millis(entry.version()) - Version.millis(held.version())
                             > settings.driftNanosMax() / NANOS_PER_MILLI
