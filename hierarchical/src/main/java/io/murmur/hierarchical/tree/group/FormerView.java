@@ -177,6 +177,7 @@ public final class FormerView {
     /** Records the former tree as lost, because this agent goes on without it. */
     public void giveUp() {
         if (isPending() && !hasSameTop()) {
+            AwaitedMembers.of(local).onGroupLost();
             long group = tree.chain().getFirst().group();
             boolean accounted =
                     group == local.group() || groups.absences().resolver().isDissolved(group);
