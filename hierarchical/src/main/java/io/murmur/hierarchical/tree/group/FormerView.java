@@ -143,6 +143,10 @@ public final class FormerView {
                 ? 0
                 : AwaitedMembers.of(local).tick(this::probe);
         handover = own.leads() ? 0 : Math.max(0, handover - 1) + (dead == 0 ? 0 : 2 + dead / VERIFIED);
+        if (dead == 0) {
+            int listed = local.roster().dead(); // those that have returned need no handover
+            handover = Math.min(handover, listed == 0 ? 0 : 2 + listed / VERIFIED);
+        }
         if (dead > 0 && restarted) {
             sinceListed = 1;
         } else if (sinceListed > 0) {
