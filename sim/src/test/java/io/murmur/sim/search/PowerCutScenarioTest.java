@@ -81,6 +81,16 @@ class PowerCutScenarioTest {
     }
 
     @Test
+    void pressureEndsTheWaitForAnAgentThatHasLeft() throws IOException {
+        assertHolds("flat", 4, """
+                settings: {tombstoneMillis: 31000, entriesMax: 40}
+                workload: {from: 20, to: 170, perRound: 1, keys: 80, deletes: 0.9}
+                faults: [{kind: leave, at: 10, count: 1, kept: true}]
+                expectations: {heldByAllLive: false, keysGoneWithinRounds: 600}
+                """);
+    }
+
+    @Test
     void aSiteThatRestartsBehindAPartitionStaysPartial() throws IOException {
         assertHolds("hierarchical", 20, TWO_SITES.formatted(8, 10) + """
         bootstrap: seeds

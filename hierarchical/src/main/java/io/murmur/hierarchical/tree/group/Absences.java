@@ -136,8 +136,10 @@ public final class Absences {
 
     /** Returns the nodes that this agent knew in the groups from which it was separated. */
     public Stream<Contact> separatedNodes() {
-        return Stream.ofNullable(losses)
-                .flatMap(LostGroups::stream)
+        if (losses == null) {
+            return Stream.empty();
+        }
+        return losses.stream()
                 .filter(loss -> loss.state() == Loss.State.SEPARATED)
                 .flatMap(loss -> Stream.ofNullable(resolver().descriptor(loss.group())))
                 .flatMap(group -> group.nodes().stream());

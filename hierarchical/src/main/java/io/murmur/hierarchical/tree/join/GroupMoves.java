@@ -237,7 +237,7 @@ public final class GroupMoves {
         }
     }
 
-    /** Asks to join the leader of another tree, whom an agent without a working group may know no way to. */
+    /** Handles a Discovery. An orphaned member asks to join the sender, because all its own contacts may be down. */
     public void onDiscovery(Reply reply) {
         if (orphaned) {
             reply.add(new Message.Join(local.self()));

@@ -111,7 +111,7 @@ record SwarmCheck(VersionDocument agent, HealthDocument health, SwarmDocument sw
             notes.add(collection());
         } else if (swarm.leftMillis() != null) {
             notes.add(
-                    "tombstones: kept for membership.forget, or until space is short, because an agent left with its data at "
+                    "tombstones: kept for membership.forget, or until space is short, because an agent left with its data at about "
                             + Instant.ofEpochSecond(swarm.leftMillis() / 1_000) + ". Nothing needs to be done");
         }
         if (Boolean.FALSE.equals(health.provenSenders())) {
