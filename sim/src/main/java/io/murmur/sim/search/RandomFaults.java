@@ -98,6 +98,9 @@ final class RandomFaults {
                 draw(kind, from, from + rounds);
             }
         }
+        if (stopsAll()) {
+            restartAll(end + 30);
+        }
         if (!shape.ages && !has("lie") && draws.chance(0.04)) {
             staysApart = true;
             int from = start + draws.below(span);
@@ -358,6 +361,16 @@ final class RandomFaults {
 
     private boolean restarts() {
         return rounds("restart").findAny().isPresent();
+    }
+
+    private boolean stopsAll() {
+        int last = rounds("restart").max().orElse(0);
+        return faults.stream()
+                        .filter(fault -> "crash".equals(fault.get("kind")) || "leave".equals(fault.get("kind")))
+                        .filter(fault -> (Integer) fault.getOrDefault("at", 0) >= last)
+                        .mapToInt(fault -> (Integer) fault.getOrDefault("count", 0))
+                        .sum()
+                >= shape.agents;
     }
 
     private boolean leavesForGood(Map<String, Object> fault) {
