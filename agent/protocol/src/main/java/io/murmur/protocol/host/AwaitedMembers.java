@@ -33,6 +33,9 @@ public final class AwaitedMembers {
     /** The intervals for which a member may respond from outside the tree. */
     private static final int INTERVALS_MAX = 60;
 
+    /** The time within which the loss of a group becomes known. */
+    private static final long LOSS_NANOS = 60_000_000_000L;
+
     /** The most members that are probed in one interval. */
     private static final int PROBES_MAX = 32;
 
@@ -43,6 +46,11 @@ public final class AwaitedMembers {
     private @Nullable List<Member> members;
 
     private Downtime downtime = Downtime.UNKNOWN;
+
+    /** The members that were dropped because a witness did not know them, and when. News of their group's loss may follow. */
+    private final List<Member> dropped = new ArrayList<>(0);
+
+    private long droppedNanos;
 
     /** What happened to the swarm while this agent was stopped. */
     public enum Downtime {
@@ -179,6 +187,10 @@ public final class AwaitedMembers {
 
     /** Records that the swarm has lost this agent's former group, so that no witness knows of its members. */
     public void onGroupLost() {
+        if (local.nowNanos() - droppedNanos < LOSS_NANOS) {
+            dropped.forEach(this::add);
+        }
+        dropped.clear();
         waits.values().forEach(wait -> wait.restored = false);
     }
 
@@ -207,6 +219,9 @@ public final class AwaitedMembers {
                 if (!wait.restored || downtime == Downtime.UNWITNESSED) {
                     local.claim(wait.member.with(Status.DEAD));
                     dead++;
+                } else {
+                    dropped.add(wait.member);
+                    droppedNanos = local.nowNanos();
                 }
             }
         }
