@@ -87,4 +87,11 @@ class SwarmLogTest {
                                 + " agent3 at 10.0.0.3:7946 and others)"),
                 lines.seen());
     }
+
+    @Test
+    void namesAFlappingMemberOnce() {
+        IntStream.range(0, 5).forEach(_ -> change(3, "cleo", Status.DEAD, Status.SUSPECT));
+        log.close();
+        assertEquals(List.of("WARNING cleo at 10.0.0.3:7946 is dead"), lines.seen());
+    }
 }
