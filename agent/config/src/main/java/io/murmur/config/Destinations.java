@@ -1,6 +1,7 @@
 package io.murmur.config;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -38,6 +39,7 @@ public record Destinations(String file, String prometheus, Map<String, String> v
             useEndpoint(settings.endpoint(), variables, ignored);
         }
         String prometheus = settings.prometheus().isEmpty() ? prometheus(variables) : settings.prometheus();
+        OtelVariables.SIGNALS.forEach(signal -> ignoreGrpcPaths(signal, variables, ignored));
         OtelVariables.SIGNALS.forEach(signal -> chooseExporter(signal, variables));
         variables.putIfAbsent(OTLP + "PROTOCOL", "http/protobuf"); // the specification's default, but not the SDK's
         // the SDK would decode a plus, which base64 has, as a space
@@ -55,6 +57,24 @@ public record Destinations(String file, String prometheus, Map<String, String> v
             }
         });
         variables.put(OTLP + "ENDPOINT", endpoint.replaceFirst("/+$", ""));
+    }
+
+    /** The SDK would refuse to start. */
+    private static void ignoreGrpcPaths(String signal, Map<String, String> variables, Map<String, String> ignored) {
+        String protocol =
+                variables.getOrDefault(OTLP + signal + "_PROTOCOL", variables.getOrDefault(OTLP + "PROTOCOL", ""));
+        if (!protocol.equals("grpc")
+                || !variables.getOrDefault(exporter(signal), "otlp").contains("otlp")) {
+            return;
+        }
+        for (String name : List.of(OTLP + signal + "_ENDPOINT", OTLP + "ENDPOINT")) {
+            if (variables.getOrDefault(name, "").matches("https?://[^/]*/?")) {
+                return;
+            }
+            if (variables.remove(name) != null) {
+                ignored.put(name, "expected a URL without a path, because the protocol is grpc");
+            }
+        }
     }
 
     private static String prometheus(Map<String, String> variables) {

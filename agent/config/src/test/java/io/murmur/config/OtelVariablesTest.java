@@ -152,4 +152,16 @@ class OtelVariablesTest {
     void theVariablesAreNotASetting() {
         assertThrows(ConfigException.class, () -> read("otel: x"));
     }
+
+    @Test
+    void anEndpointWithAPathIsIgnoredOnlyForGrpc() throws Exception {
+        String grpc = "OTEL_EXPORTER_OTLP_PROTOCOL=grpc";
+        Config config = read("", ENDPOINT + "/otlp", grpc);
+        assertEquals(List.of(), exported(config));
+        assertEquals(
+                Set.of("OTEL_EXPORTER_OTLP_ENDPOINT"),
+                config.destinations().ignored().keySet());
+        assertEquals(OtelVariables.SIGNALS, exported(read("", ENDPOINT + "/", grpc)));
+        assertEquals(OtelVariables.SIGNALS, exported(read("", ENDPOINT + "/otlp")));
+    }
 }

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,9 @@ final class Delivery<R> {
 
     private final Sender<R> sender;
     private final Function<R, Response> reader;
+    /** Follows an error that a receiver of another protocol may have caused. */
+    private final String mismatch;
+
     private final Endpoint endpoint;
     private final Duration timeout;
     private final ExportListener listener;
@@ -63,11 +67,13 @@ final class Delivery<R> {
     Delivery(
             Sender<R> sender,
             Function<R, Response> reader,
+            String mismatch,
             Endpoint endpoint,
             Duration timeout,
             ExportListener listener) {
         this.sender = sender;
         this.reader = reader;
+        this.mismatch = mismatch;
         this.endpoint = endpoint;
         this.timeout = timeout;
         this.listener = listener;
@@ -151,7 +157,8 @@ final class Delivery<R> {
         }
         return error instanceof InterruptedIOException
                 ? "request timed out"
-                : endpoint.sanitise(error.getMessage() == null ? error.toString() : error.getMessage());
+                : endpoint.sanitise(error.getMessage() == null ? error.toString() : error.getMessage())
+                        + (error instanceof SSLException ? "" : mismatch);
     }
 
     /** Stops reporting and probing. */

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  */
 record Senders(ExportListener listener, Supplier<@Nullable SSLContext> defaultTls, boolean dryRun)
         implements HttpSenderProvider, GrpcSenderProvider {
+    private static final String NOT_GRPC = " (the protocol is grpc, and the receiver may expect http/protobuf)";
+
     @Override
     public HttpSender createSender(HttpSenderConfig config) {
         Endpoint endpoint =
@@ -50,7 +52,7 @@ record Senders(ExportListener listener, Supplier<@Nullable SSLContext> defaultTl
                 config.getMaxResponseBodySize(),
                 config.getEnabledProtocols());
         return new Http(
-                new Delivery<>(orMuted(sender::send), Senders::read, endpoint, config.getTimeout(), listener),
+                new Delivery<>(orMuted(sender::send), Senders::read, "", endpoint, config.getTimeout(), listener),
                 sender::shutdown);
     }
 
@@ -71,7 +73,7 @@ record Senders(ExportListener listener, Supplier<@Nullable SSLContext> defaultTl
                 config.getMaxResponseBodySize(),
                 config.getEnabledProtocols());
         return new Grpc(
-                new Delivery<>(orMuted(sender::send), Senders::read, endpoint, config.getTimeout(), listener),
+                new Delivery<>(orMuted(sender::send), Senders::read, NOT_GRPC, endpoint, config.getTimeout(), listener),
                 sender::shutdown);
     }
 

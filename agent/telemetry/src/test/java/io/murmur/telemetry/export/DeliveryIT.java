@@ -2,6 +2,7 @@ package io.murmur.telemetry.export;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
@@ -38,6 +39,7 @@ class DeliveryIT {
     private final BlockingQueue<Object> outcomes = new LinkedBlockingQueue<>();
 
     private final List<Pipeline> pipelines = new ArrayList<>();
+    private String protocol = "http/protobuf";
 
     DeliveryIT() throws IOException {}
 
@@ -57,11 +59,16 @@ class DeliveryIT {
         });
         server.start();
         Map<String, String> variables = Map.of(
-                "OTEL_EXPORTER_OTLP_ENDPOINT", "http://user:s%40cret@" + address,
-                "OTEL_EXPORTER_OTLP_HEADERS", "x-key=hidden",
-                "OTEL_EXPORTER_OTLP_PROTOCOL", "http/protobuf",
-                "OTEL_EXPORTER_OTLP_TIMEOUT", timeoutMillis,
-                "OTEL_METRICS_EXPORTER", "none");
+                "OTEL_EXPORTER_OTLP_ENDPOINT",
+                "http://user:s%40cret@" + address,
+                "OTEL_EXPORTER_OTLP_HEADERS",
+                "x-key=hidden",
+                "OTEL_EXPORTER_OTLP_PROTOCOL",
+                protocol,
+                "OTEL_EXPORTER_OTLP_TIMEOUT",
+                timeoutMillis,
+                "OTEL_METRICS_EXPORTER",
+                "none");
         Components components = new Components(new Outcomes(), UnaryOperator.identity(), () -> null);
         Pipeline pipeline = Pipeline.of(
                 variables, new AgentResource(7, "cup", "kitchen", "1"), List.of(), MetricSet.ALL, components);
@@ -90,6 +97,14 @@ class DeliveryIT {
 
     private void assertFails(Cause cause, String reason, int lost) throws InterruptedException {
         assertEquals(List.of(traces, new Failure(cause, reason, lost)), next());
+    }
+
+    @Test
+    void grpcToAReceiverOfPlainHttpNamesTheProtocol() throws Exception {
+        protocol = "grpc";
+        export("60000", exchange -> respond(exchange, 200, ""));
+        String outcome = next().toString();
+        assertTrue(outcome.contains("the protocol is grpc"), outcome);
     }
 
     @Test
