@@ -3,8 +3,11 @@ package io.murmur.config;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -91,9 +94,29 @@ public record HostPort(String host, int port) {
         }
     }
 
-    /** Resolves the host with the system resolver. */
+    /** Resolves the host: as the name of a network interface, or else with the system resolver. */
     public InetSocketAddress resolve() throws UnknownHostException {
-        return new InetSocketAddress(InetAddress.getByName(host), port);
+        return new InetSocketAddress(InetAddress.getByName(resolveInterface().host), port);
+    }
+
+    /** Replaces the name of one of this machine's interfaces with its address, IPv4 if it has one. Looks up no name. */
+    public HostPort resolveInterface() throws UnknownHostException {
+        NetworkInterface link;
+        try {
+            link = isLiteral() ? null : NetworkInterface.getByName(host);
+        } catch (SocketException e) {
+            return this; // this system cannot list its interfaces
+        }
+        if (link == null) {
+            return this;
+        }
+        // On Linux, the JDK lists an interface's primary address last.
+        byte[] best = link.inetAddresses().toList().reversed().stream()
+                .filter(address -> !address.isLinkLocalAddress())
+                .map(InetAddress::getAddress)
+                .min(Comparator.comparingInt(bytes -> bytes.length))
+                .orElseThrow(() -> new UnknownHostException("the interface " + host + " has no routable address"));
+        return new HostPort(InetAddress.getByAddress(best).getHostAddress(), port);
     }
 
     /** Resolves all addresses of the host, since one name may refer to many agents. */
