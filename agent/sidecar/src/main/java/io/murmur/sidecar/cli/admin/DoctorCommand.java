@@ -41,10 +41,15 @@ public final class DoctorCommand extends ApiCommand {
     @Override
     public Integer call() {
         List<String> findings = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
         SwarmCheck swarm = null;
         boolean running = true;
         try {
             swarm = examine(findings);
+            SetupCheck setup = SetupCheck.of(
+                    agent(), swarm.health(), swarm.swarm().coverage().partial());
+            findings.addAll(setup.findings());
+            notes.addAll(setup.notes());
         } catch (Failure failure) {
             if (failure.code() == Failure.MISUSE) {
                 throw failure;
@@ -67,6 +72,7 @@ public final class DoctorCommand extends ApiCommand {
             findings.forEach(out()::println);
             if (swarm != null && admission != null) {
                 describe(swarm, findings.isEmpty());
+                notes.forEach(out()::println);
                 admission.notes().forEach(out()::println);
             }
         }

@@ -8,6 +8,7 @@ import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.MemberPages;
+import io.murmur.sidecar.feature.admin.HealthDocuments.VersionDocument;
 import io.murmur.sidecar.feature.enrol.IssuerDocuments.MemberKeyDocument;
 import io.murmur.sidecar.feature.enrol.IssuerDocuments.PassportRequestDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
@@ -70,12 +71,18 @@ final class Members {
                             .request())
                     .key());
         }
-        return GatherParameters.id(member).orElseGet(() -> find(client, member, Members::requireWhole, ""));
+        return GatherParameters.id(member)
+                .orElseGet(() -> find(client, member, coverage -> requireWhole(client, member, coverage), ""));
     }
 
-    /** A namesake of the intended member could otherwise get its right. */
-    private static void requireWhole(@Nullable CoverageDocument coverage) {
-        if (coverage != null && coverage.partial()) {
+    /**
+     * A namesake of the intended member could otherwise get its right. The agent's own name is exempt, because one that is no longer admitted must still be able to become an issuer.
+     */
+    private static void requireWhole(Client client, String name, @Nullable CoverageDocument coverage) {
+        if (coverage != null
+                && coverage.partial()
+                && !name.equals(Json.read(client.get("/v1/version"), VersionDocument.class)
+                        .name())) {
             throw new Failure(
                     Failure.NEGATIVE,
                     "specify the member by id, because the search by name is partial: " + coverage.explanation());

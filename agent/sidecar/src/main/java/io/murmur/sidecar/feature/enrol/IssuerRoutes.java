@@ -60,7 +60,13 @@ record IssuerRoutes(Node node, @Nullable Issuing issuing) {
     }
 
     IssuersDocument list() throws ApiException {
-        List<Listing> listings = require().directory().all();
+        List<Listing> listings = new ArrayList<>(require().directory().all());
+        Delegation own = require().delegation().current();
+        if (own != null
+                && listings.stream()
+                        .noneMatch(listing -> listing.id() == node.self().id())) {
+            listings.addFirst(new Listing(own, node.self().address())); // it has just started
+        }
         Map<Long, Member> members =
                 new MemberFinder(node).byId(listings.stream().map(Listing::id).toList());
         List<IssuerDocument> issuers = new ArrayList<>();

@@ -1,0 +1,91 @@
+package io.murmur.sidecar.cli.admin;
+
+import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.Display;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.MemberPages;
+import io.murmur.sidecar.feature.admin.HealthDocuments.HealthDocument;
+import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuerDocument;
+import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuersDocument;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The part of {@code murmur doctor} that finds too few issuers, and members that share a name.
+ *
+ * @param notes advice about what is no problem yet
+ */
+record SetupCheck(List<String> findings, List<String> notes) {
+    private static final int NAMED_MAX = 3;
+
+    /** @param partial whether some groups did not respond */
+    static SetupCheck of(Client client, HealthDocument health, boolean partial) {
+        SetupCheck check = new SetupCheck(new ArrayList<>(), new ArrayList<>());
+        boolean ready = health.lifecycle().equals("ready");
+        boolean needsPassport = hasTrouble(health, Set.of("admission", "passport", "enrolment"));
+        if (ready || needsPassport) { // a joining agent has not heard of the issuers yet
+            check.countIssuers(client, partial && !needsPassport);
+        }
+        if (ready) {
+            check.compareNames(client, hasTrouble(health, Set.of("ledger")));
+        }
+        return check;
+    }
+
+    private static boolean hasTrouble(HealthDocument health, Set<String> kinds) {
+        return health.troubles() != null && health.troubles().stream().anyMatch(each -> kinds.contains(each.trouble()));
+    }
+
+    private void countIssuers(Client client, boolean partial) {
+        IssuersDocument listed;
+        try {
+            listed = Json.read(client.get("/v1/issuers"), IssuersDocument.class);
+        } catch (Failure failure) {
+            return; // the agent has no passport, or is of a release without issuers
+        }
+        if (partial && listed.issuers().stream().anyMatch(issuer -> issuer.name() == null)) {
+            return; // it may be live in a group that did not respond
+        }
+        List<IssuerDocument> live =
+                listed.issuers().stream().filter(IssuerDocument::live).toList();
+        if (live.size() == 1) {
+            notes.add("issuers: only "
+                    + Display.line(String.valueOf(live.getFirst().name()))
+                    + " renews passports. Add another: `murmur delegate --member NAME --key authority.key`");
+        } else if (live.isEmpty() && (listed.deliverKey() || !listed.issuers().isEmpty())) {
+            findings.add("issuers: this agent knows no live issuer, without which nobody can join or renew a passport."
+                    + " Start one, or run `murmur delegate --member self --key authority.key`");
+        }
+    }
+
+    /** Reads one page, which has the agent's whole group. */
+    private void compareNames(Client client, boolean ledgerSuffers) {
+        Map<String, List<String>> addresses = new TreeMap<>();
+        try {
+            for (MemberDocument member :
+                    new MemberPages(client, "", Duration.ZERO).readAll(0).members()) {
+                if (member.status().equals("alive") && !member.name().isEmpty()) {
+                    addresses
+                            .computeIfAbsent(member.name(), _ -> new ArrayList<>())
+                            .add(member.address());
+                }
+            }
+        } catch (Failure failure) {
+            return; // SwarmCheck reports a swarm that cannot be examined
+        }
+        addresses.entrySet().stream()
+                .filter(named -> named.getValue().size() > 1)
+                .limit(NAMED_MAX)
+                .map(named -> "names: " + named.getValue().size() + " members are named " + Display.line(named.getKey())
+                        + " (" + named.getValue().stream().limit(NAMED_MAX).collect(Collectors.joining(", "))
+                        + "). The ledger counts them as one, and calls need their ids: give each its own agent.name")
+                .forEach((ledgerSuffers ? findings : notes)::add);
+    }
+}
