@@ -18,6 +18,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 
 /**
@@ -39,7 +40,8 @@ public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<
 
     private static final String PREFIX = "murmur-join-";
     private static final String DELIVERING_PREFIX = "murmur-join2-";
-    private static final Pattern TEXT = Pattern.compile(PREFIX + "([A-Za-z0-9_-]{43})@(\\S+)");
+    private static final Pattern TEXT = Pattern.compile(PREFIX + "([A-Za-z0-9_-]{43})@(\\S+:\\d+)");
+    private static final Pattern DELIVERING = Pattern.compile(DELIVERING_PREFIX + "([A-Za-z0-9_-]*)");
     private static final Pattern SPACE = Pattern.compile("[\\s\\p{Z}\\p{Cf}]");
     private static final int SEED_BYTES_MAX = 300;
 
@@ -85,15 +87,16 @@ public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<
         return fingerprint.equals(fingerprintOf(authority));
     }
 
-    /** Parses a token of either form, ignoring a byte order mark and white space, also within it. */
+    /** Parses a token of either form, ignoring what was copied along with it, and white space within it. */
     public static JoinToken parse(String text) throws JoinException {
         String word = SPACE.matcher(text).replaceAll("");
-        if (word.startsWith(DELIVERING_PREFIX)) {
-            return parseDelivering(word);
+        Matcher delivering = DELIVERING.matcher(word);
+        if (delivering.find()) {
+            return parseDelivering(delivering.group(1));
         }
-        Matcher parts = TEXT.matcher(TextFile.withoutMark(text).strip());
+        Matcher parts = TEXT.matcher(text);
         try {
-            if (parts.matches()) {
+            if (parts.find()) {
                 return new JoinToken(
                         OwnerKey.of(Base64.getUrlDecoder().decode(parts.group(1)), new Hasher()),
                         HostPort.parse(parts.group(2)));
@@ -105,13 +108,17 @@ public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<
             throw malformed("the join token is empty");
         }
         throw malformed(
-                word.startsWith(PREFIX) || DELIVERING_PREFIX.startsWith(word)
+                word.contains(PREFIX) || DELIVERING_PREFIX.startsWith(word)
                         ? "the join token is truncated or mistyped: copy it again"
                         : "that is no join token: `murmur invite` prints one, which starts with murmur-join");
     }
 
-    private static JoinToken parseDelivering(String word) throws JoinException {
-        String digits = word.substring(DELIVERING_PREFIX.length());
+    private static JoinToken parseDelivering(String rest) throws JoinException {
+        int length = statedLength(rest);
+        if (rest.length() < length) {
+            throw malformed("the join token is truncated: characters are missing, so copy it again");
+        }
+        String digits = rest.substring(0, length);
         try {
             RecordReader from = new RecordReader(decode(digits));
             int _ = from.u16();
@@ -121,26 +128,20 @@ public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<
                     from.u64(),
                     from.list(from.u8(), seed -> HostPort.parse(seed.text(SEED_BYTES_MAX))));
             // The encoding is canonical, so this checks the length and the checksum.
-            if (!token.seeds.isEmpty() && token.text().equals(word)) {
+            if (!token.seeds.isEmpty() && token.text().equals(DELIVERING_PREFIX + digits)) {
                 return token;
             }
         } catch (IllegalArgumentException e) {
             // reported below
         }
-        throw malformed(
-                isShort(digits)
-                        ? "the join token is truncated: characters are missing, so copy it again"
-                        : "the join token is mistyped: its checksum is wrong, so copy it again");
+        throw malformed("the join token is mistyped: its checksum is wrong, so copy it again");
     }
 
-    private static boolean isShort(String digits) {
-        try {
-            return digits.length() < LENGTH_CHARACTERS
-                    || digits.length() * 6 / Byte.SIZE
-                            < new RecordReader(decode(digits.substring(0, LENGTH_CHARACTERS))).u16();
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
+    /** Returns how many characters belong to the token. */
+    private static int statedLength(String digits) {
+        return digits.length() < LENGTH_CHARACTERS
+                ? LENGTH_CHARACTERS
+                : Math.ceilDiv(new RecordReader(decode(digits.substring(0, LENGTH_CHARACTERS))).u16() * Byte.SIZE, 6);
     }
 
     private static Bytes decode(String digits) {
@@ -185,6 +186,12 @@ public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<
     /** Returns the number under which the issuer lists the token. It is not secret. */
     public long id() {
         return key.id();
+    }
+
+    /** Returns a line for operators, who cannot read the addresses in the token's text. */
+    public String describeSeeds() {
+        return "the token leads to " + seeds.stream().map(HostPort::toString).collect(Collectors.joining(", "))
+                + ", over UDP";
     }
 
     /** Returns the token with its secret. */

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -66,6 +67,7 @@ public final class Joining {
     private final Deque<Address> round = new ArrayDeque<>();
     private final Set<Address> referred = new HashSet<>();
     private final Set<String> reported = new HashSet<>();
+    private final Set<String> unroutable = new TreeSet<>();
 
     /** The most telling response so far. */
     private @Nullable JoinException refusal;
@@ -141,7 +143,8 @@ public final class Joining {
                 }
             } while (!round.isEmpty());
             JoinException failure = failure();
-            boolean refusedByAll = !timeout.isZero() && !silence && failure.reason() != Reason.UNAVAILABLE;
+            boolean refusedByAll =
+                    !timeout.isZero() && !silence && refusal != null && failure.reason() != Reason.UNAVAILABLE;
             boolean endsSoon = refusedByAll || failure.reason() == Reason.EXPIRED;
             if (endsSoon && elapsed().compareTo(REFUSAL_TIMEOUT) >= 0) {
                 throw failure;
@@ -199,7 +202,7 @@ public final class Joining {
                 return grant;
             }
         }
-        silence |= !responded;
+        silence |= sent && !responded;
         return null;
     }
 
@@ -231,8 +234,10 @@ public final class Joining {
                 .toArray();
         try {
             socket.send(new DatagramPacket(request, request.length, Addresses.socket(to)));
+            unroutable.remove(Addresses.text(to));
             return true;
         } catch (IOException | UnsupportedAddressTypeException e) {
+            unroutable.add(Addresses.text(to));
             return false; // no route yet, or none for this family of addresses
         }
     }
@@ -331,10 +336,18 @@ public final class Joining {
         String asked = seeds.stream().map(HostPort::toString).collect(Collectors.joining(", "));
         return new JoinException(
                 Reason.NO_RESPONSE,
-                "no response from " + asked + ": "
-                        + (resolved
-                                ? "an issuer with security.deliverKey must run there, and be reachable over UDP. If it is gone, name another with --join, or create a new token"
-                                : "the name does not resolve"));
+                "no response from " + asked + ": " + (resolved ? advice() : "the name does not resolve"));
+    }
+
+    private String advice() {
+        String ports = seeds.stream()
+                .map(seed -> Integer.toString(seed.port()))
+                .distinct()
+                .collect(Collectors.joining(" or "));
+        return (unroutable.isEmpty() ? "" : "this machine has no route to " + String.join(", ", unroutable) + "; ")
+                + "open UDP port " + ports
+                + " at the issuer, in both directions, and check that it runs with security.deliverKey."
+                + " If it has another address or is gone, name an issuer with --join";
     }
 
     private static Instant time(long millis) {

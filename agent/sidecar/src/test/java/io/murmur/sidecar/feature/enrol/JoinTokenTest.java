@@ -44,4 +44,12 @@ class JoinTokenTest {
         assertTrue(error(" \n").contains("empty"));
         assertTrue(error("hello").contains("no join token"));
     }
+
+    @Test
+    void whatIsCopiedAlongIsIgnored() throws JoinException {
+        for (String pasted :
+                List.of(text + ".", "\nmurmur: within a day, run:\nmurmur join " + text + "\nINFO ready")) {
+            assertEquals(text, JoinToken.parse(pasted).text());
+        }
+    }
 }

@@ -140,4 +140,14 @@ class JoiningTest {
         HostPort late = serve(request -> (requests.getAndIncrement() == 0 ? unaware : issuer).deliver(request));
         assertNotNull(join(issuer.inviteWithKeys(1, serve(_ -> null), late), world.clock, LONG));
     }
+
+    @Test
+    void anAddressWithoutARouteIsSkippedAndNamed() throws IOException {
+        HostPort unroutable = new HostPort("127.0.0.1", 0); // sending fails at once, as without a route
+        assertNotNull(join(issuer.inviteWithKeys(1, unroutable, address), world.clock, LONG));
+
+        JoinToken token = issuer.inviteWithKeys(1, unroutable);
+        JoinException failure = assertThrows(JoinException.class, () -> join(token, world.clock, Duration.ofMillis(1)));
+        assertTrue(String.valueOf(failure.getMessage()).contains("no route to " + unroutable));
+    }
 }
