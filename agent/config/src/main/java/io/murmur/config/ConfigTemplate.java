@@ -5,6 +5,7 @@ import io.murmur.config.text.ControlCharacters;
 import io.murmur.config.text.Yaml;
 import io.murmur.config.text.YamlReader;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,23 +43,20 @@ public final class ConfigTemplate {
         return text.toString();
     }
 
-    /** Returns a file with only these settings, in the template's order, and without its comments. */
-    public static String only(Map<String, String> values) {
-        StringBuilder text = new StringBuilder();
+    /** Converts values to YAML, and orders them as the template does. */
+    static Map<String, String> inOrder(Map<String, String> values) {
+        Map<String, String> ordered = new LinkedHashMap<>();
         String section = "";
-        String written = "";
         for (String line : ConfigReader.template().lines().toList()) {
             Matcher header = SECTION.matcher(line);
             Matcher setting = SETTING.matcher(line);
             section = header.matches() ? header.group(1) : section;
             String value = setting.matches() ? values.get(section + "." + setting.group(1)) : null;
             if (value != null) {
-                text.append(section.equals(written) ? "" : section + ":\n");
-                text.append("  " + setting.group(1) + ": " + yaml(value, setting.group(2)) + "\n");
-                written = section;
+                ordered.put(section + "." + setting.group(1), value.isEmpty() ? "" : yaml(value, setting.group(2)));
             }
         }
-        return text.toString();
+        return ordered;
     }
 
     private static @Nullable Yaml child(@Nullable Yaml parent, String key) {
@@ -67,7 +65,7 @@ public final class ConfigTemplate {
         return field == null || field.value() instanceof Yaml.Null ? null : field.value();
     }
 
-    private static String yaml(Yaml node) {
+    static String yaml(Yaml node) {
         return switch (node) {
             case Yaml.Null _ -> "null";
             case Yaml.Scalar scalar -> quoted(scalar.text());

@@ -13,6 +13,7 @@ import io.murmur.sidecar.cli.admin.VersionCommand;
 import io.murmur.sidecar.cli.aggregate.AggregateCommand;
 import io.murmur.sidecar.cli.aggregate.ReportCommand;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.cli.base.Output;
 import io.murmur.sidecar.cli.base.OutputException;
 import io.murmur.sidecar.cli.base.StandardOutput;
@@ -68,6 +69,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -229,6 +231,7 @@ public final class Murmur implements Runnable {
 
     private static int parseAndRun(Output out, Output err, boolean ownsProcess, String[] arguments) {
         return IntegerConverters.register(commandLineFor(arguments))
+                .registerConverter(Path.class, InputFile::path)
                 .setOut(out)
                 .setErr(err)
                 .setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF)) // Output would escape the colour codes

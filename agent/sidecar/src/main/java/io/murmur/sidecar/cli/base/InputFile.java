@@ -25,10 +25,21 @@ public record InputFile(String name) {
         return Libc.call("isatty", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT), 0) == 1;
     }
 
+    /** Returns the user's home directory. */
+    public static Path home() {
+        return Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home")));
+    }
+
+    /** Converts an argument. Shells leave the tilde in {@code --dir=~/swarm}, so it is expanded unless that path exists. */
+    public static Path path(String text) {
+        Path path = Path.of(text);
+        return path.startsWith("~") && !Files.exists(path) ? Path.of(home() + text.substring(1)) : path;
+    }
+
     /** Returns the exact content. */
     public byte[] bytes() {
         try {
-            return name.equals("-") ? System.in.readAllBytes() : Files.readAllBytes(Path.of(name));
+            return name.equals("-") ? System.in.readAllBytes() : Files.readAllBytes(path(name));
         } catch (IOException e) {
             throw new Failure(Failure.MISUSE, "cannot read " + this + ": " + reason(e));
         }

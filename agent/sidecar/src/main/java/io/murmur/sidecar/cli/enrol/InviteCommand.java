@@ -6,6 +6,8 @@ import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.MissingOption;
 import io.murmur.sidecar.cli.base.Table;
+import io.murmur.sidecar.feature.enrol.JoinException;
+import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokenDocument;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokensDocument;
@@ -53,7 +55,7 @@ public final class InviteCommand extends ApiCommand {
     private @Nullable String address;
 
     @Override
-    public Integer call() {
+    public Integer call() throws JoinException {
         if (!uses.matches("unlimited|[-+]?\\d+")) {
             throw new Failure(Failure.MISUSE, "--uses must be a number, or unlimited");
         }
@@ -66,6 +68,7 @@ public final class InviteCommand extends ApiCommand {
         if (Boolean.TRUE.equals(token.deliversKeys()) && !json()) {
             // Where the token goes to a file or a script, standard error may go to a log.
             out().flush();
+            warn(JoinToken.parse(String.valueOf(token.token())).describeSeeds());
             warn("on each new machine, run: murmur join " + (isAtTerminal() ? token.token() : "TOKEN"));
         }
         return 0;

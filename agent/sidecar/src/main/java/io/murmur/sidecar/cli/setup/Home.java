@@ -1,6 +1,11 @@
 package io.murmur.sidecar.cli.setup;
 
-import io.murmur.config.ConfigTemplate;
+import io.murmur.config.ConfigReader;
+import io.murmur.config.ConfigText;
+import io.murmur.config.HostPort;
+import io.murmur.config.text.ConfigException;
+import io.murmur.config.text.TextFile;
+import io.murmur.disk.DraftFile;
 import io.murmur.disk.DurableFiles;
 import io.murmur.disk.Readers;
 import io.murmur.sidecar.feature.enrol.Grant;
@@ -14,8 +19,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +35,7 @@ record Home(Path config, Path data, Path authorityKey) {
     private static final String HEADER =
             "# Written by `murmur init` or `murmur join`. `murmur agent --print-config` lists all settings.\n";
 
+    private static final String SEEDS = "agent.join";
     private static final String DRAFT = ".murmur-setup-";
     private static final String SWARM_KEY = "swarm.key";
     private static final String AUTHORITY = "authority.pub";
@@ -49,8 +57,7 @@ record Home(Path config, Path data, Path authorityKey) {
                 "security.authority", data.resolve(AUTHORITY).toString(),
                 "security.passport", data.resolve(PASSPORT).toString(),
                 "security.envelopeMin", "3",
-                "security.admission", "passport",
-                "security.deliverKey", "true");
+                "security.admission", "passport");
     }
 
     boolean hasAgent() throws IOException {
@@ -64,8 +71,13 @@ record Home(Path config, Path data, Path authorityKey) {
 
     /** Returns whether the configuration file is missing, or one that a setup has written. */
     boolean ownsConfig() throws IOException {
-        return Files.notExists(config)
-                || new String(Files.readAllBytes(config), StandardCharsets.UTF_8).startsWith(HEADER);
+        return Files.notExists(config) || hasOwnConfig();
+    }
+
+    /** Returns whether an earlier setup has left its configuration file, which the operator may have edited since. */
+    boolean hasOwnConfig() throws IOException {
+        return Files.exists(config)
+                && new String(Files.readAllBytes(config), StandardCharsets.UTF_8).startsWith(HEADER);
     }
 
     /** Returns whether the agent is a member of a token's swarm. */
@@ -77,16 +89,33 @@ record Home(Path config, Path data, Path authorityKey) {
                 || SwarmFile.AUTHORITY.readAll(data.resolve(AUTHORITY)).stream().anyMatch(token::belongsTo);
     }
 
-    /** Returns the text of the configuration file. */
-    static String text(Map<String, String> settings) {
-        return HEADER + ConfigTemplate.only(settings);
+    private ConfigText saved() throws ConfigException {
+        return new ConfigText(config.toString(), TextFile.read(config));
     }
 
-    /** Writes an agent's files. A configuration file that exists is kept as {@code murmur.yaml.old}. */
-    void install(Membership membership, Map<String, String> chosen) throws IOException {
-        Map<String, String> settings = new HashMap<>(chosen);
+    /** Returns what a setup starts from: the earlier one's file without the roles of its agent, or else the defaults. */
+    ConfigText base() throws IOException, ConfigException {
+        if (!hasOwnConfig()) {
+            return new ConfigText(config.toString(), HEADER)
+                    .with(Map.of("agent.bind", "0.0.0.0:" + SetupCommand.GOSSIP_PORT, "security.deliverKey", "true"));
+        }
+        ConfigText saved = saved().with(Map.of("security.delegation", ""));
+        // A sole founder without its data could found a second ledger.
+        return saved.get("ledger.founders").equals(saved.get("agent.name"))
+                ? saved.with(Map.of("ledger.founders", ""))
+                : saved;
+    }
+
+    /** Writes an agent's files. A configuration file that exists is copied to {@code murmur.yaml.old}. */
+    void install(Membership membership, Map<String, String> chosen) throws IOException, ConfigException {
+        ConfigText base = base();
+        Grant grant = membership.grant();
+        // The first agent of a swarm must have no seeds.
+        boolean returns = !grant.seeds().isEmpty() && base.get("swarm.id").equals(grant.swarmId());
+        Map<String, String> settings = new HashMap<>(membership.settings());
+        settings.put(SEEDS, seeds(grant, returns ? base.get(SEEDS) : ""));
+        settings.putAll(chosen);
         settings.putAll(settings());
-        settings.putAll(membership.settings());
         if (membership.issuer() != null) {
             settings.put(
                     "security.delegation", data.resolve(DelegationFile.NAME).toString());
@@ -102,13 +131,69 @@ record Home(Path config, Path data, Path authorityKey) {
             write(membership, draft);
             DurableFiles.createDirectories(DurableFiles.parent(config));
             if (Files.exists(config)) {
-                DurableFiles.rename(config, config.resolveSibling("murmur.yaml.old"));
+                copyConfig(config.resolveSibling("murmur.yaml.old"));
             }
-            DurableFiles.create(config, text(settings).getBytes(StandardCharsets.UTF_8), Readers.ALL);
+            save(base.with(settings));
             DurableFiles.rename(draft, data);
         } finally {
             delete(draft);
         }
+    }
+
+    private static String seeds(Grant grant, String earlier) {
+        return Stream.concat(grant.seeds().stream().map(HostPort::toString), Stream.of(earlier.split(",", -1)))
+                .filter(seed -> !seed.isBlank())
+                .distinct()
+                .collect(Collectors.joining(","));
+    }
+
+    /** Keeps the file's owner and permissions, because the operator may have added secrets. */
+    private void save(ConfigText text) throws IOException {
+        boolean exists = Files.exists(config);
+        try (DraftFile draft = new DraftFile(exists ? config.toRealPath() : config, Readers.ALL)) {
+            if (exists) {
+                copyConfig(draft.path());
+            } else {
+                var _ = draft.path().toFile().setReadable(true, false); // by the service's user, whatever root's umask
+            }
+            Files.writeString(draft.path(), text.text());
+            draft.publish();
+        }
+    }
+
+    private void copyConfig(Path to) throws IOException {
+        Files.copy(config, to, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
+    }
+
+    /** Puts the addresses at which the agent has enrolled again before its other seeds. */
+    void addSeeds(Grant grant) throws IOException, ConfigException {
+        ConfigText saved = saved();
+        save(saved.with(Map.of(SEEDS, seeds(grant, saved.get(SEEDS)))));
+    }
+
+    /** Corrects the configuration's paths if the directory has been moved, and returns whether it has. */
+    boolean followMove() throws IOException, ConfigException {
+        if (!hasOwnConfig()) {
+            return false;
+        }
+        ConfigText saved = saved();
+        Path former = Path.of(saved.get("store.dataDir"));
+        if (!former.isAbsolute() || !former.endsWith("data") || Files.exists(former)) {
+            return false;
+        }
+        String prefix = former.toString().replaceFirst("data$", "");
+        Map<String, String> moved = new HashMap<>();
+        for (String setting : ConfigReader.settings()) {
+            String value = saved.get(setting);
+            if (value.startsWith(prefix) && !Files.exists(Path.of(value))) {
+                Path now = data.resolveSibling(value.substring(prefix.length()));
+                if (Files.exists(DurableFiles.parent(now))) {
+                    moved.put(setting, now.toString());
+                }
+            }
+        }
+        save(saved.with(moved));
+        return true;
     }
 
     private static void write(Membership membership, Path directory) throws IOException {

@@ -2,14 +2,13 @@ package io.murmur.sidecar.cli.setup;
 
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
+import io.murmur.config.text.ConfigException;
 import io.murmur.disk.DurableFiles;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.LedgerJar;
-import io.murmur.sidecar.feature.enrol.JoinToken;
+import io.murmur.sidecar.feature.enrol.TokenAddresses;
 import io.murmur.sidecar.feature.enrol.TokenTerms;
-import io.murmur.sidecar.host.node.AdvertisedAddress;
 import io.murmur.sidecar.host.node.Node;
-import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.os.transport.Links;
 import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.authority.SwarmFile;
@@ -46,7 +45,8 @@ public final class InitCommand extends SetupCommand {
     @Option(
             names = "--address",
             paramLabel = "HOST[:PORT]",
-            description = "Where new agents reach the issuers. Repeatable (default: the advertised address).")
+            description =
+                    "Where new agents reach the issuers: a DNS name, or an IP address or interface, which this agent then advertises. Repeatable (default: the advertised address).")
     private List<String> addresses = new ArrayList<>();
 
     @Option(
@@ -84,7 +84,7 @@ public final class InitCommand extends SetupCommand {
     private @Nullable Path key;
 
     @Override
-    void run() throws IOException, InterruptedException {
+    void run() throws IOException, ConfigException, InterruptedException {
         if (secret != null) {
             writeSecret(secret);
             return;
@@ -101,28 +101,42 @@ public final class InitCommand extends SetupCommand {
                     "--voters must be from 1 to " + Epoch.VOTERS_MAX + ", and cannot be combined with --no-start");
         }
         Map<String, String> chosen = chosen();
+        chosen.put("swarm.id", NewSwarm.UNNAMED);
+        chosen.put("security.deliverKey", "true");
         Config config = config(home, chosen);
         check(home, config);
         String name = Node.name(config);
         if (config.ledger().enabled() && config.ledger().founders().isEmpty()) {
+            if (name.contains(",")) {
+                throw new Failure(Failure.MISUSE, "--name: the founder of a ledger cannot have a comma in its name");
+            }
             chosen.put("agent.name", name);
             chosen.put("ledger.founders", name);
         }
         if (config.ledger().enabled() && voters > 0) {
             LedgerJar.load(); // this process stays, to appoint the voters
         }
-        NewSwarm swarm = new NewSwarm(addresses.isEmpty() ? List.of(advertised(config)) : seeds(), returnWithin(), TTL);
+        FirstAddresses first = FirstAddresses.of(addresses, config.agent(), Links.now());
+        if (!first.advertise().isEmpty()) {
+            chosen.put("agent.advertise", first.advertise());
+        }
+        NewSwarm swarm = new NewSwarm(config.swarm().id(), first.seeds(), returnWithin(), TTL);
+        // Members save these two, so they must outlast a --config or a variable.
+        chosen.put("swarm.id", swarm.id());
+        chosen.put("swarm.topology", config.hierarchical() ? "hierarchical" : "flat");
         Path keyFile = key == null ? home.authorityKey() : key;
         withKey(swarm, keyFile, () -> install(home, swarm.issuer(USES).membership(name, List.of()), chosen));
         say("created the swarm " + swarm.id() + "; to start this agent again: " + restart(home));
         say(keyFile + " controls the swarm: move it offline" + (voters > 0 ? " once the voters are appointed" : "")
                 + ", and keep a backup");
+        say(swarm.token().describeSeeds()
+                + (first.advertise().isEmpty() ? "" : "; this agent advertises " + first.advertise()));
         say("on each other machine, within a day, run:");
         out().println("murmur join " + swarm.token().text());
         start(home, List.of(), voters == 0 ? null : new FirstVoters(config, voters, keyFile, this::say));
     }
 
-    private void writeSecret(Path directory) throws IOException, InterruptedException {
+    private void writeSecret(Path directory) throws IOException, ConfigException, InterruptedException {
         if (addresses.isEmpty() || voters > 0 || issuers < 1 || issuers > ISSUERS_MAX) {
             throw new Failure(
                     Failure.MISUSE,
@@ -137,7 +151,8 @@ public final class InitCommand extends SetupCommand {
                 .startsWith(directory.toAbsolutePath().normalize())) {
             throw new Failure(Failure.MISUSE, "--key must be outside of " + directory + ", because it stays offline");
         }
-        NewSwarm swarm = new NewSwarm(seeds(), returnWithin(), null);
+        List<HostPort> seeds = TokenAddresses.resolveInterfaces(FirstAddresses.parse(addresses, GOSSIP_PORT));
+        NewSwarm swarm = new NewSwarm(NewSwarm.UNNAMED, seeds, returnWithin(), null);
         withKey(swarm, keyFile, () -> {
             DurableFiles.createDirectories(directory);
             Home.writeSecret(directory.resolve("join.token"), swarm.token().text() + "\n");
@@ -149,15 +164,17 @@ public final class InitCommand extends SetupCommand {
         });
         say("created the swarm " + swarm.id() + ". Give each issuer its own token in " + directory
                 + ", and all other agents join.token");
+        say(swarm.token().describeSeeds());
         say(keyFile + " controls the swarm: move it offline, and keep a backup");
     }
 
     private interface Writing {
-        void run() throws IOException, InterruptedException;
+        void run() throws IOException, ConfigException, InterruptedException;
     }
 
     /** Writes the authority's key, and removes it again if the swarm's other files cannot be written. */
-    private static void withKey(NewSwarm swarm, Path file, Writing others) throws IOException, InterruptedException {
+    private static void withKey(NewSwarm swarm, Path file, Writing others)
+            throws IOException, ConfigException, InterruptedException {
         try {
             SwarmFile.AUTHORITY_KEY.createPrivate(file, swarm.authorityKey());
         } catch (FileAlreadyExistsException e) {
@@ -167,21 +184,10 @@ public final class InitCommand extends SetupCommand {
         }
         try {
             others.run();
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | ConfigException | RuntimeException e) {
             Files.delete(file);
             throw e;
         }
-    }
-
-    private List<HostPort> seeds() {
-        if (addresses.size() > JoinToken.SEEDS_MAX) {
-            throw new Failure(
-                    Failure.MISUSE,
-                    "a token holds at most " + JoinToken.SEEDS_MAX + " addresses; a name may resolve to more");
-        }
-        return addresses.stream()
-                .map(address -> parse("--address", address, text -> HostPort.parse(text, GOSSIP_PORT)))
-                .toList();
     }
 
     private Duration returnWithin() {
@@ -190,17 +196,5 @@ public final class InitCommand extends SetupCommand {
             throw new Failure(Failure.MISUSE, "--return-within must be at most " + Delegation.DAYS_MAX + "d");
         }
         return within;
-    }
-
-    private static HostPort advertised(Config config) throws IOException {
-        Config.Agent agent = config.agent();
-        if (agent.bind().port() == 0) {
-            throw new Failure(Failure.MISUSE, "--bind needs a fixed port, because the token contains it");
-        }
-        return agent.advertise().isEmpty()
-                ? HostPort.parse(
-                        Addresses.text(AdvertisedAddress.of("", agent.bind().resolve(), List.of(), Links.now())
-                                .address()))
-                : HostPort.parse(agent.advertise(), agent.bind().port());
     }
 }

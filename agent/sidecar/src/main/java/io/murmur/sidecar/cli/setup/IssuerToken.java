@@ -9,6 +9,7 @@ import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.feature.enrol.Grant;
 import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.feature.enrol.JoinTokens;
+import io.murmur.sidecar.feature.enrol.TokenAddresses;
 import io.murmur.sidecar.feature.enrol.TokenTerms;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.DelegationFile;
@@ -94,9 +95,10 @@ record IssuerToken(
                 identity, new Grant(swarmId, true, List.of(key), authority, passport, returnWithin, seeds), this);
     }
 
-    /** Writes the delegation and the join token's terms into a data directory. */
+    /** Writes the delegation and the join token's terms and names into a data directory. */
     void write(Path directory) throws IOException {
         delegation.write(directory.resolve(DelegationFile.NAME));
+        TokenAddresses.saveNames(directory, token);
         JoinTokens.install(
                 directory,
                 new TokenTerms(token.key().publicKey(), OwnerKey.idOf(authority), token.untilMillis(), uses, true));

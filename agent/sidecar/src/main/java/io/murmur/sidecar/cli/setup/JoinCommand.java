@@ -4,7 +4,6 @@ import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.HostPort;
 import io.murmur.config.text.ConfigException;
-import io.murmur.protocol.merkle.Hasher;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
@@ -17,12 +16,10 @@ import io.murmur.sidecar.host.store.DiskStore;
 import io.murmur.sidecar.host.store.StoreException;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -39,9 +36,6 @@ import picocli.CommandLine.Parameters;
         footer = {"  murmur join TOKEN", "  murmur join --token-file join.token --ledger"})
 public final class JoinCommand extends SetupCommand {
     private static final String VARIABLE = "MURMUR_JOIN_TOKEN";
-
-    /** What people copy along with a token: the command before it, and quotes. */
-    private static final Pattern PASTED = Pattern.compile("\\A.*murmur\\s+join\\s|[\"'`\\p{Pi}\\p{Pf}]");
 
     @Parameters(
             paramLabel = "TOKEN",
@@ -75,21 +69,40 @@ public final class JoinCommand extends SetupCommand {
     private boolean again;
 
     @Override
-    void run() throws IOException, InterruptedException {
+    void run() throws IOException, ConfigException, InterruptedException {
+        try {
+            join();
+        } catch (JoinException e) {
+            int code = switch (e.reason()) {
+                case MALFORMED -> Failure.MISUSE;
+                case EXPIRED, SPENT, DELETED, OTHER_SWARM, REVOKED, CLOCK -> Failure.NEGATIVE;
+                case UNAVAILABLE, NO_RESPONSE -> Failure.UNREACHABLE;
+            };
+            throw new Failure(code, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void join() throws IOException, ConfigException, InterruptedException {
         Home home = home();
         String text = text();
         if (text.isBlank() && (again || !home.hasAgent())) {
             throw new Failure(
                     Failure.MISUSE,
-                    "specify the TOKEN that `murmur init` or `murmur invite` printed, --token-file or " + VARIABLE);
+                    file != null
+                            ? new InputFile(file)
+                                    + " is empty: it needs the token that `murmur init` or `murmur invite` printed"
+                            : "specify the TOKEN that `murmur init` or `murmur invite` printed, --token-file or "
+                                    + VARIABLE);
         }
         if (home.hasAgent()) {
-            checkExisting(home, !seeds.isEmpty());
+            checkExisting(home, !seeds.isEmpty() && !again);
+            if (home.followMove()) {
+                say("the directory has moved, so the paths in " + home.config() + " are updated");
+            }
         }
         if (!text.isBlank()) {
             IssuerToken issuer = IssuerToken.isArmoured(text) ? IssuerToken.parse(text) : null;
-            JoinToken token =
-                    issuer == null ? JoinToken.parse(PASTED.matcher(text).replaceAll("")) : issuer.token();
+            JoinToken token = issuer == null ? JoinToken.parse(text) : issuer.token();
             if (!home.hasAgent()) {
                 setUp(home, token, issuer);
             } else if (again) {
@@ -116,22 +129,44 @@ public final class JoinCommand extends SetupCommand {
     }
 
     private void setUp(Home home, JoinToken token, @Nullable IssuerToken issuer)
-            throws IOException, InterruptedException {
+            throws IOException, ConfigException, InterruptedException {
         Map<String, String> chosen = chosen();
         Config config = config(home, chosen);
         check(home, config);
         String name = Node.name(config);
-        OwnerKey identity = issuer == null ? OwnerKey.generate(new SecureRandom(), new Hasher()) : issuer.identity();
-        // Once an issuer's first delegation has ended, it enrols like any agent, and gets a later one from the swarm.
-        Membership membership = issuer == null || issuer.hasEnded()
-                ? new Membership(identity, enrol(token, identity, name), null)
-                : issuer.membership(
-                        name,
-                        Stream.concat(token.seeds().stream(), seeds().stream())
-                                .distinct()
-                                .toList());
-        install(home, membership, chosen);
+        Membership membership;
+        if (issuer == null) {
+            membership = enrolNew(home, token, name, chosen);
+        } else {
+            // Once its first delegation has ended, an issuer enrols like any agent, and gets a later one from the
+            // swarm.
+            membership = issuer.hasEnded()
+                    ? new Membership(issuer.identity(), enrol(token, issuer.identity(), name), null)
+                    : issuer.membership(
+                            name,
+                            Stream.concat(token.seeds().stream(), seeds().stream())
+                                    .distinct()
+                                    .toList());
+            install(home, membership, chosen);
+        }
         say(name + " has joined the swarm " + membership.grant().swarmId() + "; to start it again: " + restart(home));
+    }
+
+    private Membership enrolNew(Home home, JoinToken token, String name, Map<String, String> chosen)
+            throws IOException, ConfigException, InterruptedException {
+        List<HostPort> more = seeds(); // a mistyped option must leave no file
+        Duration limit = duration("--timeout", timeout);
+        PendingIdentity pending = new PendingIdentity(home);
+        try {
+            Grant grant = Joining.enrol(token, pending.key(), name, more, limit, this::say);
+            Membership membership = new Membership(pending.key(), grant, null);
+            install(home, membership, chosen);
+            pending.delete();
+            return membership;
+        } catch (JoinException e) {
+            pending.failed(e.reason());
+            throw e;
+        }
     }
 
     private void enrolAgain(Home home, JoinToken token) throws IOException, InterruptedException {
@@ -154,6 +189,11 @@ public final class JoinCommand extends SetupCommand {
                             + ", and the agent is left unchanged");
         }
         home.renew(grant);
+        try {
+            home.addSeeds(grant);
+        } catch (IOException | ConfigException e) {
+            say("cannot edit " + home.config() + ": add " + grant.seeds() + " to its agent.join");
+        }
         if (isService()) {
             PackagedService.handOver();
         }
@@ -167,16 +207,6 @@ public final class JoinCommand extends SetupCommand {
     }
 
     private Grant enrol(JoinToken token, OwnerKey identity, String name) throws IOException {
-        Duration limit = duration("--timeout", timeout);
-        try {
-            return Joining.enrol(token, identity, name, seeds(), limit, this::say);
-        } catch (JoinException e) {
-            int code = switch (e.reason()) {
-                case MALFORMED -> Failure.MISUSE;
-                case EXPIRED, SPENT, DELETED, OTHER_SWARM, REVOKED, CLOCK -> Failure.NEGATIVE;
-                case UNAVAILABLE, NO_RESPONSE -> Failure.UNREACHABLE;
-            };
-            throw new Failure(code, String.valueOf(e.getMessage()));
-        }
+        return Joining.enrol(token, identity, name, seeds(), duration("--timeout", timeout), this::say);
     }
 }

@@ -17,18 +17,24 @@ import org.jspecify.annotations.Nullable;
 
 /** The secrets of a swarm that is being created. */
 final class NewSwarm {
+    /** Stands for the id of a swarm that the operator has not named. */
+    static final String UNNAMED = "(unnamed)";
+
     private static final String PRINCIPAL = "fleet";
     private static final Duration PASSPORT_LIFETIME = Duration.ofDays(30);
 
     private final SecureRandom random = new SecureRandom();
     private final OwnerKey authorityKey = generate();
     private final String key = Keyring.generate(random);
+    private final String id;
     private final JoinToken token;
     private final Duration returnWithin;
 
     /** @param ttl how long the join token is valid; null for no end */
-    NewSwarm(List<HostPort> seeds, Duration returnWithin, @Nullable Duration ttl) {
+    NewSwarm(String id, List<HostPort> seeds, Duration returnWithin, @Nullable Duration ttl) {
         long untilMillis = ttl == null ? JoinToken.NO_END : System.currentTimeMillis() + ttl.toMillis();
+        this.id =
+                id.equals(UNNAMED) ? "swarm-" + Encodings.hex(authorityKey.id()).substring(0, 8) : id;
         this.token = JoinToken.of(generate(), authorityKey.publicKey(), untilMillis, seeds);
         this.returnWithin = returnWithin;
     }
@@ -38,7 +44,7 @@ final class NewSwarm {
     }
 
     String id() {
-        return "swarm-" + Encodings.hex(authorityKey.id()).substring(0, 8);
+        return id;
     }
 
     OwnerKey authorityKey() {

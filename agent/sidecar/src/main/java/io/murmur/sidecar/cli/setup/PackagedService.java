@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipalLookupService;
 import java.util.stream.Stream;
 
@@ -47,7 +46,6 @@ final class PackagedService {
                 view.setOwner(users.lookupPrincipalByName(USER));
             }
         }
-        Files.setPosixFilePermissions(HOME.config(), PosixFilePermissions.fromString("rw-r--r--"));
     }
 
     /** Starts the service, and returns a line that says what runs. */

@@ -13,6 +13,7 @@ import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.cli.base.Relaunch;
 import io.murmur.sidecar.cli.base.StepTimeout;
 import io.murmur.sidecar.run.Preflight;
+import io.murmur.sidecar.trust.security.SecretFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileSystemException;
@@ -96,13 +97,15 @@ abstract class SetupCommand implements Callable<Integer> {
     private boolean noStart;
 
     /** Sets the agent up and starts it. */
-    abstract void run() throws IOException, InterruptedException;
+    abstract void run() throws IOException, ConfigException, InterruptedException;
 
     @Override
     public final Integer call() throws InterruptedException {
         AgentCommand.shortenNameCaches();
         try {
             run();
+        } catch (ConfigException e) {
+            throw Failure.ofConfiguration(String.valueOf(e.getMessage()));
         } catch (FileSystemException e) {
             throw new Failure(Failure.MISUSE, "cannot use " + e.getFile() + ": " + InputFile.reason(e));
         } catch (IOException e) {
@@ -155,15 +158,15 @@ abstract class SetupCommand implements Callable<Integer> {
         }
         // The container image sets the variable, and has no home directory.
         String data = System.getenv().getOrDefault(ConfigReader.variable("store.dataDir"), "");
-        String user = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
         return Home.in(
-                directory != null ? directory : data.isEmpty() ? Path.of(user, ".murmur", "swarm") : Path.of(data));
+                directory != null
+                        ? directory
+                        : data.isEmpty() ? InputFile.home().resolve(".murmur/swarm") : Path.of(data));
     }
 
     /** Returns the settings that the options choose. */
-    Map<String, String> chosen() {
+    Map<String, String> chosen() throws IOException, ConfigException {
         Map<String, String> settings = new HashMap<>();
-        settings.put("agent.bind", "0.0.0.0:" + GOSSIP_PORT);
         options().forEach((path, option) -> settings.put(path, option.text()));
         if (ledger) {
             HostPort gossip = config(home(), settings).agent().bind();
@@ -192,21 +195,18 @@ abstract class SetupCommand implements Callable<Integer> {
     }
 
     /** Returns the configuration that the agent will have, apart from what its swarm determines. */
-    Config config(Home home, Map<String, String> chosen) {
+    Config config(Home home, Map<String, String> chosen) throws IOException, ConfigException {
         Map<String, String> settings = new HashMap<>(chosen);
         settings.putAll(home.settings());
         settings.keySet().removeAll(options().keySet()); // so that an error names the option
         settings.put("swarm.topology", "hierarchical");
-        try {
-            List<ConfigReader.Document> documents = new ArrayList<>();
-            documents.add(new ConfigReader.Document(home.config().toString(), Home.text(settings)));
-            if (further != null) {
-                documents.add(ConfigReader.Document.of(further));
-            }
-            return ConfigReader.read(documents, startOptions(home), System.getenv());
-        } catch (ConfigException e) {
-            throw Failure.ofConfiguration(String.valueOf(e.getMessage()));
+        List<ConfigReader.Document> documents = new ArrayList<>();
+        documents.add(new ConfigReader.Document(
+                home.config().toString(), home.base().with(settings).text()));
+        if (further != null) {
+            documents.add(ConfigReader.Document.of(further));
         }
+        return ConfigReader.read(documents, startOptions(home), System.getenv());
     }
 
     private Map<String, Setting> startOptions(Home home) {
@@ -228,7 +228,7 @@ abstract class SetupCommand implements Callable<Integer> {
         if (!security.keys().isEmpty() || !home.settings().values().containsAll(files)) {
             throw new Failure(
                     Failure.MISUSE,
-                    "a variable or --config sets security.keys, keyFile, authority or passport, which this command creates: remove it");
+                    "a variable or a configuration file sets security.keys, keyFile, authority or passport, which this command creates: remove it");
         }
         try {
             Preflight.checkDataDirectory(home.data());
@@ -243,9 +243,12 @@ abstract class SetupCommand implements Callable<Integer> {
     }
 
     void install(Home home, Membership membership, Map<String, String> chosen)
-            throws IOException, InterruptedException {
+            throws IOException, ConfigException, InterruptedException {
         if (isService()) {
             PackagedService.stop();
+        }
+        if (home.hasOwnConfig()) {
+            say("keeping the settings in " + home.config() + ", except those of the swarm and the options");
         }
         home.install(membership, chosen);
         if (isService()) {
@@ -264,7 +267,7 @@ abstract class SetupCommand implements Callable<Integer> {
 
     /** Returns the command that starts the agent again. */
     String restart(Home home) {
-        return isService() ? "systemctl restart murmur" : "murmur agent --config " + home.config();
+        return isService() ? "systemctl restart murmur" : "murmur agent --config " + SecretFile.quoted(home.config());
     }
 
     /**

@@ -16,16 +16,18 @@ import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokenDocument;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokensDocument;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.os.transport.Addresses;
+import io.murmur.sidecar.os.transport.Links;
 import io.murmur.sidecar.trust.access.AccessRole;
 import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import java.io.IOException;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +92,7 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
         long untilMillis = NEVER.equals(request.sent(TTL))
                 ? TokenTerms.NEVER
                 : nowMillis + request.duration(LIMITED_TTL).toMillis();
-        HostPort address = address(request);
+        List<HostPort> addresses = addresses(request);
         Issuing own = issuer();
         Delegation delegation = own.delegation().current();
         if (delegation == null) {
@@ -99,8 +101,8 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
         }
         OwnerKey secret = OwnerKey.generate(new SecureRandom(), new Hasher());
         JoinToken token = node.config().security().deliverKey()
-                ? JoinToken.of(secret, own.trust().authority(), untilMillis, seeds(address, own, delegation))
-                : new JoinToken(secret, address);
+                ? JoinToken.of(secret, own.trust().authority(), untilMillis, seeds(addresses, own, delegation))
+                : new JoinToken(secret, addresses.getFirst());
         try {
             JoinTokens.Status added =
                     own.tokens().add(secret.publicKey(), untilMillis, uses, token.deliversKeys(), nowMillis);
@@ -118,26 +120,30 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
         }
     }
 
-    /** Returns this issuer's address, and then those of the other issuers of its principal, the live ones first. */
-    private List<HostPort> seeds(HostPort first, Issuing own, Delegation delegation) {
+    /** Returns this issuer's addresses, and then those of the other issuers of its principal, the live ones first. */
+    private List<HostPort> seeds(List<HostPort> first, Issuing own, Delegation delegation) {
         Stream<HostPort> others = own.directory().of(delegation.principal()).stream()
                 .filter(issuer -> issuer.id() != node.self().id())
                 .map(issuer -> HostPort.parse(Addresses.text(issuer.address())));
-        return Stream.concat(Stream.of(first), others).toList();
+        return Stream.concat(first.stream(), others).toList();
     }
 
-    private HostPort address(ApiRequest request) throws ApiException {
+    private List<HostPort> addresses(ApiRequest request) throws ApiException {
         Address own = node.self().address();
-        try {
-            HostPort address =
-                    HostPort.parse(Objects.requireNonNullElse(request.sent(ADDRESS), Addresses.text(own)), own.port());
-            if (address.host().matches("[\\w.:-]+")) {
-                return address;
-            }
-        } catch (IllegalArgumentException e) {
-            // rejected below
+        String given = request.sent(ADDRESS);
+        if (given == null) {
+            return Stream.concat(
+                            TokenAddresses.own(node.config().agent(), Addresses.socket(own), Links.now()).stream(),
+                            TokenAddresses.savedNames(
+                                    Path.of(node.config().store().dataDir()), own.port())
+                                    .stream())
+                    .toList();
         }
-        throw new ApiException(Problem.badRequest("address must be HOST or HOST:PORT"));
+        try {
+            return TokenAddresses.resolveInterfaces(TokenAddresses.parse(given, own.port()));
+        } catch (IllegalArgumentException | UnknownHostException e) {
+            throw new ApiException(Problem.badRequest("address must be HOST or HOST:PORT; " + e.getMessage()));
+        }
     }
 
     private ApiResponse list() throws ApiException {

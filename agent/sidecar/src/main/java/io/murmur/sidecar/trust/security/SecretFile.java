@@ -44,7 +44,8 @@ public final class SecretFile {
         }
     }
 
-    private static String quoted(Path file) {
+    /** Returns a path as one word of a shell command. */
+    public static String quoted(Path file) {
         String text = file.toString();
         return text.matches("[\\w./+@%:,-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }

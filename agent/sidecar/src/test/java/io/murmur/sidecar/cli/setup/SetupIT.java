@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
+import io.murmur.config.HostPort;
 import io.murmur.sidecar.cli.CommandRun;
+import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.host.store.DiskStore;
 import io.murmur.sidecar.run.Sidecar;
@@ -18,6 +20,7 @@ import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.trust.security.KeyFile;
 import io.murmur.sidecar.trust.security.Keyring;
 import java.io.IOException;
+import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -70,8 +73,16 @@ class SetupIT {
         return setUp("init", name, more).expect(0).strip().replace("murmur join ", "");
     }
 
+    private Config saved(String name) throws Exception {
+        return ConfigReader.read(folder.resolve(name + "/murmur.yaml"), Map.of());
+    }
+
+    private static CommandRun invite(Sidecar issuer, String option) {
+        return Eventually.read(() -> CommandRun.at(issuer, "invite", option), run -> run.code() == 0);
+    }
+
     private Sidecar start(String name) throws Exception {
-        Config config = ConfigReader.read(folder.resolve(name + "/murmur.yaml"), Map.of());
+        Config config = saved(name);
         List<String> keys = new KeyFile(Path.of(config.security().keyFile())).read();
         agents.add(Sidecar.start(config, Keyring.of(config.swarm().id(), keys), "test", List.of()));
         return agents.getLast();
@@ -115,6 +126,143 @@ class SetupIT {
         assertEquals("rw-------", permissions("ben/data/swarm.key"));
         assertEquals("rw-------", permissions("ada/authority.key"));
         assertFalse(Files.readString(folder.resolve("ben/murmur.yaml")).contains(token));
+    }
+
+    @Test
+    void initSavesTheSwarmsNameAndAddressAndPrintsThem() throws Exception {
+        Path named = Files.writeString(folder.resolve("named.yaml"), "swarm: {id: prod, topology: flat}");
+
+        String err = setUp("init", "a b", "--config=" + named, "--address=192.0.2.1:9")
+                .err();
+
+        assertTrue(err.contains("--config '" + folder.resolve("a b/murmur.yaml") + "'"), err);
+        assertTrue(err.contains("the token leads to 192.0.2.1:9"), err);
+        assertEquals("192.0.2.1:9", saved("a b").agent().advertise());
+        assertEquals("prod", saved("a b").swarm().id());
+        assertFalse(saved("a b").hierarchical());
+    }
+
+    @Test
+    void typedInputIsUnderstoodOrNamed() throws IOException {
+        assertTrue(setUp("init", "a,b", "--ledger").expectError(2).contains("comma"));
+        Path empty = Files.createFile(folder.resolve("empty"));
+        assertTrue(setUp("join", "ben", "--token-file=" + empty).expectError(2).contains(empty + " is empty"));
+        String err = setUp("init", "ada", "--config=~/murmur-missing.yaml").expectError(2);
+        assertTrue(err.contains(InputFile.home().resolve("murmur-missing.yaml").toString()), err);
+    }
+
+    @Test
+    void theOperatorsSettingsOutlastANewIdentityAMoveAndNewSeeds() throws Exception {
+        String token = init("ada");
+        Sidecar ada = start("ada");
+        setUp("join", "ben", token).expect(0);
+        Path file = folder.resolve("ben/murmur.yaml");
+        Files.writeString(file, Files.readString(file).replace("api:\n", "api:\n  # mine\n  tokens: apps\n"));
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+
+        Files.move(folder.resolve("ben/data"), folder.resolve("discarded"));
+        setUp("join", "ben", token).expect(0);
+        Files.move(folder.resolve("ben"), folder.resolve("moved"));
+        setUp("join", "moved", "--again", invite(ada, "--address=localhost").out())
+                .expect(0);
+
+        Config config = saved("moved");
+        assertEquals(
+                folder.resolve("moved/data/swarm.key").toString(),
+                config.security().keyFile());
+        assertEquals(
+                List.of("localhost", "127.0.0.1"),
+                config.agent().join().stream().map(HostPort::host).toList());
+        assertTrue(Files.readString(folder.resolve("moved/murmur.yaml")).contains("# mine\n  tokens: apps\n"));
+        assertEquals("rw-------", permissions("moved/murmur.yaml"));
+    }
+
+    @Test
+    void aJoinWhoseResponseIsLostCanBeRepeated() throws Exception {
+        init("ada");
+        Sidecar ada = start("ada");
+        HostPort issuer = saved("ada").agent().bind();
+        try (DatagramSocket firewall = new DatagramSocket(0, InetAddress.ofLiteral("127.0.0.1"))) {
+            firewall.setSoTimeout(60_000);
+            String token = invite(ada, "--address=127.0.0.1:" + firewall.getLocalPort())
+                    .out();
+            String err = setUp("join", "ben", token, "--timeout=1s").expectError(3);
+            assertTrue(err.contains("open UDP port " + firewall.getLocalPort()), err);
+            DatagramPacket request = new DatagramPacket(new byte[2_000], 2_000);
+            firewall.receive(request);
+            firewall.send(new DatagramPacket(request.getData(), request.getLength(), issuer.resolve()));
+            firewall.receive(request);
+            Eventually.read(() -> CommandRun.at(ada, "invite", "list").out(), out -> out.matches("(?s).* 1 +1 .*"));
+
+            setUp("join", "ben", token, "--join=" + issuer).expect(0);
+            assertFalse(Files.exists(folder.resolve("ben/joining.key")));
+        }
+    }
+
+    @Test
+    void laterTokensHoldTheNameOfTheFirstAndDoctorNamesNamesakes() throws Exception {
+        init("ada", "--address=localhost");
+        Sidecar ada = start("ada");
+        CommandRun invited = invite(ada, "--uses=1");
+        HostPort bind = saved("ada").agent().bind();
+        assertTrue(invited.err().contains("leads to " + bind + ", localhost:" + bind.port()), invited.err());
+
+        setUp("join", "ben", invited.out()).expect(0);
+        Path file = folder.resolve("ben/murmur.yaml");
+        Files.writeString(file, Files.readString(file).replace("'ben'", "'ada'"));
+        start("ben");
+
+        Eventually.read(() -> CommandRun.at(ada, "doctor").out(), out -> out.contains("2 members are named ada"));
+    }
+
+    @Test
+    @Tag("slow")
+    void doctorLeadsFromTheLossOfTheOnlyIssuerToANewOne() throws Exception {
+        String token = init("ada");
+        Sidecar ada = start("ada");
+        setUp("join", "ben", token).expect(0);
+        Sidecar ben = start("ben");
+        Eventually.read(
+                () -> CommandRun.at(ben, "doctor"),
+                run -> run.code() == 0 && run.out().contains("issuers: only ada"));
+
+        ada.node().kill();
+
+        Eventually.read(
+                () -> CommandRun.at(ben, "doctor", "--json").out(),
+                out -> out.contains("murmur delegate --member self"));
+        CommandRun.at(ben, "delegate", "--member=ben", "--key=" + folder.resolve("ada/authority.key"))
+                .expect(0);
+    }
+
+    @Test
+    @Tag("campaign")
+    void aSwarmOutlivesTheMachineOfInitWithItsKey() throws Exception {
+        String token = init("ada");
+        Sidecar ada = start("ada");
+        List<String> survivors = List.of("ben", "cleo");
+        for (String name : survivors) {
+            setUp("join", name, token).expect(0);
+            awaitProtectedSwarm(start(name), agents.size());
+        }
+        Sidecar ben = agents.get(1);
+        ada.node().kill();
+
+        Path key = folder.resolve("next/authority.key");
+        CommandRun.of("ca", "init", "--out=" + folder.resolve("next")).expect(0);
+        Path former = Files.copy(folder.resolve("ben/data/authority.pub"), folder.resolve("former.pub"));
+        for (String name : survivors) {
+            Files.writeString(
+                    folder.resolve(name + "/data/authority.pub"),
+                    Files.readString(folder.resolve("next/authority.pub")) + Files.readString(former));
+        }
+        Path request = Files.writeString(
+                folder.resolve("ben.request"), CommandRun.at(ben, "request").expect(0));
+        CommandRun.of("ca", "delegate", request.toString(), "--permit", "--key=" + key)
+                .expect(0);
+        Eventually.read(() -> CommandRun.at(ben, "delegate", folder + "/ben.delegation"), run -> run.code() == 0);
+        Eventually.read(
+                () -> CommandRun.at(ben, "ca", "rotate", "--former=" + former, "--new=" + key), run -> run.code() == 0);
     }
 
     private String permissions(String file) throws IOException {
