@@ -6,6 +6,7 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
+import io.murmur.sim.engine.Swarm;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -102,7 +103,10 @@ public final class DurabilityChecker implements Checker {
         before.trie().forEachMissing(now.trie(), this::learn);
         if (sameProcess) {
             now.trie().forEachMissing(before.trie(), entry -> {
-                if (!entry.isTombstone() && entry.scope() == Scope.SWARM && now.get(entry.key()) == null) {
+                if (!entry.isTombstone()
+                        && entry.scope() == Scope.SWARM
+                        && now.get(entry.key()) == null
+                        && !hasExpired(entry, before, round)) {
                     vanished.add(new Vanished(round, agent, entry));
                 }
             });
@@ -113,6 +117,14 @@ public final class DurabilityChecker implements Checker {
         if (entry.isTombstone()) {
             deletions.merge(entry.key(), entry, (one, other) -> other.supersedes(one) ? other : one);
         }
+    }
+
+    /** Returns whether an entry's TTL has run out. An agent that returns late drops it without a tombstone. */
+    private boolean hasExpired(Entry entry, State state, long round) {
+        long nowMillis = (Swarm.EPOCH_NANOS + round * settings.intervalNanos()) / 1_000_000;
+        boolean[] expired = {false};
+        state.forEach(Scope.SWARM, other -> expired[0] |= ExpiryRecord.ends(other, entry, nowMillis));
+        return expired[0];
     }
 
     @Override

@@ -74,6 +74,16 @@ public final class ExpiryRecord {
         return expiry != null && (expiry.withOwner() || expiry.expiryMillis() <= nowMillis);
     }
 
+    /** Returns whether a record says that an entry's TTL has run out. */
+    public static boolean ends(Entry record, Entry entry, long nowMillis) {
+        KeyExpiry expiry = read(record);
+        return expiry != null
+                && record.owner() == entry.owner()
+                && record.version() >= entry.version()
+                && position(record).equals(entry.key())
+                && expiry.expiryMillis() <= nowMillis;
+    }
+
     /** Returns the trie position that a record refers to. */
     static Hash position(Entry entry) {
         return Hash.read(entry.keyBytes(), POSITION_AT);
