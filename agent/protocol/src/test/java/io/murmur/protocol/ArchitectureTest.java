@@ -43,6 +43,7 @@ public class ArchitectureTest {
                     "io.murmur.protocol.expiry..",
                     "io.murmur.protocol.gossip..",
                     "io.murmur.protocol.membership..",
+                    "io.murmur.protocol.path..",
                     "io.murmur.protocol.pattern..")
             .layer("agent")
             .definedBy("io.murmur.protocol.agent..")

@@ -346,7 +346,7 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
             case Family.TOP -> treeProtocol.changes().onTopMessage(datagram.body(index), datagram, reply);
             case Family.DECISION, Family.COUNTERSIGNATURE, Family.CENSUS ->
                 voting().receive(datagram.body(index), from, reply);
-            default -> inbox().reject(from, TreeEvent.Reason.MALFORMED);
+            default -> {} // a family of a later release
         }
     }
 

@@ -41,7 +41,7 @@ record TreeInbox(
                         && !(message instanceof ElectionMessage.Transfer)
                         && local.isStale();
                 if (own != null && message.group() == own.group()) {
-                    treeProtocol.onElectionMessage(from);
+                    treeProtocol.onElectionMessage(from, message);
                 }
                 if (!expired && !groups.receive(from, message)) {
                     reject(from, TreeEvent.Reason.FOREIGN_GROUP);

@@ -15,6 +15,7 @@ import io.murmur.hierarchical.tree.report.Summaries;
 import io.murmur.hierarchical.tree.spread.LongLinkSchedule;
 import io.murmur.hierarchical.tree.top.SeedHints;
 import io.murmur.hierarchical.tree.top.TopProtocol;
+import io.murmur.hierarchical.tree.wire.ElectionMessage;
 import io.murmur.hierarchical.tree.wire.TreeCodec;
 import io.murmur.hierarchical.tree.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
@@ -168,9 +169,9 @@ final class TreeProtocol {
         return changes != null && changes.moves().isDissolving(group);
     }
 
-    void onElectionMessage(long from) {
+    void onElectionMessage(long from, ElectionMessage message) {
         if (changes != null) {
-            changes.moves().onElectionMessage(from);
+            changes.moves().onElectionMessage(from, message);
         }
     }
 

@@ -25,6 +25,7 @@ import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.membership.Membership;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.path.Paths;
 import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
@@ -170,6 +171,10 @@ public final class Agent {
         Malformed malformed = datagram.read(bytes, offset, length);
         if (malformed != null) {
             local.observe(new Event.DatagramRejected(from.address(), malformed));
+        } else if (local.connectivity() instanceof Paths paths && paths.receive(datagram, from)) {
+            if (membership.fresh()) {
+                followUp();
+            }
         } else if (datagram.sender() == local.id()) {
             if (!local.lifecycle().leaving()) {
                 membership.onOwnId(datagram, from.address());
@@ -236,7 +241,9 @@ public final class Agent {
     /** Handles a timer that this agent scheduled. */
     public void fire(long nowNanos, long token) {
         local.now(nowNanos);
-        boolean silent = local.lifecycle() == Lifecycle.SILENT && Timer.kind(token) != Timer.DUPLICATE;
+        boolean silent = local.lifecycle() == Lifecycle.SILENT
+                && Timer.kind(token) != Timer.DUPLICATE
+                && Timer.kind(token) != Timer.RELAY;
         if (silent || local.lifecycle() == Lifecycle.LEFT) {
             return;
         }
@@ -271,6 +278,7 @@ public final class Agent {
                 calls().fire(turn);
                 flushCalls();
             }
+            case Timer.ADDRESS, Timer.RELAY, Timer.DETOURS -> paths(nowNanos).fire(token);
             case Timer.EXPIRY -> writes().onExpiryTimer(turn);
             default -> {
                 if (Timer.kind(token) < Timer.EXTENSION) {
@@ -381,9 +389,23 @@ public final class Agent {
         return calls();
     }
 
+    /** Returns the agent's paths, for inputs at this time. Without a call of this, all agents must reach each other. */
+    public Paths paths(long nowNanos) {
+        local.now(nowNanos);
+        if (local.connectivity() instanceof Paths paths) {
+            return paths;
+        }
+        Paths paths = new Paths(local, membership);
+        local.connectivity(paths);
+        return paths;
+    }
+
     /** Replaces the seed list. */
     public void seeds(long nowNanos, SeedList seeds) {
         local.now(nowNanos);
+        if (local.connectivity() instanceof Paths paths) {
+            paths.seeds(seeds);
+        }
         extension.seeds(seeds);
         membership.discovery().seeds(seeds);
     }

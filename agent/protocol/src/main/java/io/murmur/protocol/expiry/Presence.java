@@ -78,7 +78,7 @@ public record Presence(long owner, long version, Address address, List<Long> anc
         }
         RecordReader from = new RecordReader(Bytes.of(entry.value()));
         from.check(from.u8() == FORMAT);
-        Address address = new Address(from.u64(), from.u64(), from.u16());
+        Address address = from.address();
         List<Long> ancestry = from.list(from.u8(), RecordReader::u64);
         return from.isComplete() && !ancestry.isEmpty()
                 ? new Presence(entry.owner(), entry.version(), address, ancestry)

@@ -377,6 +377,14 @@ public final class AgentContext {
         return limiter;
     }
 
+    public Connectivity connectivity() {
+        return extras == null ? Connectivity.ASSUMED : extras.connectivity;
+    }
+
+    public void connectivity(Connectivity paths) {
+        extras().connectivity = paths;
+    }
+
     /** Borrows the host's only send buffer. A reply that occupies it is sent first. */
     public DatagramWriter borrowBuffer(Endpoint to) {
         if (tools.reply().isOpen()) {

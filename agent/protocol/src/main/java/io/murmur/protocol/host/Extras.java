@@ -31,6 +31,8 @@ final class Extras {
     @Nullable
     Entry leaveMarker;
 
+    Connectivity connectivity = Connectivity.ASSUMED;
+
     /** Null while no long link is open. */
     private @Nullable LongLinks links;
 

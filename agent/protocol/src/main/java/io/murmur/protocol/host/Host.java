@@ -1,8 +1,10 @@
 package io.murmur.protocol.host;
 
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.Capability;
 import io.murmur.protocol.wire.DatagramWriter;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,14 @@ public interface Host {
     default boolean provesSenders() {
         return false;
     }
+
+    /** Returns whether the agent at an address has announced its capabilities, and this one is not among them. */
+    default boolean lacks(Address peer, Capability capability) {
+        return false;
+    }
+
+    /** Sends a nonce from another port than the agent's, so that it passes only where unsolicited datagrams do. */
+    default void dialBack(Address to, long nonce) {}
 
     /** Signs a statement in the agent's name, whether or not entries are sealed. The result has up to 96 bytes. */
     default Bytes sign(Hash statement) {

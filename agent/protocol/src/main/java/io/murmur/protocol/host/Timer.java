@@ -20,6 +20,9 @@ public final class Timer {
     public static final int ARRIVALS = 15;
     public static final int CALLS = 16;
     public static final int AWAITED = 17;
+    public static final int ADDRESS = 18;
+    public static final int RELAY = 19;
+    public static final int DETOURS = 20;
     /** The first kind that belongs to the agent's {@link Extension}. */
     public static final int EXTENSION = 64;
 

@@ -297,11 +297,19 @@ public final class Membership implements Piggyback {
         boolean later = Member.isLater(claimed.incarnation(), self.incarnation());
         boolean conflicting =
                 (claimed.status() != Status.ALIVE || duplicate) && claimed.incarnation() == self.incarnation();
+        boolean accused =
+                (later || conflicting) && (claimed.status() == Status.SUSPECT || claimed.status() == Status.DEAD);
+        if (accused) {
+            local.connectivity().onSuspected();
+            if (local.connectivity().isUnreachable()) {
+                return; // it would be suspected again at once
+            }
+        }
         if (self.status() != Status.LEFT
                 && (later || conflicting)
                 && (duplicates == null || duplicates.tryRefute(claimed))) {
             refute(claimed.incarnation());
-            if (claimed.status() == Status.SUSPECT || claimed.status() == Status.DEAD) {
+            if (accused) {
                 Credibility credibility = verifier().credibility();
                 prober.changeAwareness(credibility.isDoubtful() ? 0 : 1);
                 credibility.onRefutation();
@@ -323,6 +331,25 @@ public final class Membership implements Piggyback {
         local.applyClaim(refuted);
         claims.add(refuted, local.id());
         local.observe(new Event.Refuted(refuted.incarnation()));
+    }
+
+    /** Advertises another address. A group hears it at first hand, which needs no check. */
+    public void moveTo(Address address) {
+        if (local.lifecycle().leaving()) {
+            return;
+        }
+        Member self = local.self();
+        Member moved = self.at(address).with(Member.following(self.incarnation()), Status.ALIVE);
+        local.applyClaim(moved);
+        claims.add(moved, local.id());
+        local.observe(new Event.Refuted(moved.incarnation()));
+        if (local.group() != 0) {
+            local.roster().forEach(peer -> {
+                if (peer.id() != local.id() && peer.status() != Status.LEFT) {
+                    local.send(peer.address(), new Message.Known(moved));
+                }
+            });
+        }
     }
 
     private void applyClaim(Member claimed, @Nullable Status before, long source, boolean broadcast) {
@@ -490,7 +517,9 @@ public final class Membership implements Piggyback {
         Probe failed = prober.onTimeout(turn);
         if (failed != null && failed.check != null) {
             verifier().onFailure(failed.check, failed);
-        } else if (failed != null) {
+        } else if (failed != null
+                && (!local.connectivity().isUnreachable()
+                        || local.self().address().isRelayed())) {
             suspect(failed.target);
         }
     }

@@ -16,6 +16,9 @@ final class Suspicion extends Check {
     /** The time in which a suspicion reaches the suspect, and its refutation all members. */
     private static final int REFUTATION_ROUND_TRIPS = 3;
 
+    /** The time in which an agent replaces a relay that has failed. */
+    private static final long RELAY_CHANGE_NANOS = 3_000_000_000L;
+
     private final long minNanos;
     private final long maxNanos;
     private final long[] accusers;
@@ -26,8 +29,10 @@ final class Suspicion extends Check {
     Suspicion(Member suspect, long accuser, AgentContext local, MembershipSettings settings) {
         super(Kind.SUSPICION, suspect, accuser, accuser, local.nowNanos());
         int live = local.roster().live();
-        this.minNanos =
-                Math.max(settings.suspicionNanosMin(live), REFUTATION_ROUND_TRIPS * local.memberTimeoutNanos(0));
+        boolean relayed =
+                suspect.address().isRelayed() || local.self().address().isRelayed();
+        this.minNanos = Math.max(settings.suspicionNanosMin(live), REFUTATION_ROUND_TRIPS * local.memberTimeoutNanos(0))
+                + (relayed ? RELAY_CHANGE_NANOS : 0);
         this.maxNanos = Math.max(minNanos, (long) (settings.suspicionNanosMin(live) * settings.suspicionFactorMax()));
         this.accusers = new long[1 + Math.max(0, Math.min(settings.confirmations(), live - 3))];
         this.accusers[0] = accuser;

@@ -59,7 +59,14 @@ public final class SwarmDiscovery {
         seeds = list.without(self);
         configured = list.configured().size() - (list.configured().contains(self) ? 1 : 0);
         required = list.namesOthersThan(self);
-        if (attempts > 0 && none && !seeds.isEmpty()) {
+        if (none && !seeds.isEmpty()) {
+            retry();
+        }
+    }
+
+    /** Makes the next join attempt now, if the agent is joining. */
+    public void retry() {
+        if (attempts > 0) {
             attempts = 0;
             join(turn);
         }

@@ -39,11 +39,14 @@ public final class Family {
     /** Calls between two agents. The agent handles them itself, whatever its extension. */
     public static final int CALL = 15;
 
+    /** Checks of addresses and paths. Only agents with {@link Capability#PATHS} receive them. */
+    public static final int PATH = 16;
+
     private Family() {}
 
     /** Returns whether a family keeps the tree together. Leases expire and groups go missing if its messages wait. */
     public static boolean isUrgent(int family) {
-        return family == ELECTION || family == TREE;
+        return family == ELECTION || family == TREE || family == PATH;
     }
 
     /** Returns whether any agent of the swarm may send messages of a family to any other. */

@@ -1,6 +1,7 @@
 package io.murmur.protocol.wire;
 
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.roster.Address;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -78,6 +79,10 @@ public final class RecordReader {
 
     public Hash hash() {
         return has(Hash.BYTES) ? Hash.read(bytes, next(Hash.BYTES)) : Hash.ZERO;
+    }
+
+    public Address address() {
+        return new Address(u64(), u64(), u16());
     }
 
     /** Reads {@code length} bytes. */

@@ -1,6 +1,7 @@
 package io.murmur.protocol.wire;
 
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.roster.Address;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -45,6 +46,10 @@ public final class RecordWriter {
         hash.write(bytes, length);
         length += Hash.BYTES;
         return this;
+    }
+
+    public RecordWriter address(Address address) {
+        return u64(address.high()).u64(address.low()).u16(address.port());
     }
 
     public RecordWriter bytes(Bytes more) {

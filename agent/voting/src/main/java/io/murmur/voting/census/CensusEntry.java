@@ -62,7 +62,7 @@ record CensusEntry(
         from.check(from.u8() == FORMAT);
         CensusQuestion question = CensusQuestion.read(from);
         long attempt = from.u64();
-        Address address = new Address(from.u64(), from.u64(), from.u16());
+        Address address = from.address();
         Bytes receiptKey = from.sized(KEY_BYTES_MAX);
         CensusResult result = CensusResult.read(from, question);
         return from.isComplete()

@@ -91,7 +91,7 @@ public final class VoterDirectory {
 
     private static @Nullable Address read(Bytes value) {
         RecordReader from = new RecordReader(value);
-        Address address = new Address(from.u64(), from.u64(), from.u16());
+        Address address = from.address();
         return from.isComplete() ? address : null;
     }
 

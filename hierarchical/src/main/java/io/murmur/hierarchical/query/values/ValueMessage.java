@@ -66,6 +66,6 @@ sealed interface ValueMessage {
     private static Contact contact(RecordReader from) {
         long id = from.u64();
         from.check(id != 0);
-        return new Contact(id == 0 ? 1 : id, new Address(from.u64(), from.u64(), from.u16()));
+        return new Contact(id == 0 ? 1 : id, from.address());
     }
 }

@@ -111,7 +111,10 @@ final class ElectionContext {
 
     /** Returns the priority that others see. A member that should not lead is the last choice as a successor. */
     int priority() {
-        return standby || leaving ? 0 : priority > 1 && host.isNewcomer() ? priority - 1 : priority;
+        if (standby || leaving) {
+            return 0;
+        }
+        return host.isRelayed() ? Math.min(1, priority) : priority > 1 && host.isNewcomer() ? priority - 1 : priority;
     }
 
     long term() {

@@ -95,6 +95,11 @@ public interface ElectionHost {
         return false;
     }
 
+    /** Returns whether the member depends on a relay, so that any other is a better leader. */
+    default boolean isRelayed() {
+        return false;
+    }
+
     /** Emits an event to observers. */
     void observe(ElectionEvent event);
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves agent ids to addresses. The roster covers the agent's own group, and the directories cover most members of
- * the units above. This class caches only the unit members that appear in neither.
+ * the units above. This class caches only the unit members that appear in neither, or have moved.
  */
 public final class AddressBook {
     private static final int CACHED_MAX = 512;
@@ -20,7 +20,10 @@ public final class AddressBook {
     private final AgentContext local;
     private final LocalGroups groups;
     /** By id, in insertion order. */
-    private Map<Long, Address> cached = Collections.emptyMap();
+    private Map<Long, Cached> cached = Collections.emptyMap();
+
+    /** A member's address, and the one that the directory listed when the member itself sent from there, if any. */
+    private record Cached(Address address, @Nullable Address replaces) {}
 
     AddressBook(AgentContext local, LocalGroups groups) {
         this.local = local;
@@ -31,11 +34,13 @@ public final class AddressBook {
     @Nullable
     Address find(int level, long id) {
         Contact named = groups.tree().member(level, id);
+        Cached known = cached.get(id);
         if (named != null) {
-            return named.address();
+            // only a leader updates the directory, and electing one needs the members that have moved
+            return known != null && named.address().equals(known.replaces) ? known.address : named.address();
         }
         Member peer = local.roster().find(id);
-        return peer != null ? peer.address() : cached.get(id);
+        return peer != null ? peer.address() : known == null ? null : known.address;
     }
 
     /**
@@ -43,6 +48,18 @@ public final class AddressBook {
      * {@value #CACHED_MAX}.
      */
     public void put(long id, Address address) {
+        Contact named = null;
+        for (int level = 1;
+                named == null
+                        && level <= groups.highest()
+                        && !local.connectivity().isAssumed();
+                level++) {
+            named = groups.tree().member(level, id);
+        }
+        put(id, new Cached(address, named == null ? null : named.address()));
+    }
+
+    private void put(long id, Cached address) {
         if (!groups.isInUnit() || local.roster().find(id) != null) {
             return;
         }
@@ -61,7 +78,7 @@ public final class AddressBook {
     public void learn(TreeMessage.AddressList addresses) {
         for (Contact member : addresses.members()) {
             if (!local.host().provesSenders() || !cached.containsKey(member.id())) {
-                put(member.id(), member.address());
+                put(member.id(), new Cached(member.address(), null));
             }
         }
     }

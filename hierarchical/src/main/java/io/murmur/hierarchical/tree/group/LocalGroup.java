@@ -59,7 +59,7 @@ public final class LocalGroup implements ElectionHost {
     private boolean retired;
     /** Piggybacks the addresses of unit members on election messages. Null at level 0, where the roster has them. */
     private final @Nullable MemberAddresses addresses;
-    /** Null unless this agent leads a level-0 group and senders are proven. */
+    /** Null unless this agent leads a level-0 group whose members may be invented or unreachable. */
     private @Nullable ProvenMembers proven;
 
     /** When a leader was last known. */
@@ -211,7 +211,7 @@ public final class LocalGroup implements ElectionHost {
     /** Returns the members that have shown themselves to this leader, or null if all of the roster count. */
     @Nullable
     ProvenMembers proven() {
-        if (level > 0 || !leads() || !provesSenders()) {
+        if (level > 0 || !leads() || (!provesSenders() && local.connectivity().isAssumed())) {
             return null;
         }
         if (proven == null) {
@@ -403,6 +403,11 @@ public final class LocalGroup implements ElectionHost {
     public boolean isNewcomer() {
         return groups.mayBeDetached()
                 || (level == 0 && isYoungerThan(groups.settings().formation().vanishedNanos()));
+    }
+
+    @Override
+    public boolean isRelayed() {
+        return !local.connectivity().isAssumed() && local.self().address().isRelayed();
     }
 
     @Override

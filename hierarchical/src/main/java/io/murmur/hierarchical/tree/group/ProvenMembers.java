@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The live members of a level-0 group that have shown themselves to its leader. Any member can invent others in gossip,
- * and those must neither become voters nor make the group split.
+ * and those must neither become voters nor make the group split. Nor must a member that cannot be reached.
  */
 final class ProvenMembers {
     /** The maximum number of requests at each of the leader's timers. */

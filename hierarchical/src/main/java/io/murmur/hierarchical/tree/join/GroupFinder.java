@@ -132,7 +132,9 @@ public final class GroupFinder {
 
     /** Handles a referral. Returns false if it is unsolicited. */
     public boolean onReferral(TreeMessage.Referral referral, long from, Address by) {
-        boolean expected = contacts().contains(by);
+        // a seed with several addresses may respond from another one
+        boolean expected =
+                contacts().contains(by) || (hops == 0 && !local.connectivity().isAssumed());
         if (expected) {
             follow(referral.contacts(), from, by);
         }

@@ -9,6 +9,7 @@ import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.model.Directory;
 import io.murmur.hierarchical.tree.model.KnownTree;
+import io.murmur.hierarchical.tree.wire.ElectionMessage;
 import io.murmur.hierarchical.tree.wire.Ids;
 import io.murmur.hierarchical.tree.wire.TreeCodec;
 import io.murmur.hierarchical.tree.wire.TreeMessage;
@@ -207,6 +208,11 @@ public final class GroupMoves {
         if (finder != null) {
             finder.tick();
         }
+        if (local.connectivity().isUnreachable()) {
+            orphaned = false; // no other group would hear from it either
+            refounding = null;
+            return;
+        }
         if (isMisplaced(local, groups)) {
             finder().probe();
         }
@@ -231,9 +237,9 @@ public final class GroupMoves {
     }
 
     /** Handles an election message of a member of this agent's own group. */
-    public void onElectionMessage(long member) {
+    public void onElectionMessage(long member, ElectionMessage message) {
         if (refounding != null) {
-            refounding.onHeard(member);
+            refounding.onHeard(member, message);
         }
     }
 

@@ -2,12 +2,15 @@ package io.murmur.hierarchical.tree.join;
 
 import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.group.LocalGroup;
+import io.murmur.hierarchical.tree.wire.ElectionMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -21,12 +24,18 @@ final class Refounding {
     /** In a larger group, a member that is late or hears nobody is more likely at fault than a majority. */
     private static final int SMALL_GROUP = 12;
 
+    /** The members that are asked for their leader in each interval, and that must name one. */
+    private static final int VOUCHERS = 3;
+
     private final AgentContext local;
     private final FormationSettings settings;
     private final LocalGroup group;
 
     /** The members that have sent an election message since the first elections failed. */
     private final Set<Long> heard = new LinkedHashSet<>();
+
+    /** The members that have recently named a live leader, and when. Only the link to that leader may be broken. */
+    private final Map<Long, Long> vouchedNanos = new LinkedHashMap<>();
 
     private int searches;
 
@@ -48,11 +57,35 @@ final class Refounding {
         return membership.equals(group);
     }
 
-    void onHeard(long member) {
+    void onHeard(long member, ElectionMessage message) {
+        if (message instanceof ElectionMessage.LeaderResponse response
+                && response.term() >= group.election().term()
+                && isAlivePeer(response.leader())
+                && isAlivePeer(member)) {
+            vouchedNanos.put(member, local.nowNanos());
+        }
         late |= local.lagNanos() > settings.reportNanos() / 2;
         if (local.roster().find(member) != null) {
             heard.add(member);
         }
+    }
+
+    private boolean isAlivePeer(long id) {
+        return id != local.id() && local.roster().find(id) instanceof Member member && member.status() == Status.ALIVE;
+    }
+
+    /** Asks some members for their leader, and returns whether enough of them have one. */
+    private boolean hasLeaderElsewhere() {
+        for (int i = 0; i < Math.min(VOUCHERS, local.peers()); i++) {
+            if (local.randomPeer() instanceof Member peer) {
+                group.send(
+                        peer.id(),
+                        new ElectionMessage.LeaderRequest(
+                                group.group(), Math.max(1, group.election().term())));
+            }
+        }
+        vouchedNanos.values().removeIf(nanos -> local.nowNanos() - nanos > settings.orphanNanos() / 2);
+        return vouchedNanos.size() >= Math.clamp(local.peers() - 1, 1, VOUCHERS);
     }
 
     /** Returns whether a quorum is alive and holds elections, so that moving would only cost the group its voters. */
@@ -84,7 +117,11 @@ final class Refounding {
     /** Runs once per report interval. Returns whether to found a group now. The members take turns, by their ids. */
     boolean tick() {
         long leaderlessNanos = group.leaderlessNanos();
-        searches = leaderlessNanos > settings.orphanNanos() && !mayElect() ? searches + 1 : 0;
+        searches = leaderlessNanos > settings.orphanNanos()
+                        && !mayElect()
+                        && (local.connectivity().isAssumed() || !hasLeaderElsewhere())
+                ? searches + 1
+                : 0;
         return leaderlessNanos > settings.refoundNanos()
                 ? searches > SEARCHES
                 : searches > SEARCHES * (1 + rank()) && !seemsCutOff();

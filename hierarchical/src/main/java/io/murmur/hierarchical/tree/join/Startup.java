@@ -148,7 +148,8 @@ public final class Startup {
         }
         if (membership == null || membership.isLed()) {
             resumes = false;
-        } else if (isLeaderlessFor(settings.formation().refoundNanos())) {
+        } else if (isLeaderlessFor(settings.formation().refoundNanos())
+                && !local.connectivity().isUnreachable()) {
             resumes = false;
             local.enter(moves.abandon() ? Lifecycle.JOINING : Lifecycle.READY);
             search();

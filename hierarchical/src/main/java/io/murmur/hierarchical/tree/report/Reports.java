@@ -262,6 +262,11 @@ public final class Reports {
         if (membership.leads()) {
             record(report, from);
         }
+        if (report.self() == null
+                && local.roster().find(from) instanceof Member member
+                && member.address().equals(reply.to())) {
+            groups.heardFrom(from, report.group()); // any other member must first respond at its address
+        }
         if (membership.isRetired()) {
             directories().leaderDirectory().nameLeader(membership);
         }
@@ -279,9 +284,7 @@ public final class Reports {
         }
         Summary clamped = report.summary().clampedTo(local.nowMillis());
         summaries().reports(report.level()).report(self == null ? from : self.group(), clamped, local.nowNanos());
-        if (self == null) {
-            groups.heardFrom(from, report.group());
-        } else {
+        if (self != null) {
             directories().leaderDirectory().list(report.level(), self, checks.replaced(report, from));
         }
     }

@@ -159,7 +159,7 @@ final class TreeParts {
         if (length == IPV4) {
             return new Address(0, (MAPPED << Integer.SIZE) | Integer.toUnsignedLong(from.u32()), from.u16());
         }
-        Address address = new Address(from.u64(), from.u64(), from.u16());
+        Address address = from.address();
         from.check(length == IPV6 && !isMapped(address)); // IPv4 must use the short form
         return address;
     }

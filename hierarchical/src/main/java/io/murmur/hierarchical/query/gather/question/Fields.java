@@ -111,7 +111,7 @@ public final class Fields {
         long id = from.u64();
         Address address = flag(from)
                 ? new Address(0, IPV4_MAPPED << Integer.SIZE | Integer.toUnsignedLong(from.u32()), from.u16())
-                : new Address(from.u64(), from.u64(), from.u16());
+                : from.address();
         return new Member(id, address, from.u64(), constant(from, Status.values()), text(from), new Zone(text(from)));
     }
 }

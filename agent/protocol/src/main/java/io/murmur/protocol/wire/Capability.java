@@ -1,0 +1,20 @@
+package io.murmur.protocol.wire;
+
+/** What an agent understands beyond release 0.4. Every envelope announces its sender's capabilities, one bit each. */
+public enum Capability {
+    /** It handles {@link Family#PATH} and relayed datagrams, and skips the families that it does not know. */
+    PATHS(1);
+
+    /** The bits of this release. */
+    public static final int ALL = 1;
+
+    private final int bit;
+
+    Capability(int bit) {
+        this.bit = bit;
+    }
+
+    public boolean isIn(int bits) {
+        return (bits & bit) != 0;
+    }
+}
