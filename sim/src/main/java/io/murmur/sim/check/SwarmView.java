@@ -116,7 +116,7 @@ public sealed class SwarmView implements ObservedSwarm {
 
     @Override
     public int indexOf(Member member) {
-        int index = Population.indexOf(member.address());
+        int index = Population.indexOf(member);
         boolean known =
                 index >= 0 && index < swarm.capacity() && swarm.population().id(index) == member.id();
         return known ? index : -1;

@@ -120,7 +120,7 @@ final class SwarmOptions {
             names = "--behaviour",
             paramLabel = "KIND",
             description = "What liars do: silent, hiding, accusing, flooding, colluding, impersonating, usurping,"
-                    + " inventing, replaying, forging, rigging, rigging_quietly, all or tampering."
+                    + " inventing, replaying, misrouting, forging, rigging, rigging_quietly, all or tampering."
                     + " Default: the scenario's, or hiding.")
     @Nullable
     Behaviour behaviour;

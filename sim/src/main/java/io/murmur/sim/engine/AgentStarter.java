@@ -197,6 +197,7 @@ final class AgentStarter {
             long version = state.size() == 0 ? Version.NEVER : FACTS_VERSION;
             shard.install(local, agent(shard, index, 0, version, roster, state, extension));
             shard.execute(local, nowNanos, agent -> {
+                shard.checkAddress(null);
                 if (!atRest) {
                     agent.start(nowNanos, NO_SEEDS);
                 } else if (formed == null) {
@@ -215,7 +216,7 @@ final class AgentStarter {
         List<Entry> entries = new ArrayList<>();
         group.forEach(member -> {
             long version = FACTS_VERSION;
-            for (Fact fact : FactEntries.initial(plan.facts(), plan.seed(), Population.indexOf(member.address()))) {
+            for (Fact fact : FactEntries.initial(plan.facts(), plan.seed(), Population.indexOf(member))) {
                 Origin origin = new Origin(version--, member.id(), Scope.GROUP);
                 entries.add(sealed(
                         Entry.put(origin, fact.key(member.id()), fact.value().toArray(), hasher)));

@@ -1,6 +1,5 @@
 package io.murmur.sim.engine;
 
-import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.sim.network.NetworkConditions;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -151,7 +150,7 @@ final class Continuous implements Timing {
     }
 
     @Override
-    public void send(Shard from, int receiver, DatagramWriter datagram, long waitNanos) {
+    public void send(Shard from, int receiver, Packet datagram, long waitNanos) {
         long randomBits = conditions.randomBits(from.current(), from.sequence());
         if (conditions.loses(randomBits, from.current(), receiver)) {
             from.lose(receiver);
@@ -171,7 +170,7 @@ final class Continuous implements Timing {
         }
     }
 
-    private void post(Shard from, int receiver, DatagramWriter datagram, long latencyNanos) {
+    private void post(Shard from, int receiver, Packet datagram, long latencyNanos) {
         long sent = Math.max(from.nowNanos(), nowNanos()) - startNanos;
         long at = sent + Math.clamp(latencyNanos, stepNanos, (slots - 2) * stepNanos);
         int slot = (int) (at / stepNanos % slots);

@@ -2,9 +2,12 @@ package io.murmur.sim.engine;
 
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.path.Frame;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramWriter;
+import org.jspecify.annotations.Nullable;
 
 /** Stands between a Byzantine agent and the network. Called on the thread that is processing the agent's shard. */
 public interface Interceptor {
@@ -14,6 +17,16 @@ public interface Interceptor {
     /** Sees a datagram before the agent does. */
     default void onReceive(Port port, Address from, byte[] bytes, int offset, int length) {}
 
+    /** Returns what the agent forwards as a relay in place of a frame, or null for nothing. */
+    default @Nullable Frame onForward(Frame frame) {
+        return frame;
+    }
+
+    /** Returns whether the agent dials back those that check their addresses. */
+    default boolean dialsBack() {
+        return true;
+    }
+
     /** The agent's access to the network and to its own key. Valid during one call. */
     final class Port {
         /** The maximum size of a datagram. */
@@ -22,7 +35,15 @@ public interface Interceptor {
         private final Shard shard;
         private final Agent agent;
 
+        /** The destination of the datagram that is intercepted, whose route an altered copy keeps. */
+        private final @Nullable Endpoint intended;
+
         Port(Shard shard, Agent agent) {
+            this(shard, agent, null);
+        }
+
+        Port(Shard shard, Agent agent, @Nullable Endpoint intended) {
+            this.intended = intended;
             this.shard = shard;
             this.agent = agent;
         }
@@ -47,7 +68,7 @@ public interface Interceptor {
 
         /** Sends a datagram from the agent's address, regardless of its send limit. */
         public void send(Address to, DatagramWriter datagram) {
-            shard.transmit(to, datagram);
+            shard.transmit(intended != null && intended.address().equals(to) ? intended : to, datagram);
         }
 
         /** Signs a statement in the agent's own name. */

@@ -1,7 +1,5 @@
 package io.murmur.sim.engine;
 
-import io.murmur.protocol.wire.DatagramLayout;
-import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.sim.network.NetworkConditions;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -177,7 +175,7 @@ final class Lockstep implements Timing {
 
     /** Ignores the wait: like any exchange, a handshake completes within its round. */
     @Override
-    public void send(Shard from, int receiver, DatagramWriter datagram, long waitNanos) {
+    public void send(Shard from, int receiver, Packet datagram, long waitNanos) {
         if (clear) {
             post(from, receiver, datagram, false);
             return;
@@ -197,8 +195,8 @@ final class Lockstep implements Timing {
      * Enqueues a datagram. If delayed, a control datagram arrives with this round's updates, and an update one round
      * late.
      */
-    private void post(Shard from, int receiver, DatagramWriter datagram, boolean delayed) {
-        boolean hasUpdates = DatagramLayout.carriesUpdates(datagram.bytes(), datagram.offset());
+    private void post(Shard from, int receiver, Packet datagram, boolean delayed) {
+        boolean hasUpdates = datagram.hasUpdates;
         int slot = wave;
         if (hasUpdates || delayed) {
             slot = CONTROL_SLOTS + (hasUpdates && delayed ? (updateSlot + 1) % UPDATE_SLOTS : updateSlot);

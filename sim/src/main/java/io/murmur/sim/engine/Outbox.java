@@ -1,7 +1,6 @@
 package io.murmur.sim.engine;
 
 import io.murmur.protocol.wire.DatagramLayout;
-import io.murmur.protocol.wire.DatagramWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -38,16 +37,16 @@ final class Outbox {
     }
 
     /** Queues a datagram of a shard's current agent. */
-    void post(Shard from, int slot, int receiver, int timeNanos, DatagramWriter datagram) {
+    void post(Shard from, int slot, int receiver, int timeNanos, Packet datagram) {
         post(
                 open(slot),
                 receiver,
                 timeNanos,
                 from.current(),
                 from.sequence(),
-                datagram.bytes(),
-                datagram.offset(),
-                datagram.length());
+                datagram.bytes,
+                datagram.offset,
+                datagram.length);
     }
 
     private void post(
@@ -100,7 +99,7 @@ final class Outbox {
     private void copy(int slot, int target, List<InFlight> into) {
         DatagramQueue queue = queue(slot, target);
         if (queue != null) {
-            byte[] bytes = new byte[Shard.DATAGRAM_BYTES_MAX];
+            byte[] bytes = new byte[ShardPaths.PACKET_BYTES_MAX];
             queue.forEach(ticket -> {
                 byte[] slab = DatagramQueue.slab(pool, ticket);
                 int at = DatagramQueue.at(ticket);

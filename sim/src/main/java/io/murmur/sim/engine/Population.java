@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntToLongFunction;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
 /**
@@ -31,8 +32,13 @@ public final class Population {
     /** The size from which a roster is built on several threads. */
     private static final int PARALLEL_MIN = 10_000;
 
+    private static final Pattern INDEX = Pattern.compile("[0-9]{1,7}");
+
     private final long seed;
     private final Regions regions;
+    /** Whether members carry their index as their name, because a relayed address does not tell it. */
+    private final boolean named;
+
     private final IntToLongFunction ids;
     /** The addresses of the agents that have moved, by index. Changes only between intervals. */
     private final Map<Integer, Address> moved = new HashMap<>();
@@ -40,7 +46,8 @@ public final class Population {
     /** The ids of the agents that have restarted with a new identity, by index. Changes only between intervals. */
     private final Map<Integer, Long> renewed = new HashMap<>();
 
-    Population(long seed, Regions regions, IntToLongFunction ids) {
+    Population(long seed, Regions regions, IntToLongFunction ids, boolean named) {
+        this.named = named;
         this.seed = seed;
         this.ids = ids;
         this.regions = regions;
@@ -93,7 +100,13 @@ public final class Population {
 
     /** Returns an agent as it announces itself. */
     public Member member(int index, long incarnation) {
-        return new Member(id(index), currentAddress(index), incarnation, Status.ALIVE, "", regions.zone(index));
+        return new Member(
+                id(index),
+                currentAddress(index),
+                incarnation,
+                Status.ALIVE,
+                named ? Integer.toString(index) : "",
+                regions.zone(index));
     }
 
     /** Returns a roster of the agents from {@code from} (inclusive) to {@code to} (exclusive). */
@@ -135,6 +148,13 @@ public final class Population {
     /** Returns the agent index encoded in an address, current or not. For a foreign address it is arbitrary. */
     public static int indexOf(Address address) {
         return (int) address.low() & INDEX_MASK;
+    }
+
+    /** Returns a member's agent index. For a forged member it is arbitrary. */
+    public static int indexOf(Member member) {
+        return member.address().isRelayed() && INDEX.matcher(member.name()).matches()
+                ? Integer.parseInt(member.name())
+                : indexOf(member.address());
     }
 
     /** Returns the index of the agent that receives what is sent to a destination, or -1 if its address is unused. */

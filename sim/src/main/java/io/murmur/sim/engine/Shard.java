@@ -6,10 +6,13 @@ import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Refused;
+import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.host.Tracer;
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.path.Paths;
+import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramLayout;
@@ -17,6 +20,7 @@ import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.sim.network.PairKeys;
 import io.murmur.sim.program.ShardPrograms;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +55,7 @@ final class Shard implements ShardPrograms.Shard {
     private final int[] bytesSent;
     private final DatagramWriter writer = new DatagramWriter();
     private final Population.Sender source;
+    private final Packet packet = new Packet();
     private final byte[] scratch = new byte[DATAGRAM_BYTES_MAX];
     private ShardCounters counters = new ShardCounters();
     private ContentStores contents = new ContentStores();
@@ -68,6 +73,8 @@ final class Shard implements ShardPrograms.Shard {
 
     /** Null unless agents use pair keys. */
     private @Nullable PairKeys pairs;
+    /** Null unless the network has obstacles. */
+    private @Nullable ShardPaths paths;
     /** Null unless agents run a program. */
     private final @Nullable ShardPrograms programs;
 
@@ -96,6 +103,7 @@ final class Shard implements ShardPrograms.Shard {
         payloads = new int[count];
         bytesSent = new int[count];
         pairs = plan.pairKeys(first, count);
+        paths = plan.conditions().obstacles().isSet() ? new ShardPaths(plan.conditions(), population, count) : null;
         machines = plan.machines().isSet() ? new Machines(plan.machines(), count) : null;
         programs = plan.programs() == null ? null : plan.programs().open(this, plan.seed(), first, count);
     }
@@ -119,6 +127,7 @@ final class Shard implements ShardPrograms.Shard {
                 pausedAgents,
                 interceptors,
                 pairs,
+                paths,
                 machines,
                 contents);
     }
@@ -135,6 +144,7 @@ final class Shard implements ShardPrograms.Shard {
         pausedAgents = image.paused();
         interceptors = image.interceptors();
         pairs = image.pairs();
+        paths = image.paths();
         machines = image.machines();
         contents = image.contents();
     }
@@ -233,9 +243,9 @@ final class Shard implements ShardPrograms.Shard {
         }
     }
 
-    /** Returns how many datagrams an agent has sent so far. */
+    /** Returns how many datagrams an agent has sent so far, within its send budget. */
     int sent(int local) {
-        return sent[local];
+        return sent[local] - (paths == null ? 0 : paths.served(local));
     }
 
     /** Returns how many datagrams with entries an agent has sent so far. */
@@ -335,9 +345,14 @@ final class Shard implements ShardPrograms.Shard {
         byte[] bytes = worker.inbox.datagram();
         int length = worker.inbox.read(record);
         int sender = worker.inbox.sender(record);
-        long sentMillis = clocks == null ? Agent.NO_TIMESTAMP : clocks.millis(sender, now);
+        if (paths != null && !paths.admits(first + local, sender, bytes, length, now)) {
+            return;
+        }
+        long sentMillis = clocks == null
+                ? Agent.NO_TIMESTAMP
+                : clocks.millis(paths == null ? sender : ShardPaths.author(sender, bytes, length), now);
         if (machines == null && !paused(local)) {
-            receive(agent, local, sender, sentMillis, bytes, 0, length, now);
+            receive(local, sender, sentMillis, bytes, length, now);
         } else if (!suspended(local)) {
             buffer(local, new WaitingInput.Datagram(now, sender, sentMillis, Bytes.of(Arrays.copyOf(bytes, length))));
         }
@@ -359,32 +374,56 @@ final class Shard implements ShardPrograms.Shard {
             expire(local, timer.agent(), timer.token(), now);
         } else if (input instanceof WaitingInput.Datagram datagram && agent != null && running[local]) {
             byte[] bytes = datagram.bytes().toArray();
-            receive(agent, local, datagram.sender(), datagram.sentMillis(), bytes, 0, bytes.length, now);
+            receive(local, datagram.sender(), datagram.sentMillis(), bytes, bytes.length, now);
         }
         lagNanos = 0;
     }
 
-    private void receive(
-            Agent agent, int local, int sender, long sentMillis, byte[] bytes, int offset, int length, long now) {
+    private void receive(int local, int sender, long sentMillis, byte[] bytes, int length, long now) {
         select(local, now);
-        counters.datagram(first + local, sender, bytes, offset, length);
+        counters.datagram(first + local, sender, bytes, 0, length);
         if (datagrams != null) {
             datagrams.received(first + local, length);
         }
         if (pairs != null) {
             pairs.onReceived(first + local, sender);
         }
-        if (pairs != null && !population.hasHad(sender, DatagramLayout.sender(bytes, offset))) {
-            observe(new Refused(population.id(sender), Refusal.IMPERSONATION));
+        if (paths == null) {
+            pass(sender, source.of(sender), sentMillis, bytes, length);
+        } else {
+            paths.receive(this, sender, sentMillis, bytes, length);
+        }
+    }
+
+    /** Passes a datagram to the current agent, if it is authentic. */
+    void pass(int author, Endpoint from, long sentMillis, byte[] bytes, int length) {
+        if (pairs != null && !population.hasHad(author, DatagramLayout.sender(bytes, 0))) {
+            observe(new Refused(population.id(author), Refusal.IMPERSONATION));
             return;
         }
-        Interceptor interceptor = interceptors == null ? null : interceptors[local];
+        Agent agent = currentAgent();
+        Interceptor interceptor = interceptor();
         if (interceptor != null) {
-            interceptor.onReceive(
-                    new Interceptor.Port(this, agent), population.currentAddress(sender), bytes, offset, length);
+            interceptor.onReceive(new Interceptor.Port(this, agent), from.address(), bytes, 0, length);
         }
-        agent.receive(now, source.of(sender), sentMillis, bytes, offset, length);
+        agent.receive(nowNanos, from, sentMillis, bytes, 0, length);
         settleProgram();
+    }
+
+    @Nullable
+    Interceptor interceptor() {
+        return interceptors == null ? null : interceptors[current];
+    }
+
+    /** Tells the current agent its machine's address and any new seeds, if the network has obstacles. */
+    void checkAddress(@Nullable SeedList seeds) {
+        if (paths != null) {
+            Paths own = currentAgent().paths(nowNanos);
+            if (seeds != null) {
+                own.seeds(seeds);
+            }
+            own.addresses(List.of(population.currentAddress(current())), false);
+        }
     }
 
     // --- programs ---------------------------------------------------------------------------------------------------
@@ -462,37 +501,68 @@ final class Shard implements ShardPrograms.Shard {
 
     @Override
     public void send(Endpoint to, DatagramWriter datagram) {
-        bytesSent[current] += datagram.length();
-        Interceptor interceptor = interceptors == null ? null : interceptors[current];
+        bytesSent[current] += paths != null && ShardPaths.isPathMessage(datagram) ? 0 : datagram.length();
+        Interceptor interceptor = interceptor();
         if (interceptor == null) {
             transmit(to, datagram);
         } else {
-            interceptor.onSend(new Interceptor.Port(this, currentAgent()), to.address(), datagram);
+            interceptor.onSend(new Interceptor.Port(this, currentAgent(), to), to.address(), datagram);
         }
     }
 
     /** Passes a datagram of the current agent to the network. */
     void transmit(Endpoint to, DatagramWriter datagram) {
-        counters.sent++;
-        counters.families[DatagramLayout.extensionFamily(datagram.bytes(), datagram.offset(), datagram.length())]++;
-        counters.bytesSent += datagram.length();
-        if (datagrams != null) {
-            datagrams.sent(current(), datagram.length());
+        byte[] bytes = datagram.bytes();
+        int offset = datagram.offset();
+        count(DatagramLayout.extensionFamily(bytes, offset, datagram.length()), datagram.length());
+        if (paths == null) {
+            post(
+                    population.receiver(to),
+                    bytes,
+                    offset,
+                    datagram.length(),
+                    DatagramLayout.carriesUpdates(bytes, offset));
+        } else {
+            paths.send(this, to, datagram);
         }
+        payloads[current] += datagram.carriesEntries() ? 1 : 0;
+        counters.entryDatagrams += datagram.namesEntries() ? 1 : 0;
+    }
+
+    void count(int family, int length) {
+        counters.sent++;
+        counters.families[family]++;
+        counters.bytesSent += length;
+        if (datagrams != null) {
+            datagrams.sent(current(), length);
+        }
+    }
+
+    /** Sends a packet of the current agent, or loses it if there is no such receiver. */
+    void post(int receiver, byte[] bytes, int offset, int length, boolean hasUpdates) {
         long waitNanos = machines == null ? 0 : machines.chargeSend();
-        int receiver = population.receiver(to);
         if (receiver >= 0 && receiver < layout.agents()) {
             PairKeys.Handshake handshake =
                     pairs == null ? null : pairs.greet(current(), receiver, sequence(), timing.conditions());
             if (handshake == null || counters.handshake(handshake)) {
-                timing.send(this, receiver, datagram, waitNanos + (handshake == null ? 0 : handshake.roundTripNanos()));
+                timing.send(
+                        this,
+                        receiver,
+                        packet.of(bytes, offset, length, hasUpdates),
+                        waitNanos + (handshake == null ? 0 : handshake.roundTripNanos()));
             } else {
                 lose(receiver);
             }
         }
         sent[current]++;
-        payloads[current] += datagram.carriesEntries() ? 1 : 0;
-        counters.entryDatagrams += datagram.namesEntries() ? 1 : 0;
+    }
+
+    @Override
+    public void dialBack(Address to, long nonce) {
+        Interceptor liar = interceptor();
+        if (paths != null && (liar == null || liar.dialsBack())) {
+            paths.dialBack(this, to, nonce);
+        }
     }
 
     /** Records that the network dropped a datagram of the current agent. */

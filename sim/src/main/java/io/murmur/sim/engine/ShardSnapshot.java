@@ -16,5 +16,6 @@ record ShardSnapshot(
         @Nullable PausedAgents paused,
         @Nullable Interceptor @Nullable [] interceptors,
         @Nullable PairKeys pairs,
+        @Nullable ShardPaths paths,
         @Nullable Machines machines,
         ContentStores contents) {}

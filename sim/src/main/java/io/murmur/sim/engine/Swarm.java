@@ -17,6 +17,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sim.network.NetworkConditions;
+import io.murmur.sim.network.Obstacles;
 import io.murmur.sim.network.ZoneRange;
 import io.murmur.sim.snapshot.ObjectGraph;
 import java.util.BitSet;
@@ -60,7 +61,8 @@ public final class Swarm implements AutoCloseable {
         population = new Population(
                 plan.seed(),
                 plan.conditions().regions(),
-                Population.ids(plan.seed(), plan.capacity(), plan.voters() != null));
+                Population.ids(plan.seed(), plan.capacity(), plan.voters() != null),
+                conditions.obstacles().isSet());
         layout = plan.layout();
         timing = switch (plan.timing()) {
             case LOCKSTEP -> new Lockstep(EPOCH_NANOS, intervalNanos(), plan.conditions());
@@ -142,8 +144,13 @@ public final class Swarm implements AutoCloseable {
                 index,
                 agent -> agent.seeds(
                         nowNanos(),
-                        SeedList.of(
-                                seeds.stream().map(population::currentAddress).toList())));
+                        SeedList.of(seeds.stream().map(this::seedAddress).toList())));
+    }
+
+    /** An operator names no agent behind NAT as a seed, so one of the first three stands in for it. */
+    private Address seedAddress(int seed) {
+        return population.currentAddress(
+                conditions.obstacles().router(conditions.seed(), seed) == Obstacles.Router.NONE ? seed : seed % 3);
     }
 
     /** Returns the seeds with which the initial agents start. Only an elected tree has any. */
@@ -206,6 +213,7 @@ public final class Swarm implements AutoCloseable {
         Shard shard = shardOf(index);
         shard.assign(workers.caller());
         shard.resume(localIndex(index), nowNanos(), agent -> {
+            shard.checkAddress(null);
             if (sleptNanos > 0 || clocks != null) {
                 agent.clock(nowNanos(), sleptNanos, clocks == null ? 0 : clocks.ahead(index));
             }
@@ -332,11 +340,10 @@ public final class Swarm implements AutoCloseable {
             clocks.set(index, 0);
         }
         SeedList addresses = new SeedList(
-                seeds.stream().map(population::currentAddress).toList(),
-                false,
-                disk == null ? List.of() : disk.addresses());
+                seeds.stream().map(this::seedAddress).toList(), false, disk == null ? List.of() : disk.addresses());
         List<Departure> dead = disk == null ? List.of() : disk.dead();
         command(index, agent -> {
+            shard.checkAddress(addresses);
             agent.start(nowNanos(), addresses);
             agent.restoreDead(nowNanos(), dead);
             shard.startProgram();

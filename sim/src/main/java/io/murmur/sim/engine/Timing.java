@@ -1,6 +1,5 @@
 package io.murmur.sim.engine;
 
-import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.sim.network.NetworkConditions;
 
 /** A time model. It advances simulated time and decides when datagrams arrive and timers fire. */
@@ -20,7 +19,7 @@ interface Timing {
     void command();
 
     /** Sends a datagram from the shard's current agent, after it has waited for a handshake. */
-    void send(Shard from, int receiver, DatagramWriter datagram, long waitNanos);
+    void send(Shard from, int receiver, Packet datagram, long waitNanos);
 
     /** Schedules a timer for the shard's current agent. */
     void schedule(Shard of, long delayNanos, long token);

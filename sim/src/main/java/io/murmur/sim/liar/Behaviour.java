@@ -28,6 +28,8 @@ public enum Behaviour {
     RIGGING,
     /** As {@link #RIGGING}, but its own requests show its true root, so gossip backs off once all have an entry. */
     RIGGING_QUIETLY,
+    /** As a relay, drops datagrams or falsifies their source. As a witness, reports false addresses and dials none back. */
+    MISROUTING,
     /** Everything but {@link #TAMPERING}, {@link #SILENT} and {@link #RIGGING_QUIETLY}, which the others exceed. */
     ALL;
 

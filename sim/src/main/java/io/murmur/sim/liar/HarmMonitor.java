@@ -114,9 +114,7 @@ public final class HarmMonitor implements EventSink.Factory {
         if (member.status() == Status.DEAD) {
             return new Harm(Kind.DEAD, member.id());
         }
-        return population.id(Population.indexOf(member.address())) == member.id()
-                ? null
-                : new Harm(Kind.MOVED, member.id());
+        return population.id(Population.indexOf(member)) == member.id() ? null : new Harm(Kind.MOVED, member.id());
     }
 
     private static long groupOf(Swarm swarm, int index) {

@@ -3,6 +3,9 @@ package io.murmur.sim.liar;
 import io.murmur.hierarchical.tree.wire.SpreadCodec;
 import io.murmur.hierarchical.tree.wire.SpreadMessage;
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.path.Frame;
+import io.murmur.protocol.path.PathMessage;
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
@@ -11,6 +14,7 @@ import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Family;
 import io.murmur.protocol.wire.Message;
 import io.murmur.sim.engine.Interceptor;
+import io.murmur.sim.engine.Population;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +76,23 @@ final class Liar implements Interceptor {
 
     private boolean rigs(Bytes body) {
         return body.first() == Family.CENSUS && behaviour.includes(Behaviour.RIGGING);
+    }
+
+    @Override
+    public boolean dialsBack() {
+        return !behaviour.includes(Behaviour.MISROUTING);
+    }
+
+    /** Some pairs of agents are served well, so that the relay's clients still hear from others. */
+    @Override
+    public @Nullable Frame onForward(Frame frame) {
+        long pair = SplitMix64.mix(
+                frame.hop().low(), frame.address().low(), frame.address().port());
+        return switch (dialsBack() ? 0 : Math.floorMod(pair, 3)) {
+            case 0 -> frame;
+            case 1 -> new Frame(frame.hop(), frame.kind(), frame.slot(), Population.address(0));
+            default -> null;
+        };
     }
 
     private void overhear(Message message) {
@@ -160,6 +181,13 @@ final class Liar implements Interceptor {
 
     /** Returns a message as a liar that withholds entries sends it, or null to drop it. */
     private @Nullable Message withhold(Message message) {
+        if (!dialsBack()
+                && message instanceof Message.Extension(Bytes body)
+                && PathMessage.read(body) instanceof PathMessage.Response honest) {
+            return new PathMessage.Response(
+                            honest.nonce(), honest.slot(), honest.advertised(), honest.advertised(), List.of())
+                    .wrap();
+        }
         boolean hides = behaviour.includes(Behaviour.HIDING);
         if (!hides && behaviour != Behaviour.SILENT) {
             return behaviour == Behaviour.FLOODING && message instanceof Message.Push ? null : message;

@@ -27,7 +27,8 @@ public record NetworkConditions(
         double reordering,
         Latency latency,
         Regions regions,
-        List<Cut> cuts) {
+        List<Cut> cuts,
+        Obstacles obstacles) {
     private static final long LOSS = 1;
     private static final long DUPLICATION = 2;
     private static final long REORDERING = 3;
@@ -40,6 +41,17 @@ public record NetworkConditions(
         requireShare("duplication", duplication);
         requireShare("reordering", reordering);
         cuts = List.copyOf(cuts);
+    }
+
+    public NetworkConditions(
+            long seed,
+            double loss,
+            double duplication,
+            double reordering,
+            Latency latency,
+            Regions regions,
+            List<Cut> cuts) {
+        this(seed, loss, duplication, reordering, latency, regions, cuts, Obstacles.NONE);
     }
 
     private static void requireShare(String name, double share) {
@@ -59,6 +71,7 @@ public record NetworkConditions(
                 && duplication == 0
                 && reordering == 0
                 && cuts.isEmpty()
+                && !obstacles.breaksLinks()
                 && regions.ways().lossMax() == 0;
     }
 
@@ -73,7 +86,7 @@ public record NetworkConditions(
                 return true;
             }
         }
-        if (loss > 0 && draw(randomBits, LOSS) < loss) {
+        if ((loss > 0 && draw(randomBits, LOSS) < loss) || obstacles.severs(seed, sender, receiver)) {
             return true;
         }
         Way way = regions.way(sender, receiver);
@@ -126,21 +139,22 @@ public record NetworkConditions(
     }
 
     public NetworkConditions withLoss(double share) {
-        return new NetworkConditions(seed, share, duplication, reordering, latency, regions, cuts);
+        return new NetworkConditions(seed, share, duplication, reordering, latency, regions, cuts, obstacles);
     }
 
     /** Returns a network that also drops this fraction of the datagrams to and from an area. */
     public NetworkConditions withLoss(Area area, double share) {
-        return new NetworkConditions(seed, loss, duplication, reordering, latency, regions.withLoss(area, share), cuts);
+        return new NetworkConditions(
+                seed, loss, duplication, reordering, latency, regions.withLoss(area, share), cuts, obstacles);
     }
 
     public NetworkConditions withDuplication(double share) {
-        return new NetworkConditions(seed, loss, share, reordering, latency, regions, cuts);
+        return new NetworkConditions(seed, loss, share, reordering, latency, regions, cuts, obstacles);
     }
 
     public NetworkConditions with(Cut cut) {
         List<Cut> more = new ArrayList<>(cuts);
         more.add(cut);
-        return new NetworkConditions(seed, loss, duplication, reordering, latency, regions, more);
+        return new NetworkConditions(seed, loss, duplication, reordering, latency, regions, more, obstacles);
     }
 }

@@ -88,7 +88,7 @@ final class GatherJudge {
                 .mapToObj(index -> swarm.population().member(index, 0))
                 .toList();
         for (RankedAgent chosen : select(candidates, query)) {
-            int index = Population.indexOf(chosen.member().address());
+            int index = Population.indexOf(chosen.member());
             if (!listed.get(index)) {
                 to.lacks(
                         index,
@@ -107,7 +107,7 @@ final class GatherJudge {
         for (Preference preference : query.request().preferences()) {
             int number = FactPlan.readingNumber(preference.name());
             members.forEach(member -> numbers.computeIfAbsent(member.id(), _ -> new TreeMap<>())
-                    .put(preference.name(), facts.values().latest(Population.indexOf(member.address()), number)));
+                    .put(preference.name(), facts.values().latest(Population.indexOf(member), number)));
         }
         return AgentSelector.of(members, _ -> null, id -> numbers.getOrDefault(id, Map.of()), query.request());
     }
@@ -128,7 +128,7 @@ final class GatherJudge {
     private BitSet listed(List<Member> members, BitSet matching, long asked, Judgement to) {
         BitSet listed = new BitSet();
         for (Member member : members) {
-            int index = Population.indexOf(member.address());
+            int index = Population.indexOf(member);
             if (!truth.isPossible(index, asked)) {
                 to.lists(index, false);
             } else {

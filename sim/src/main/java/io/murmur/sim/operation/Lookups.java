@@ -130,7 +130,7 @@ final class Lookups {
         Operation.Expected limits = Objects.requireNonNull(watch.watch);
         boolean survivors = Objects.requireNonNull(swarm.agent(owner))
                 .roster()
-                .any(member -> member.status().live() && truth.isLive(Population.indexOf(member.address())));
+                .any(member -> member.status().live() && truth.isLive(Population.indexOf(member)));
         int withinMillis = survivors ? limits.goneWithinMillis() : limits.groupGoneWithinMillis();
         await(
                 watch,

@@ -137,7 +137,7 @@ final class OmissionChecker {
         BitSet listed = new BitSet();
         BitSet live = new BitSet();
         for (Member member : members) {
-            int index = Population.indexOf(member.address());
+            int index = Population.indexOf(member);
             if (index < since.length && swarm.population().id(index) == member.id()) {
                 listed.set(index);
                 live.set(index, member.status().live() && isRunning(index));

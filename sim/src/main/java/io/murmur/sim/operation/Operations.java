@@ -178,7 +178,7 @@ public final class Operations {
         List<OperationEvents.Seen> seen = events.drain();
         for (OperationEvents.Seen each : seen) {
             if (each.event() instanceof Event.MemberChanged changed) {
-                int index = Population.indexOf(changed.member().address());
+                int index = Population.indexOf(changed.member());
                 Status status = changed.member().status();
                 if (status == Status.LEFT) {
                     truth.moved(index);

@@ -156,7 +156,7 @@ final class Truth {
     /** Records the live agents that a roster lists as dead. An answer from it need not cover them. */
     void doubtDead(Roster roster) {
         roster.forEach(member -> {
-            int listed = Population.indexOf(member.address());
+            int listed = Population.indexOf(member);
             if (member.status() == Status.DEAD && isLive(listed)) {
                 doubtedRounds[listed] = (int) swarm.rounds();
             }

@@ -43,7 +43,7 @@ final class DeathLog {
     void onEvent(long nowNanos, Event event) {
         if (event instanceof Event.MemberChanged change && change.member().status() == Status.DEAD) {
             declarations.increment();
-            Death death = latest.get(Population.indexOf(change.member().address()));
+            Death death = latest.get(Population.indexOf(change.member()));
             if (death == null) {
                 falsePositives.increment();
             } else {

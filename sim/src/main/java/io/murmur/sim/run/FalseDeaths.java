@@ -40,7 +40,7 @@ final class FalseDeaths implements EventSink.Factory {
         @Override
         public void observe(int agent, long nowNanos, Event event) {
             if (event instanceof Event.MemberChanged changed && changed.member().status() == Status.DEAD) {
-                int index = Population.indexOf(changed.member().address());
+                int index = Population.indexOf(changed.member());
                 boolean lives = index >= 0 && index < stopped.length && !stopped[index];
                 if (lives && count++ < RECORDED_MAX) {
                     long round = (nowNanos - Swarm.EPOCH_NANOS) / intervalNanos;

@@ -76,7 +76,8 @@ final class FaultInjector {
                 swarm,
                 choice,
                 scenario.faults().stream()
-                        .anyMatch(fault -> fault instanceof Fault.Restart restart && restart.moved()));
+                        .anyMatch(fault -> (fault instanceof Fault.Restart restart && restart.moved())
+                                || (fault instanceof Fault.Sleep sleep && sleep.moved())));
         this.transientFaults = new TransientFaults(swarm);
         this.adversary = new Adversary(swarm);
         this.joined = scenario.agents();
@@ -200,8 +201,11 @@ final class FaultInjector {
     }
 
     private int startTransient(Fault fault, int number, List<Integer> agents) {
-        if (fault instanceof Fault.Sleep) {
+        if (fault instanceof Fault.Sleep sleep) {
             agents.forEach(falseDeaths::expect);
+            if (sleep.moved() && scenario.network().obstacles().isSet()) {
+                seedRefresher.move(Set.copyOf(agents));
+            }
         }
         transientFaults.start(fault, number, agents);
         return agents.size();
@@ -279,7 +283,7 @@ final class FaultInjector {
     }
 
     private boolean isRunning(Member member) {
-        int index = Population.indexOf(member.address());
+        int index = Population.indexOf(member);
         return index < swarm.capacity()
                 && swarm.running(index)
                 && swarm.population().id(index) == member.id();

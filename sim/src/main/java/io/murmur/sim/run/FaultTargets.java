@@ -85,7 +85,7 @@ final class FaultTargets {
         if (agent != null) {
             agent.roster().forEach(member -> {
                 if (member.status() != Status.LEFT) {
-                    members.add(Population.indexOf(member.address()));
+                    members.add(Population.indexOf(member));
                 }
             });
         }

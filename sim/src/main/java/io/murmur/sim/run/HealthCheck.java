@@ -38,6 +38,9 @@ final class HealthCheck {
     /** A new swarm sends up to 5 with default groups, and 9 with the smallest, in which many agents lead. */
     private static final int IDLE_DATAGRAMS_PER_SECOND = 12;
 
+    /** A datagram between two relayed agents is sent three times. */
+    private static final int RELAYED_HOPS = 3;
+
     private final Scenario scenario;
     private final Swarm swarm;
     private final ObservedSwarm view;
@@ -138,7 +141,8 @@ final class HealthCheck {
         long senders =
                 IntStream.range(0, swarm.capacity()).filter(swarm::running).count();
         double rate = (swarm.counters().sent() - since.sent()) / seconds / Math.max(1, senders);
-        if (rate > IDLE_DATAGRAMS_PER_SECOND && !scenario.program().isSet()) {
+        int hops = scenario.network().obstacles().isSet() ? RELAYED_HOPS : 1;
+        if (rate > hops * IDLE_DATAGRAMS_PER_SECOND && !scenario.program().isSet()) {
             trouble = String.format(Locale.ROOT, "idle agents send %.1f datagrams a second", rate);
             return;
         }

@@ -37,7 +37,9 @@ final class MembershipChecks {
 
     /** Returns whether every live agent lists all of its live peers as alive, at their current addresses. */
     boolean allKnown() {
-        if (swarm.population().anyMoved() && !allRosters(roster -> !roster.any(this::isAtFormerAddress))) {
+        if ((swarm.population().anyMoved()
+                        || swarm.plan().conditions().obstacles().isSet())
+                && !allRosters(roster -> !roster.any(this::isAtFormerAddress))) {
             return false;
         }
         if (tree) { // an agent that moved to another group is LEFT in its former one
@@ -59,7 +61,8 @@ final class MembershipChecks {
         int index = member.status().live() ? view.indexOf(member) : -1;
         return index >= 0
                 && UpdateTracker.judged(swarm, index)
-                && !member.address().equals(swarm.population().currentAddress(index));
+                && Objects.requireNonNull(swarm.agent(index)).roster().find(member.id()) instanceof Member self
+                && !member.address().equals(self.address());
     }
 
     /** Tests the status first, because looking at a member's agent is a cache miss. */

@@ -112,7 +112,7 @@ final class TreeChecks {
                 List<Member> peers = peers(agent);
                 all += peers.size();
                 near += peers.stream()
-                        .filter(peer -> regions.near(self, Population.indexOf(peer.address())))
+                        .filter(peer -> regions.near(self, Population.indexOf(peer)))
                         .count();
             }
         }

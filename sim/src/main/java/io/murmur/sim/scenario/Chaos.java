@@ -100,7 +100,7 @@ public final class Chaos {
             case 3 -> faults.add(new Fault.Loss(from, to, loss, List.of()));
             case 4 -> faults.add(new Fault.Hostile(from, to, count));
             case 5 -> faults.add(new Fault.Clock(from, to, strength, SKEW_SECONDS, false, List.of()));
-            case 6 -> faults.add(new Fault.Sleep(from, to, 0, count, List.of()));
+            case 6 -> faults.add(new Fault.Sleep(from, to, 0, count, false, List.of()));
             case 7 ->
                 faults.add(new Fault.Slow(
                         from, to, 0, count, 2 + (int) (SplitMix64.unit(bits) * (SLOWDOWN_MAX - 1)), List.of()));

@@ -97,7 +97,7 @@ public sealed interface Fault {
             case Leave leave -> new Leave(start, leave.share, leave.count, leave.inTurn, leave.kept, leave.regions);
             case Hostile hostile -> new Hostile(start, end, hostile.perRound);
             case Clock clock -> new Clock(start, end, clock.share, clock.seconds, clock.together, clock.regions);
-            case Sleep sleep -> new Sleep(start, end, sleep.share, sleep.count, sleep.regions);
+            case Sleep sleep -> new Sleep(start, end, sleep.share, sleep.count, sleep.moved, sleep.regions);
             case Slow slow -> new Slow(start, end, slow.share, slow.count, slow.oneRoundIn, slow.regions);
             case Pause pause -> new Pause(start, end, pause.share, pause.count, pause.regions);
             case Load load -> new Load(start, end, load.share, load.regions);
@@ -299,7 +299,7 @@ public sealed interface Fault {
             implements Fault {}
 
     /** Machines are suspended. Datagrams to them are dropped, and they detect the pause when they resume. */
-    record Sleep(int from, int to, double share, int count, List<String> regions) implements Fault {}
+    record Sleep(int from, int to, double share, int count, boolean moved, List<String> regions) implements Fault {}
 
     /**
      * Agents are slow, as on an overloaded machine. Datagrams to them are queued.

@@ -181,6 +181,10 @@ final class FaultKeys {
                     TO,
                     SHARE,
                     COUNT,
+                    Key.flag(
+                            "moved",
+                            false,
+                            "whether they wake in another network; applies only with `network.obstacles`"),
                     REGION),
             kind(
                     "slow",

@@ -2,6 +2,7 @@ package io.murmur.sim.scenario;
 
 import io.murmur.sim.network.Latency;
 import io.murmur.sim.network.NetworkConditions;
+import io.murmur.sim.network.Obstacles;
 import io.murmur.sim.network.Regions;
 import io.murmur.sim.network.Way;
 import java.util.List;
@@ -17,19 +18,24 @@ import java.util.stream.Stream;
  * @param latency the one-way latency within a region; applies only in network timing
  * @param regions the placement of agents
  */
-public record Network(double loss, double duplication, double reordering, Latency latency, Regions regions) {
+public record Network(
+        double loss, double duplication, double reordering, Latency latency, Regions regions, Obstacles obstacles) {
     private static final double P99 = 0.99;
     private static final long MILLI = 1_000_000L;
 
     /** A local network, with a median latency of 0.5 ms and a 99th percentile of 2 ms. */
     public static final Network LAN = lan(new Latency.LogNormal(MILLI / 2, 2 * MILLI));
 
+    public Network(double loss, double duplication, double reordering, Latency latency, Regions regions) {
+        this(loss, duplication, reordering, latency, regions, Obstacles.NONE);
+    }
+
     private static Network lan(Latency latency) {
         return new Network(0, 0, 0, latency, Regions.one(latency));
     }
 
     public Network withLoss(double share) {
-        return new Network(share, duplication, reordering, latency, regions);
+        return new Network(share, duplication, reordering, latency, regions, obstacles);
     }
 
     /** Returns the loss rate of the worst link. */
@@ -56,6 +62,6 @@ public record Network(double loss, double duplication, double reordering, Latenc
 
     /** Returns these conditions with the randomness of a seed. */
     public NetworkConditions conditions(long seed) {
-        return new NetworkConditions(seed, loss, duplication, reordering, latency, regions, List.of());
+        return new NetworkConditions(seed, loss, duplication, reordering, latency, regions, List.of(), obstacles);
     }
 }

@@ -3,6 +3,7 @@ package io.murmur.sim.scenario;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.murmur.sim.network.Latency;
+import io.murmur.sim.network.Obstacles;
 import io.murmur.sim.network.Regions;
 import io.murmur.sim.network.Way;
 import io.murmur.sim.network.Ways;
@@ -120,6 +121,28 @@ final class NetworkKeys {
     static final Key<Regions> REGIONS = Key.nested(REGION_KEYS, "one region")
             .omittedIf(Network.class, network -> network.regions().equals(Regions.one(network.latency())));
 
+    static final Key<Obstacles> OBSTACLES = Key.nested(
+                    KeyGroup.of(
+                            "obstacles",
+                            Obstacles.class,
+                            "NAT and broken links, which spare the first three agents; relays need `settings.pairKeys`",
+                            "{nat: 0.3, symmetric: 0.5, missingLinks: 0.01}",
+                            Key.share("nat", "the fraction of the agents that are each behind a router"),
+                            Key.share(
+                                    "forwarded", "the fraction of the routers that forward the port, as 1:1 NAT does"),
+                            Key.share(
+                                    "symmetric",
+                                    "the fraction of the other routers that use another port for each destination"),
+                            Key.integer(
+                                    "expiryMillis",
+                                    Obstacles.NONE.expiryMillis(),
+                                    "the time after which a router drops an unused mapping, in ms"),
+                            Key.share("missingLinks", "the fraction of the pairs of agents that have no link"),
+                            Key.share(
+                                    "oneWayLinks", "the fraction of the pairs whose link works in one direction only")),
+                    "all reach all")
+            .omitting(Obstacles.NONE);
+
     static final KeyGroup<Network> NETWORK = KeyGroup.of(
             "network",
             Network.class,
@@ -129,7 +152,8 @@ final class NetworkKeys {
             Key.share("duplication", "the fraction of datagrams delivered twice"),
             Key.share("reordering", "the fraction of datagrams delayed and delivered out of order"),
             LATENCY,
-            REGIONS);
+            REGIONS,
+            OBSTACLES);
 
     /** The key {@code network} itself. */
     static final Key<Network> KEY = Key.nested(NETWORK, "");

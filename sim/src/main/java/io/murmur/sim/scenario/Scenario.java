@@ -242,7 +242,12 @@ public record Scenario(
                 Math.max(roundsMax, others.roundsNeeded(others.agents, fanout, network.loss())),
                 others.tuning,
                 new Network(
-                        network.loss(), network.duplication(), network.reordering(), links.latency(), links.regions()),
+                        network.loss(),
+                        network.duplication(),
+                        network.reordering(),
+                        links.latency(),
+                        links.regions(),
+                        links.obstacles()),
                 workload,
                 faults,
                 expectations,

@@ -56,6 +56,7 @@ public final class ScenarioReader {
             "tree-lossy-minute",
             "tree-overload",
             "tree-lossy-5",
+            "tree-behind-nat",
             "tree-leaders-crash",
             "tree-leaders-crash-30",
             "tree-long-values",

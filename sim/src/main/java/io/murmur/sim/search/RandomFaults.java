@@ -80,7 +80,14 @@ final class RandomFaults {
      * @param ages whether dead members are forgotten within the run
      * @param mayLie whether pair keys may be used, without which nothing is promised against liars
      */
-    record Shape(int agents, boolean tree, List<String> regions, boolean machines, boolean ages, boolean mayLie) {}
+    record Shape(
+            int agents,
+            boolean tree,
+            List<String> regions,
+            boolean machines,
+            boolean ages,
+            boolean mayLie,
+            boolean obstacles) {}
 
     record Span(int from, int to) {}
 
@@ -89,7 +96,7 @@ final class RandomFaults {
         this.draws = draws;
         this.shape = shape;
         for (int left = draws.oneOf(1, 2, 2, 3, 3, 4, 5); left > 0; left--) {
-            String kind = draws.oneOf(KINDS);
+            String kind = draws.oneOf(shape.obstacles && draws.chance(0.2) ? List.of("lie", "sleep") : KINDS);
             if ((shape.machines || !kind.equals("load")) && (shape.mayLie || !kind.equals("lie"))) {
                 kinds.add(kind);
                 // both sides of a partition must remember each other, or nothing reunites them
@@ -98,7 +105,8 @@ final class RandomFaults {
                 draw(kind, from, from + rounds);
             }
         }
-        if (stopsAll()) {
+        // the agents behind NAT need some that are not
+        if (stopsAll() || (shape.obstacles && !keepsAllRunning())) {
             restartAll(end + 30);
         }
         if (!shape.ages && !has("lie") && draws.chance(0.04)) {
@@ -152,7 +160,11 @@ final class RandomFaults {
                         .putAll(keys("seconds", draws.oneOf(3, 20, 300, 3_600, 86_400), "together", together));
             }
             case "lie" ->
-                during(kind, from, Math.min(to, from + 100), "count", 1).put("behaviour", draws.oneOf(BEHAVIOURS));
+                during(kind, from, Math.min(to, from + 100), "count", 1)
+                        .put(
+                                "behaviour",
+                                shape.obstacles && draws.chance(0.7) ? "misrouting" : draws.oneOf(BEHAVIOURS));
+            case "sleep" -> during(kind, from, to, "count", count, "moved", shape.obstacles && draws.chance(0.7));
             default -> during(kind, from, to, "count", count);
         }
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Draws a swarm, its workload and its faults from a seed. A calm tail follows, by whose end it must be healthy. */
 public final class RandomScenario {
@@ -36,6 +37,9 @@ public final class RandomScenario {
     private static final int FORGET_MILLIS = 80_000;
 
     private final Draws draws;
+    /** Draws obstacles, and changes nothing else of a seed that gets none. Null for such a seed. */
+    private final @Nullable Draws obstacles;
+
     private final Map<String, Object> root;
     private final Map<String, Object> settings = keys();
     private final Map<String, Object> workload = keys();
@@ -48,6 +52,14 @@ public final class RandomScenario {
 
     private RandomScenario(long seed, Space space) {
         draws = new Draws(seed);
+        Draws other = new Draws(~seed);
+        Map<String, Object> given = space.settings();
+        boolean relays = (given == null || Boolean.TRUE.equals(given.get("pairKeys")))
+                && !space.overrides().containsKey("settings.pairKeys");
+        obstacles = (other.chance(0.2) && relays)
+                        || space.overrides().keySet().stream().anyMatch(key -> key.startsWith("network.obstacles"))
+                ? other
+                : null;
         tree = Objects.requireNonNullElse(space.tree(), draws.chance(0.7));
         // most swarms are small, because they run faster and their faults are easier to read
         agents = draws.size(
@@ -65,7 +77,9 @@ public final class RandomScenario {
         Map<String, Object> given = space.settings();
         settings.putAll(given == null ? settings() : given);
         boolean forms =
-                (tree && !settings.getOrDefault("groupMax", GROUP_DEFAULT).equals(GROUP_DEFAULT)) || draws.chance(0.2);
+                (tree && !settings.getOrDefault("groupMax", GROUP_DEFAULT).equals(GROUP_DEFAULT))
+                        || draws.chance(0.2)
+                        || obstacles != null;
         root.put("bootstrap", forms ? "seeds" : "resting");
         boolean timed = draws.chance(0.5);
         root.put("timing", timed ? "network" : "lockstep");
@@ -75,12 +89,13 @@ public final class RandomScenario {
         }
         boolean mayLie = given == null || Boolean.TRUE.equals(given.get("pairKeys"));
         boolean ages = Objects.equals(settings.get("forgetMillis"), FORGET_MILLIS);
-        RandomFaults.Shape shape = new RandomFaults.Shape(agents, tree, network(timed), machines, ages, mayLie);
+        RandomFaults.Shape shape =
+                new RandomFaults.Shape(agents, tree, network(timed), machines, ages, mayLie, obstacles != null);
         int start = forms ? FORM_ROUNDS : 10;
         int span = draws.oneOf(20, 100, 200);
         RandomFaults faults = new RandomFaults(draws, shape, start, span);
         root.put("faults", faults.list());
-        if (faults.has("lie")) {
+        if (faults.has("lie") || obstacles != null) {
             settings.put("pairKeys", true);
         }
         // deletions are most at risk if both sides have the keys, and write on after a restart
@@ -131,6 +146,22 @@ public final class RandomScenario {
     private List<String> network(boolean timed) {
         Map<String, Object> network = draws.chance(0.15) ? keys("duplication", 0.05) : keys();
         root.put("network", network);
+        if (obstacles != null) {
+            double links = obstacles.oneOf(0, 0, 1, 5) / 100.0;
+            network.put(
+                    "obstacles",
+                    keys(
+                            "nat",
+                            obstacles.oneOf(10, 33, 60, 100) / 100.0,
+                            "forwarded",
+                            0.2,
+                            "symmetric",
+                            0.3,
+                            "missingLinks",
+                            links,
+                            "oneWayLinks",
+                            links));
+        }
         if (!draws.chance(0.45)) {
             return List.of();
         }

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class PopulationTest {
     @Test
     void onlyTheLatestAddressOfAnAgentReachesIt() {
-        Population population = new Population(1, Regions.one(new Latency.Constant(1)), Population.ids(1, 10, false));
+        Population population =
+                new Population(1, Regions.one(new Latency.Constant(1)), Population.ids(1, 10, false), false);
         for (int moves = 0; moves < 300; moves++) {
             Address former = population.currentAddress(7);
             population.move(7);

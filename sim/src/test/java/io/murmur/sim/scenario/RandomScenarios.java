@@ -136,7 +136,7 @@ final class RandomScenarios {
             case 4 -> new Fault.Join(from, from + 1 + count / 7, 1, 0);
             case 5 -> new Fault.Leave(from, share / 4, 0, false, where);
             case 6 -> new Fault.Hostile(from, to, count);
-            case 7 -> new Fault.Sleep(from, to, share, 0, where);
+            case 7 -> new Fault.Sleep(from, to, share, 0, false, where);
             case 8 -> new Fault.Slow(from, to, share, 0, 2 + count / 5, where);
             case 9 -> new Fault.FullDisk(from, to, share, 0, where);
             case 10 -> new Fault.Clock(from, to, share, 3 * count, false, where);

@@ -23,6 +23,7 @@ final class ScenarioKeysPage {
         }
         page.part(NetworkKeys.LATENCY);
         page.part(NetworkKeys.REGIONS);
+        page.part(NetworkKeys.OBSTACLES);
         page.part(NetworkKeys.WAYS);
         page.table("`machines`: " + lower(MachineKeys.MACHINES.meaning()), "", MachineKeys.MACHINES.keys());
         page.table("`facts`: " + lower(OperationKeys.FACTS.meaning()), "", OperationKeys.FACTS.keys());

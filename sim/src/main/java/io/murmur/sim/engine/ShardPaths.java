@@ -1,0 +1,126 @@
+package io.murmur.sim.engine;
+
+import io.murmur.protocol.path.Frame;
+import io.murmur.protocol.path.Paths;
+import io.murmur.protocol.path.Route;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
+import io.murmur.protocol.wire.DatagramLayout;
+import io.murmur.protocol.wire.DatagramWriter;
+import io.murmur.protocol.wire.Family;
+import io.murmur.sim.network.NetworkConditions;
+import io.murmur.sim.network.Obstacles;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hosts the {@link Paths} of a shard's agents, in a network with {@link Obstacles}. A packet is a datagram, and a trailer
+ * with its frame, if any, and its author's index. That stands for the seal, which a relay cannot forge.
+ */
+final class ShardPaths {
+    private static final int TRAILER_BYTES = Frame.BYTES + Integer.BYTES;
+    static final int PACKET_BYTES_MAX = Shard.DATAGRAM_BYTES_MAX + TRAILER_BYTES;
+
+    /** The author of a dial-back, whose datagram is only the nonce. */
+    private static final int DIAL_BACK = -1;
+
+    private final Population population;
+    private final Routers routers;
+    private final byte[] buffer = new byte[PACKET_BYTES_MAX];
+    /** The packets of each agent that count against the budget for relaying, and not against its own. */
+    private final int[] served;
+
+    ShardPaths(NetworkConditions conditions, Population population, int agents) {
+        this.population = population;
+        this.routers = new Routers(conditions, population);
+        this.served = new int[agents];
+    }
+
+    int served(int local) {
+        return served[local];
+    }
+
+    /** Sends a datagram of the shard's current agent. */
+    void send(Shard shard, Endpoint to, DatagramWriter datagram) {
+        Paths paths = shard.currentAgent().paths(shard.nowNanos());
+        Route route = paths.route(to);
+        Frame frame = route != null && route.relayed() ? paths.frame(route.address()) : null;
+        System.arraycopy(datagram.bytes(), datagram.offset(), buffer, 0, datagram.length());
+        served[shard.current() - shard.first()] += isPathMessage(datagram) ? 1 : 0;
+        if (route == null || (route.relayed() && frame == null)) {
+            shard.post(-1, buffer, 0, 0, false);
+        } else {
+            post(shard, frame == null ? route.address() : frame.hop(), frame, shard.current(), datagram.length());
+        }
+    }
+
+    static boolean isPathMessage(DatagramWriter datagram) {
+        return DatagramLayout.extensionFamily(datagram.bytes(), datagram.offset(), datagram.length()) == Family.PATH;
+    }
+
+    void dialBack(Shard shard, Address to, long nonce) {
+        Arrays.fill(buffer, 0, DatagramLayout.HEADER_BYTES, (byte) 0);
+        ByteBuffer.wrap(buffer).putLong(nonce);
+        serve(shard, to, null, DIAL_BACK, Long.BYTES);
+    }
+
+    private void serve(Shard shard, Address to, @Nullable Frame frame, int author, int length) {
+        served[shard.current() - shard.first()]++;
+        shard.count(Family.PATH, length);
+        post(shard, to, frame, author, length);
+    }
+
+    private void post(Shard shard, Address to, @Nullable Frame frame, int author, int length) {
+        Arrays.fill(buffer, length, length + TRAILER_BYTES, (byte) 0);
+        ByteBuffer trailer = ByteBuffer.wrap(buffer, length, TRAILER_BYTES).putInt(author);
+        if (frame != null) {
+            frame.write(trailer);
+        }
+        int receiver = routers.receiver(shard.current(), to);
+        if (receiver >= 0 && author != DIAL_BACK) {
+            routers.onSent(shard.current(), receiver, shard.nowNanos());
+        }
+        shard.post(
+                receiver,
+                buffer,
+                0,
+                length + TRAILER_BYTES,
+                author == shard.current() && DatagramLayout.carriesUpdates(buffer, 0));
+    }
+
+    /** Returns the agent that sealed a packet, which the sender may only have forwarded. */
+    static int author(int sender, byte[] packet, int length) {
+        int author = DatagramLayout.i32(packet, length - TRAILER_BYTES);
+        return author == DIAL_BACK ? sender : author;
+    }
+
+    /** Returns whether a packet passes its receiver's router. */
+    boolean admits(int agent, int sender, byte[] packet, int length, long nowNanos) {
+        return DatagramLayout.i32(packet, length - TRAILER_BYTES) == DIAL_BACK
+                ? routers.admitsAll(agent)
+                : routers.admits(agent, sender, nowNanos);
+    }
+
+    /** Handles a packet for the shard's current agent. */
+    void receive(Shard shard, int sender, long sentMillis, byte[] packet, int packetLength) {
+        int length = packetLength - TRAILER_BYTES;
+        int author = DatagramLayout.i32(packet, length);
+        Address from = routers.source(sender, shard.current());
+        Frame frame = Frame.read(from, packet, length + Integer.BYTES, Frame.BYTES);
+        Paths paths = shard.currentAgent().paths(shard.nowNanos());
+        if (author == DIAL_BACK) {
+            paths.onDialBack(DatagramLayout.u64(packet, 0), new Address(from.high(), from.low(), 0));
+        } else if (frame == null) {
+            shard.pass(author, from, sentMillis, packet, length);
+        } else if (paths.forward(population.id(sender), frame) instanceof Frame next) {
+            Interceptor liar = shard.interceptor();
+            if (paths.isArrival(next)) {
+                shard.pass(author, new Route(next.address(), true), sentMillis, packet, length);
+            } else if ((liar == null ? next : liar.onForward(next)) instanceof Frame sent) {
+                System.arraycopy(packet, 0, buffer, 0, length);
+                serve(shard, sent.hop(), sent, author, length);
+            }
+        }
+    }
+}
