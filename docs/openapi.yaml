@@ -8414,7 +8414,7 @@ components:
           description: "its location, such as `eu-west/1a`; empty if not configured"
         address:
           type: string
-          description: its gossip address
+          description: "its gossip address; for a relayed member, that of its relay, a slash and its slot there"
         status:
           type: string
           description: "`alive`, `suspect`, `dead` or `left`"
@@ -8433,6 +8433,9 @@ components:
         group:
           type: string
           description: "the id of the group that lists it; absent in a flat swarm, and outside lists of members"
+        relay:
+          type: string
+          description: the address of the member through which it takes part; absent if it is reached directly
     MemberKey:
       description: A member's public key.
       type: object
@@ -8509,6 +8512,9 @@ components:
           items:
             $ref: "#/components/schemas/Setting"
           description: the protocol settings that differ from the defaults
+        paths:
+          $ref: "#/components/schemas/Paths"
+          description: how other agents reach it
     Node:
       description: An agent that represents a group.
       type: object
@@ -8547,6 +8553,40 @@ components:
         request:
           type: string
           description: the text of the file that `murmur ca issue` and `murmur ca delegate` read
+    Paths:
+      description: "How an agent is reached, and what it relays."
+      type: object
+      required:
+        - reachability
+        - explanation
+        - clients
+        - detours
+        - forwarded
+        - dropped
+      properties:
+        reachability:
+          type: string
+          description: "`unchecked`, `direct`, `filtered`, `relayed` or `unreachable`"
+        explanation:
+          type: string
+          description: "the cause and the remedy, for people"
+        clients:
+          type: integer
+          format: int32
+          description: the number of agents for which it relays
+        detours:
+          type: object
+          additionalProperties:
+            type: string
+          description: "the address of the third agent, by that of each peer to which its direct link is broken"
+        forwarded:
+          type: integer
+          format: int64
+          description: the datagrams that it has forwarded since its start
+        dropped:
+          type: integer
+          format: int64
+          description: "those that it has not forwarded, because they exceeded its budget"
     Pattern:
       description: A behaviour that several agents show together.
       type: object

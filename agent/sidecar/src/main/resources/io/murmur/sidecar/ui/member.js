@@ -31,6 +31,7 @@ function Details({member, query}) {
         <${Facts} facts=${{
           Id: mono(id),
           Address: mono(member.address),
+          Relay: member.relay && mono(member.relay),
           Zone: member.zone,
           Group: group && html`<a href=${href('tree', group)}>${mono(shortId(group))}</a>`,
           Incarnation: number(member.incarnation),

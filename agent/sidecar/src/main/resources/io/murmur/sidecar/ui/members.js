@@ -69,7 +69,7 @@ export function MemberTable({members, leader, more}) {
       self && html`<${Badge} text="this agent"/>`}`,
     Status: ({status}) => html`<${Badge} text=${status}/>`,
     Zone: ({zone}) => zone,
-    Address: ({address}) => mono(address),
+    Address: ({address, relay}) => relay ? html`<${Badge} text="relayed"/> ${mono(relay)}` : mono(address),
     ...more,
   }}/>`;
 }

@@ -10,26 +10,37 @@ import io.murmur.sidecar.feature.swarm.MemberDocuments.LegacyDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.SwarmDocument;
+import io.murmur.sidecar.feature.swarm.NetworkDocuments.NetworkDocument;
+import io.murmur.sidecar.feature.swarm.NetworkDocuments.PathsDocument;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The part of {@code murmur doctor} that examines the swarm of a running agent. */
-record SwarmCheck(VersionDocument agent, HealthDocument health, SwarmDocument swarm) {
+record SwarmCheck(
+        VersionDocument agent,
+        HealthDocument health,
+        SwarmDocument swarm,
+        @Nullable PathsDocument paths) {
     private static final int NAMED_MAX = 3;
 
     static SwarmCheck of(Client client, VersionDocument agent, HealthDocument health) {
         try {
             return new SwarmCheck(
-                    agent, health, Json.read(client.getFresh("/v1/swarm", Duration.ZERO), SwarmDocument.class));
+                    agent,
+                    health,
+                    Json.read(client.getFresh("/v1/swarm", Duration.ZERO), SwarmDocument.class),
+                    Json.read(client.get("/v1/network"), NetworkDocument.class).paths());
         } catch (Failure failure) {
             if (!failure.is("not-found")) {
                 throw failure;
             }
-            return new SwarmCheck(agent, health, ofRoster(Json.read(client.get("/v1/members"), MembersDocument.class)));
+            return new SwarmCheck(
+                    agent, health, ofRoster(Json.read(client.get("/v1/members"), MembersDocument.class)), null);
         }
     }
 
@@ -48,6 +59,9 @@ record SwarmCheck(VersionDocument agent, HealthDocument health, SwarmDocument sw
      */
     List<String> findings(boolean ready) {
         List<String> findings = new ArrayList<>();
+        if (isUnreachable()) {
+            return findings; // its trouble names the cause of all that follows
+        }
         CoverageDocument coverage = swarm.coverage();
         if (coverage.agents() <= 1 && swarm.dead() > 0) {
             findings.add("alone: none of the " + swarm.dead()
@@ -75,7 +89,7 @@ record SwarmCheck(VersionDocument agent, HealthDocument health, SwarmDocument sw
         return switch (trouble) {
             case "lost" -> !swarm.lostGroups().isEmpty();
             case "isolated" -> swarm.coverage().agents() <= 1 && swarm.dead() > 0;
-            case "tree" -> ready && swarm.cutOff();
+            case "tree" -> isUnreachable() || (ready && swarm.cutOff());
             default -> false;
         };
     }
@@ -105,7 +119,10 @@ record SwarmCheck(VersionDocument agent, HealthDocument health, SwarmDocument sw
 
     /** Returns one line for each thing that the swarm waits for or could improve. These are not problems. */
     List<String> notes() {
-        List<String> notes = new ArrayList<>(isTransient() ? List.of(partial()) : List.of());
+        List<String> notes = new ArrayList<>(isTransient() && !isUnreachable() ? List.of(partial()) : List.of());
+        if (paths != null) {
+            notes.addAll(pathNotes(paths));
+        }
         swarm.waitsFor().forEach(legacy -> notes.add(describe(legacy)));
         if (swarm.dead() > 0 || !swarm.lostGroups().isEmpty()) {
             notes.add(collection());
@@ -117,6 +134,30 @@ record SwarmCheck(VersionDocument agent, HealthDocument health, SwarmDocument sw
         if (Boolean.FALSE.equals(health.provenSenders())) {
             notes.add("senders are not proven: any member can send in another's name. Set security.envelopeMin: 3");
         }
+        return notes;
+    }
+
+    private boolean isUnreachable() {
+        return paths != null && paths.reachability().equals("unreachable");
+    }
+
+    private List<String> pathNotes(PathsDocument known) {
+        List<String> notes = new ArrayList<>();
+        if (known.reachability().equals("relayed") || known.reachability().equals("filtered")) {
+            notes.add(known.reachability() + ": " + known.explanation());
+        }
+        if (known.clients() > 0) {
+            notes.add("relay: " + agent.name() + " forwards for " + known.clients()
+                    + (known.clients() == 1 ? " member" : " members")
+                    + (known.dropped() == 0
+                            ? ""
+                            : ", and has dropped " + known.dropped() + " datagrams over its budget"));
+        }
+        known.detours().entrySet().stream()
+                .limit(NAMED_MAX)
+                .forEach(detour -> notes.add("broken link: " + agent.name() + " at " + agent.address() + " reaches "
+                        + detour.getKey() + " only through " + detour.getValue()
+                        + ". Allow UDP between the two, in both directions"));
         return notes;
     }
 

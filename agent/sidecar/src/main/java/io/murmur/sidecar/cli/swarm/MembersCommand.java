@@ -14,7 +14,9 @@ import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -92,10 +94,14 @@ public final class MembersCommand extends ApiCommand {
         List<String> header = new ArrayList<>(List.of("NAME", "ZONE", "ID", "ADDRESS", "STATUS", "INCARNATION"));
         header.addAll(grouped ? List.of("GROUP") : List.of());
         header.add(tagged ? "TAGS" : "");
+        Map<String, String> names = new HashMap<>();
+        members.members().stream()
+                .filter(member -> member.status().equals("alive"))
+                .forEach(member -> names.put(member.address(), member.name()));
         Table table = new Table(header.toArray(String[]::new));
         members.members().stream()
                 .sorted(Comparator.comparing(MemberDocument::name))
-                .forEach(member -> table.row(cells(member, grouped)));
+                .forEach(member -> table.row(cells(member, grouped, names)));
         table.print(out);
         out.println(members.live() + " live of " + members.total() + " known"
                 + (coverage != null && coverage.coversGroupOnly() ? " in this agent's group" : ""));
@@ -104,12 +110,12 @@ public final class MembersCommand extends ApiCommand {
         }
     }
 
-    private static String[] cells(MemberDocument member, boolean grouped) {
+    private static String[] cells(MemberDocument member, boolean grouped, Map<String, String> names) {
         List<String> cells = new ArrayList<>(List.of(
                 member.name() + (member.self() ? " *" : ""),
                 member.zone(),
                 member.id(),
-                member.address(),
+                member.relay() == null ? member.address() : "via:" + names.getOrDefault(member.relay(), member.relay()),
                 member.status(),
                 Long.toString(member.incarnation())));
         if (grouped) {

@@ -72,6 +72,7 @@ final class RemoteMembers {
                 .start(new MemberQuery(filter, 0, ADDRESSES_MAX), WITHIN)
                 .thenApply(gathered -> new Addressed(
                         gathered.answer().rows().stream()
+                                .filter(row -> !row.member().address().isRelayed())
                                 .map(row ->
                                         Addresses.socket(row.member().address()).getAddress())
                                 .toList(),

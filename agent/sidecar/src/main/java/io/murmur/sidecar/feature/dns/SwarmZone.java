@@ -177,7 +177,7 @@ final class SwarmZone {
         long id = isId ? HexFormat.fromHexDigitsToLong(name) : 0;
         node.view().roster().forEach(member -> {
             boolean named = member.name().equalsIgnoreCase(name) || (isId && member.id() == id);
-            if (named && member.status().live()) {
+            if (named && member.status().live() && !member.address().isRelayed()) {
                 found.add(Addresses.socket(member.address()).getAddress());
             }
         });

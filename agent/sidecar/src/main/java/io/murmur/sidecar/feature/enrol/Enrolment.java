@@ -134,6 +134,7 @@ public final class Enrolment implements Feature {
     private List<Address> listed() {
         return issuing.directory().all().stream()
                 .map(IssuerDirectory.Listing::address)
+                .filter(address -> !address.isRelayed())
                 .toList();
     }
 

@@ -123,13 +123,17 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
     /** Returns this issuer's addresses, and then those of the other issuers of its principal, the live ones first. */
     private List<HostPort> seeds(List<HostPort> first, Issuing own, Delegation delegation) {
         Stream<HostPort> others = own.directory().of(delegation.principal()).stream()
-                .filter(issuer -> issuer.id() != node.self().id())
+                .filter(issuer ->
+                        issuer.id() != node.self().id() && !issuer.address().isRelayed())
                 .map(issuer -> HostPort.parse(Addresses.text(issuer.address())));
         return Stream.concat(first.stream(), others).toList();
     }
 
     private List<HostPort> addresses(ApiRequest request) throws ApiException {
-        Address own = node.self().address();
+        // a new agent has no relay yet, so only this machine's neighbours can enrol at a relayed issuer
+        Address own = node.self().address().isRelayed()
+                ? node.hostAddress()
+                : node.self().address();
         String given = request.sent(ADDRESS);
         if (given == null) {
             return Stream.concat(

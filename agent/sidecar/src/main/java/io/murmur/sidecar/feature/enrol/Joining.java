@@ -283,7 +283,8 @@ public final class Joining {
             case JoinResponse.Granted(Grant grant, List<Address> issuers) -> {
                 // An issuer whose delegation has ended may be in other hands.
                 if (clock.millis() < grant.credential().passport().untilMillis()) {
-                    Stream<HostPort> listed = issuers.stream().map(other -> HostPort.parse(Addresses.text(other)));
+                    Stream<HostPort> listed =
+                            issuers.stream().map(Address::relay).map(other -> HostPort.parse(Addresses.text(other)));
                     return grant.withSeeds(
                             Stream.concat(seeds.stream(), listed).distinct().toList());
                 }

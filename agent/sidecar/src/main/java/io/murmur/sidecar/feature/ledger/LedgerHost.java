@@ -23,6 +23,7 @@ import io.murmur.telemetry.LedgerSignals;
 import io.murmur.telemetry.metric.LedgerGauges;
 import java.io.IOException;
 import java.lang.System.Logger;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -92,10 +93,10 @@ public final class LedgerHost implements AutoCloseable {
         Config config = node.config();
         LedgerConfig ledger = config.ledger();
         InetSocketAddress bind = HostPort.parse(ledger.bind()).resolve();
-        InetSocketAddress reachable = bind.getAddress().isAnyLocalAddress()
-                ? Addresses.socket(node.self().address())
-                : bind;
-        String host = ledger.advertise().isEmpty() ? reachable.getAddress().getHostAddress() : ledger.advertise();
+        InetAddress reachable = bind.getAddress().isAnyLocalAddress()
+                ? Addresses.socket(node.hostAddress()).getAddress()
+                : bind.getAddress();
+        String host = ledger.advertise().isEmpty() ? reachable.getHostAddress() : ledger.advertise();
         return new LedgerSettings(
                 node.self().name(),
                 config.agent().zone(),

@@ -4,6 +4,7 @@ import io.murmur.config.ServiceConfig;
 import io.murmur.config.ServiceSpec;
 import io.murmur.hierarchical.query.facts.FactNames;
 import io.murmur.protocol.agent.Outcome;
+import io.murmur.protocol.roster.Address;
 import io.murmur.schema.MurmurAttributes.ServiceHealth;
 import io.murmur.sidecar.feature.application.Applications;
 import io.murmur.sidecar.feature.service.RegistrationException.Reason;
@@ -14,6 +15,7 @@ import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.telemetry.FeatureSignals;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.InetAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +50,7 @@ final class LocalServices implements AutoCloseable {
         this.publisher = publisher;
         this.signals = signals;
         this.deadlines = new TtlDeadlines(node);
+        node.address().onChange(this::followAddress);
     }
 
     /** Who has registered a service, which decides how long it lasts. */
@@ -64,7 +67,7 @@ final class LocalServices implements AutoCloseable {
 
     /** A registered service. */
     private static final class Registration {
-        private final ServiceSpec spec;
+        private volatile ServiceSpec spec;
         private final Origin origin;
         private final boolean defaultAddress;
         private final CompletableFuture<@Nullable Outcome> published = new CompletableFuture<>();
@@ -164,9 +167,7 @@ final class LocalServices implements AutoCloseable {
      */
     private Registration add(ServiceSpec service, Origin origin, boolean resumed) {
         Registration registration = new Registration(
-                withAddress(service),
-                origin,
-                origin == Origin.API && service.address().isEmpty());
+                withAddress(service, origin), origin, service.address().isEmpty());
         Registration before = services.put(service.label(), registration);
         if (before != null) {
             before.cancelChecks();
@@ -202,7 +203,8 @@ final class LocalServices implements AutoCloseable {
             var _ = add(service, Origin.API, true);
             return;
         }
-        Registration registration = new Registration(withAddress(service), Origin.API, last.defaultAddress());
+        Registration registration =
+                new Registration(withAddress(service, Origin.API), Origin.API, last.defaultAddress());
         services.put(registration.spec.label(), registration);
         onResult(registration, last.health());
     }
@@ -211,10 +213,23 @@ final class LocalServices implements AutoCloseable {
         return CheckResult.unhealthy("no heartbeat for " + service.check().ttl());
     }
 
-    private ServiceSpec withAddress(ServiceSpec service) {
-        return service.address().isEmpty()
-                ? at(Addresses.socket(node.self().address()).getAddress().getHostAddress(), service)
-                : service;
+    /** A relay forwards calls to a worker, but no connections to other services. */
+    private ServiceSpec withAddress(ServiceSpec service, Origin origin) {
+        Address own = node.self().address();
+        InetAddress host = Addresses.socket(own.isRelayed() && origin != Origin.WORKER ? node.hostAddress() : own)
+                .getAddress();
+        return service.address().isEmpty() ? at(host.getHostAddress(), service) : service;
+    }
+
+    private synchronized void followAddress() {
+        for (Registration registration : services.values()) {
+            if (registration.defaultAddress) {
+                registration.spec = withAddress(at("", registration.spec), registration.origin);
+                if (registration.health != null) {
+                    var _ = publish(registration, registration.health);
+                }
+            }
+        }
     }
 
     private static ServiceSpec at(String address, ServiceSpec service) {
@@ -302,7 +317,7 @@ final class LocalServices implements AutoCloseable {
                 node.self().zone(),
                 registration.spec,
                 registration.origin == Origin.API,
-                registration.defaultAddress,
+                registration.origin == Origin.API && registration.defaultAddress,
                 registration.origin == Origin.WORKER ? node.self().address().port() : 0,
                 result,
                 0);
@@ -359,7 +374,7 @@ final class LocalServices implements AutoCloseable {
             Registration registration = services.get(service.label());
             if (registration == null
                     || registration.origin != Origin.FILE
-                    || !registration.spec.equals(withAddress(service))) {
+                    || !registration.spec.equals(withAddress(service, Origin.FILE))) {
                 var _ = add(service, Origin.FILE, starting);
             }
         }

@@ -30,12 +30,13 @@ public final class MemberDocuments {
      * @param id 16 hexadecimal digits
      * @param name chosen by its operator; not necessarily unique
      * @param zone its location, such as {@code eu-west/1a}; empty if not configured
-     * @param address its gossip address
+     * @param address its gossip address; for a relayed member, that of its relay, a slash and its slot there
      * @param status {@code alive}, {@code suspect}, {@code dead} or {@code left}
      * @param incarnation increases when the agent restarts or refutes a suspicion
      * @param self whether it is the responding agent
      * @param tags its tags, by name; absent if it has none, and in watches
      * @param group the id of the group that lists it; absent in a flat swarm, and outside lists of members
+     * @param relay the address of the member through which it takes part; absent if it is reached directly
      */
     public record MemberDocument(
             String id,
@@ -46,7 +47,8 @@ public final class MemberDocuments {
             long incarnation,
             boolean self,
             @Nullable Map<String, String> tags,
-            @Nullable String group) {
+            @Nullable String group,
+            @Nullable String relay) {
         public static MemberDocument of(Member member, long self) {
             return of(member, self, 0, Map.of());
         }
@@ -61,7 +63,10 @@ public final class MemberDocuments {
                     member.incarnation(),
                     member.id() == self,
                     tags.isEmpty() ? null : new TreeMap<>(tags),
-                    group == 0 ? null : hex(group));
+                    group == 0 ? null : hex(group),
+                    member.address().isRelayed()
+                            ? Addresses.text(member.address().relay())
+                            : null);
         }
 
         public boolean isDead() {

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.feature.swarm;
 
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON documents of an agent's network observations. */
@@ -18,6 +19,7 @@ public final class NetworkDocuments {
      *     exchange
      * @param writesPerSecond the rate of writes by all agents that it observed in the last minute
      * @param settings the protocol settings that differ from the defaults
+     * @param paths how other agents reach it
      */
     public record NetworkDocument(
             int members,
@@ -26,7 +28,26 @@ public final class NetworkDocuments {
             int exchanges,
             @Nullable Double loss,
             double writesPerSecond,
-            List<SettingDocument> settings) {}
+            List<SettingDocument> settings,
+            @Nullable PathsDocument paths) {}
+
+    /**
+     * How an agent is reached, and what it relays.
+     *
+     * @param reachability {@code unchecked}, {@code direct}, {@code filtered}, {@code relayed} or {@code unreachable}
+     * @param explanation the cause and the remedy, for people
+     * @param clients the number of agents for which it relays
+     * @param detours the address of the third agent, by that of each peer to which its direct link is broken
+     * @param forwarded the datagrams that it has forwarded since its start
+     * @param dropped those that it has not forwarded, because they exceeded its budget
+     */
+    public record PathsDocument(
+            String reachability,
+            String explanation,
+            int clients,
+            Map<String, String> detours,
+            long forwarded,
+            long dropped) {}
 
     /**
      * A setting of an agent.

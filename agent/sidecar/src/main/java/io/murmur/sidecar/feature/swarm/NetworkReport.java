@@ -1,13 +1,16 @@
 package io.murmur.sidecar.feature.swarm;
 
 import io.murmur.config.ProtocolSettings;
+import io.murmur.protocol.path.Paths;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
+import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.feature.swarm.NetworkDocuments.NetworkDocument;
 import io.murmur.sidecar.feature.swarm.NetworkDocuments.SettingDocument;
 import io.murmur.sidecar.feature.swarm.NetworkDocuments.ZoneDocument;
 import io.murmur.sidecar.host.node.NetworkWatch;
 import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.os.transport.Addresses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 record NetworkReport(Node node) {
     private static final double NANOS_PER_MILLI = 1e6;
 
-    NetworkDocument document() {
+    NetworkDocument document(Paths.Report paths) {
         Roster roster = node.view().roster();
         NetworkWatch.NetworkSnapshot seen = node.network().snapshot();
         Map<String, Integer> members = new TreeMap<>();
@@ -47,7 +50,20 @@ record NetworkReport(Node node) {
                 seen.writesPerSecond(),
                 ProtocolSettings.of(node.config()).entrySet().stream()
                         .map(setting -> new SettingDocument(setting.getKey(), setting.getValue()))
-                        .toList());
+                        .toList(),
+                paths(paths));
+    }
+
+    private NetworkDocuments.PathsDocument paths(Paths.Report report) {
+        Map<String, String> detours = new TreeMap<>();
+        report.detours().forEach((peer, via) -> detours.put(Addresses.text(peer), Addresses.text(via)));
+        return new NetworkDocuments.PathsDocument(
+                Encodings.lower(report.reachability().kind()),
+                node.address().explain(report.reachability()),
+                report.clients(),
+                detours,
+                report.forwarded(),
+                report.dropped());
     }
 
     private static ZoneDocument zone(String zone, int members, List<Double> times) {

@@ -10,6 +10,7 @@ import static io.murmur.sidecar.api.http.ProblemKind.PARTIAL;
 import static io.murmur.sidecar.api.http.ProblemKind.UNCOUNTED;
 import static io.murmur.sidecar.api.http.ProblemKind.WATCHERS;
 
+import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.api.gather.GatherParameters;
 import io.murmur.sidecar.api.gather.GatherRequest;
@@ -68,7 +69,13 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys) implements
 
     private List<Route> observationRoutes() {
         return List.of(
-                Route.get("/v1/network", request -> ApiResponse.json(200, new NetworkReport(node).document()))
+                Route.get(
+                                "/v1/network",
+                                request -> ApiResponse.json(
+                                        200,
+                                        new NetworkReport(node)
+                                                .document(AgentCalls.await(node.execute((agent, now) ->
+                                                        agent.paths(now).report())))))
                         .summary("Returns this agent's network observations and protocol settings.")
                         .responds(NetworkDocument.class),
                 Route.get("/v1/patterns", request -> ApiResponse.json(200, PatternsDocument.of(node)))

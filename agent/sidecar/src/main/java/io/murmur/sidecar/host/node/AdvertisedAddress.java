@@ -1,9 +1,8 @@
 package io.murmur.sidecar.host.node;
 
 import io.murmur.config.HostPort;
+import io.murmur.protocol.path.Paths;
 import io.murmur.protocol.roster.Address;
-import io.murmur.sidecar.os.health.Trouble;
-import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.os.transport.Links;
 import java.io.IOException;
@@ -18,14 +17,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The address at which other agents reach this one. An agent bound to the wildcard address picks the source address of
- * its route to a seed, and keeps it until it restarts. If that route changes, for example after a move to another
- * network, the agent raises a trouble.
+ * The addresses that the host offers its agent, which checks them with its peers. For the wildcard address, the best is the
+ * source address of the route to a seed.
  *
- * @param chosen whether the agent picked the address because none is configured
+ * @param address the best, which the agent advertises first
+ * @param others the machine's other addresses, if the agent may take them
  * @param reason the reason for the choice, for the log
  */
-public record AdvertisedAddress(Address address, boolean chosen, String reason) {
+public record AdvertisedAddress(Address address, List<Address> others, String reason) {
+    private static final String CONFIGURED = "agent.advertise";
+    private static final String BOUND = "agent.bind";
+
+    /** The most addresses that get a socket of their own. */
+    private static final int SOCKETS_MAX = 8;
+
     private static final Logger LOG = System.getLogger("io.murmur.sidecar.node.AdvertisedAddress");
 
     /**
@@ -37,30 +42,74 @@ public record AdvertisedAddress(Address address, boolean chosen, String reason) 
      */
     public static AdvertisedAddress of(String configured, InetSocketAddress bound, List<Address> seeds, Links links) {
         if (!configured.isEmpty()) {
-            return new AdvertisedAddress(configured(configured, bound.getPort()), false, "agent.advertise");
+            return new AdvertisedAddress(configured(configured, bound.getPort()), List.of(), CONFIGURED);
         }
         if (!bound.getAddress().isAnyLocalAddress()) {
-            return new AdvertisedAddress(Addresses.of(bound), false, "agent.bind");
+            return new AdvertisedAddress(Addresses.of(bound), List.of(), BOUND);
         }
         boolean ipv4Only = bound.getAddress() instanceof Inet4Address;
         for (Address seed : seeds) {
             Optional<InetAddress> from = sourceAddress(seed, links.routing(), ipv4Only);
             if (from.isPresent()) {
-                return chosen(from.get(), bound, "the source address of the route to seed " + Addresses.text(seed));
+                return chosen(
+                        from.get(), bound, links, "the source address of the route to seed " + Addresses.text(seed));
             }
         }
         for (Links.Link link : links.links()) {
             Optional<InetAddress> best = best(link.addresses().stream(), ipv4Only);
             if (best.isPresent()) {
                 return chosen(
-                        best.get(), bound, "the address of " + link.name() + ", since there is no route to a seed");
+                        best.get(),
+                        bound,
+                        links,
+                        "the address of " + link.name() + ", since there is no route to a seed");
             }
         }
-        return chosen(InetAddress.getLoopbackAddress(), bound, "this machine has no routable address");
+        return routable(links)
+                .findFirst()
+                .map(six -> chosen(six, bound, links, "this machine has only IPv6"))
+                .orElseGet(() ->
+                        chosen(InetAddress.getLoopbackAddress(), bound, links, "this machine has no routable address"));
     }
 
-    private static AdvertisedAddress chosen(InetAddress address, InetSocketAddress bound, String reason) {
-        return new AdvertisedAddress(Addresses.of(new InetSocketAddress(address, bound.getPort())), true, reason);
+    private static AdvertisedAddress chosen(InetAddress address, InetSocketAddress bound, Links links, String reason) {
+        List<Address> all = Stream.concat(Stream.of(address), routable(links))
+                .map(each -> Addresses.of(new InetSocketAddress(each, bound.getPort())))
+                .distinct()
+                .toList();
+        return new AdvertisedAddress(all.getFirst(), all.subList(1, all.size()), reason);
+    }
+
+    /** Returns the IPv4 addresses first, because a machine can have many temporary IPv6 ones. */
+    private static Stream<InetAddress> routable(Links links) {
+        return links.links().stream()
+                .flatMap(link -> link.addresses().stream())
+                .filter(address -> best(Stream.of(address), false).isPresent())
+                .sorted(Comparator.comparingInt(address -> address.getAddress().length));
+    }
+
+    static InetSocketAddress bind(HostPort configured) {
+        try {
+            return configured.resolve();
+        } catch (IOException e) {
+            throw new IllegalArgumentException(BOUND + ": cannot listen at " + configured + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the machine's addresses that are not alone in their version of IP, so that a route may prefer another. */
+    List<InetAddress> ambiguous(Links links) {
+        InetAddress own = Addresses.socket(address).getAddress();
+        List<InetAddress> all = routable(links)
+                .sorted(Comparator.comparing(each -> !each.equals(own)))
+                .toList();
+        return all.stream()
+                .filter(one -> all.stream().anyMatch(other -> !other.equals(one) && other.getClass() == one.getClass()))
+                .limit(SOCKETS_MAX)
+                .toList();
+    }
+
+    boolean isConfigured() {
+        return reason.equals(CONFIGURED);
     }
 
     private static Address configured(String configured, int boundPort) {
@@ -82,7 +131,7 @@ public record AdvertisedAddress(Address address, boolean chosen, String reason) 
      * loopback.
      */
     private static Optional<InetAddress> sourceAddress(Address seed, Links.Routing routing, boolean ipv4Only) {
-        return best(routing.sourceAddress(Addresses.socket(seed)).stream(), ipv4Only);
+        return best(routing.sourceAddress(Addresses.socket(seed.relay())).stream(), ipv4Only);
     }
 
     /** Returns the first routable IPv4 address, or else the first IPv6 one unless {@code ipv4Only} is set. */
@@ -97,7 +146,7 @@ public record AdvertisedAddress(Address address, boolean chosen, String reason) 
 
     /** Logs the address if the agent picked it. */
     AdvertisedAddress log() {
-        if (chosen) {
+        if (!isConfigured() && !reason.equals(BOUND)) {
             LOG.log(
                     Logger.Level.INFO,
                     "advertising {0}: {1} (set agent.advertise to override)",
@@ -107,24 +156,10 @@ public record AdvertisedAddress(Address address, boolean chosen, String reason) 
         return this;
     }
 
-    /** Raises a trouble if no route to a seed starts at the advertised address, and clears it otherwise. */
-    void check(List<Address> seeds, Links.Routing routing, Troubles troubles) {
-        if (!chosen) {
-            return;
-        }
-        boolean ipv4Only = Addresses.socket(address).getAddress() instanceof Inet4Address;
-        List<InetAddress> sources = seeds.stream()
-                .flatMap(seed -> sourceAddress(seed, routing, ipv4Only).stream())
-                .toList();
-        InetAddress advertised = Addresses.socket(address).getAddress();
-        if (sources.isEmpty() || sources.contains(advertised)) {
-            troubles.clear(Trouble.ADDRESS, "this agent reaches its seeds from its advertised address again");
-        } else {
-            troubles.raise(
-                    Trouble.ADDRESS,
-                    "this agent advertises " + Addresses.text(address)
-                            + ", but reaches its seeds from "
-                            + sources.getFirst().getHostAddress() + ": restart it, or set agent.advertise");
+    /** Has the agent check these addresses. On loopback all agents reach each other, or the network has yet to come up. */
+    void applyTo(Paths paths) {
+        if (!Addresses.socket(address).getAddress().isLoopbackAddress()) {
+            paths.addresses(Stream.concat(Stream.of(address), others.stream()).toList(), isConfigured());
         }
     }
 }

@@ -46,7 +46,7 @@ record AgentStart(Config config, Store store, NettyHost host, Extension.Factory 
     }
 
     /** Creates and starts the agent, replacing any previous one. Runs on the event loop. */
-    void start(Member self, RestoredState restored, SeedList seeds) {
+    void start(Member self, RestoredState restored, SeedList seeds, AdvertisedAddress address) {
         Hasher hasher = new Hasher();
         HeapShares heap = HeapShares.of(config);
         Limits limits = config.settings().limits();
@@ -70,7 +70,7 @@ record AgentStart(Config config, Store store, NettyHost host, Extension.Factory 
         }
         State state = state(restored, heap.entries(), false).collect(restored.watermark());
         State home = state(restored, heap.home(), true);
-        host.start(identity, config, tools, state, home, seeds, restored, extension);
+        host.start(identity, config, tools, state, home, seeds, address, restored, extension);
     }
 
     private Signer signer() {

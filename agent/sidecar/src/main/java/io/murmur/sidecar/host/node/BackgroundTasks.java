@@ -6,7 +6,6 @@ import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.sidecar.host.store.Store;
 import io.murmur.sidecar.os.process.TaskThreads;
-import io.murmur.sidecar.os.transport.Links;
 import java.lang.System.Logger;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -41,7 +40,7 @@ final class BackgroundTasks implements Observer {
     /** The last published view. Confined to the event loop. */
     private @Nullable View seen;
 
-    /** Resolves the seeds, and checks the route to them. Null before the start, and once it runs periodically. */
+    /** Resolves the seeds, and reads the machine's addresses. Null before the start, and once it runs periodically. */
     private volatile @Nullable Runnable resolution;
 
     /** Whether the next view has a local write. Confined to the event loop. */
@@ -64,7 +63,7 @@ final class BackgroundTasks implements Observer {
         return executor;
     }
 
-    void start(Node node, Seeds seeds, AdvertisedAddress advertised, Config config) {
+    void start(Node node, Seeds seeds, boolean wildcard, Config config) {
         Config.Store settings = config.store();
         if (!settings.dataDir().isEmpty()) {
             saves = new SaveSchedule(store, saver, settings.interval().nanos(), guarded(() -> save(node)));
@@ -76,13 +75,13 @@ final class BackgroundTasks implements Observer {
         }
         every(saver, SWEEP_NANOS, node::sweep);
         resolution = () -> {
+            SeedList now = seeds.resolve();
             if (seeds.configured()) {
-                SeedList now = seeds.resolve();
                 node.seeds(now);
-                advertised.check(now.addresses(), Links::route, node.troubles());
             }
+            node.refreshAddresses(now);
         };
-        if (advertised.chosen() || seeds.hasNames()) {
+        if (wildcard || seeds.hasNames()) {
             resolvePeriodically(config);
         }
     }

@@ -17,20 +17,22 @@ import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.host.Tracer;
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.path.Paths;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.Capability;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.sidecar.host.store.ContentStore;
 import io.murmur.sidecar.host.store.RestoredState;
 import io.murmur.sidecar.host.store.Store;
-import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.os.transport.DatagramPort;
 import io.murmur.sidecar.os.transport.LoopTimers;
 import io.murmur.sidecar.os.transport.WallClock;
 import io.murmur.sidecar.trust.pair.Admission;
+import io.murmur.sidecar.trust.pair.Channels;
 import io.murmur.sidecar.trust.pair.HostChannel;
 import io.murmur.sidecar.trust.pair.SecureChannel;
 import io.murmur.sidecar.trust.security.Envelope;
@@ -46,15 +48,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The kernel's {@link Host} on Netty: one agent's socket, timers and clock, all on one event loop. Every datagram
- * passes through its {@link SecureChannel}. Methods run on the event loop unless noted.
+ * passes through its {@link Channels}. Methods run on the event loop unless noted.
  */
-final class NettyHost implements Host, DatagramPort.Receiver {
+final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
     private static final System.Logger LOG = System.getLogger("io.murmur.sidecar.node.NettyHost");
 
     private final Observer observer;
@@ -62,7 +63,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     private final OwnerKey owner;
     private final WallClock clock = new WallClock();
     private final SecureRandom random = new SecureRandom();
-    private final SecureChannel channel;
+    private final Channels channel;
     private final SignatureCheck statements = new VoteSignatures();
     private final byte[] plain;
     private final DatagramWriter writer = new DatagramWriter();
@@ -75,13 +76,16 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     private final TreeViewCache treeCache = new TreeViewCache();
     private final Protocols protocols;
     private final Traces traces;
-    private final List<Runnable> leadershipListeners = new CopyOnWriteArrayList<>();
+    final LeadershipListeners leadership = new LeadershipListeners();
     private final DeferredWork deferred = new DeferredWork(clock, this::verifySeals);
     private final SealWorker seals = new SealWorker();
     private final Continuations continuations;
     private @Nullable Toolkit tools;
     private int retainedSealsMax;
     private boolean draining;
+    /** When the last datagram arrived. The agent ignores this time once a later input has begun. */
+    private long inputNanos;
+
     private boolean writeTimeoutScheduled;
     private @Nullable Agent agent;
     private volatile @Nullable View view;
@@ -108,27 +112,28 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         this.loop = loop;
         this.writes = new WriteQueue(config.api().writeWait().nanos());
         this.plain = new byte[Envelope.STAMP_BYTES + mtu - Envelope.OVERHEAD_BYTES];
-        this.channel = new SecureChannel(
+        this.channel = new Channels(
                 config,
                 new SecureChannel.Keys(keyring, owner, admission),
                 new SecureChannel.Clocks(clock, clock::jumps),
                 this::transmit,
-                observer);
+                observer,
+                this);
         this.timers = new LoopTimers(loop, clock, this::fire, this::afterInput);
         this.lag = new InputLag(loop);
         this.time = new Timekeeper(clock, timers::wake);
         this.port = DatagramPort.open(
                 transport.sockets(),
                 loop,
-                new InetSocketAddress(
-                        config.agent().bind().host(), config.agent().bind().port()),
+                AdvertisedAddress.bind(config.agent().bind()),
                 transport.receiveBuffer().intBytes(),
                 transport.sendBuffer().intBytes(),
                 this);
     }
 
-    InetSocketAddress bound() {
-        return port.bound();
+    /** Closing the port blocks, so that must not run on the event loop. */
+    DatagramPort port() {
+        return port;
     }
 
     /** Returns the port's interface for features. Thread-safe. */
@@ -149,6 +154,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
             State state,
             State home,
             SeedList seeds,
+            AdvertisedAddress address,
             RestoredState restored,
             Extension.Factory extension) {
         Roster roster = Roster.of(List.of(identity.member()));
@@ -159,11 +165,14 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         timers.clear();
         continuations.clear();
         deferred.clear();
-        channel.seeds(seeds.addresses());
+        channel.direct().seeds(seeds.addresses());
         if (restored.history() != null) {
             running.sync().restore(restored.history());
         }
         running.restorePeers(restored.members());
+        Paths paths = running.paths(time.now(running));
+        paths.seeds(seeds);
+        address.applyTo(paths);
         running.start(time.now(running), seeds);
         running.restoreDead(time.now(running), restored.dead());
         afterInput();
@@ -177,7 +186,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
 
     /** Updates the agent's seed addresses. */
     void seeds(SeedList seeds) {
-        channel.seeds(seeds.addresses());
+        channel.direct().seeds(seeds.addresses());
         command((agent, now) -> {
             agent.seeds(now, seeds);
             return true;
@@ -249,29 +258,28 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         timers.stop();
     }
 
-    /** Closes the socket. Blocks, so it must not run on the event loop. */
-    void closePort() {
-        port.close();
-    }
-
     // --- inputs ----------------------------------------------------------------------------------------------------
 
     @Override
     public void received(InetSocketAddress from, byte[] bytes, int offset, int length) {
-        Agent running = agent;
-        if (running == null) {
-            return;
+        if (agent != null) {
+            lag.onDatagram();
+            inputNanos = time.now(agent);
+            guarded(() -> channel.receive(from, bytes, offset, length));
         }
-        lag.onDatagram();
-        guarded(() -> {
-            if (channel.receive(from, bytes, offset, length)) {
-                Envelope opened = channel.opened();
-                receive(running, Addresses.of(from), opened.sentMillis(), opened.plain(), opened.length());
-            }
-        });
     }
 
-    private void receive(Agent running, Address sender, long sentMillis, byte[] plain, int length) {
+    @Override
+    public @Nullable Paths paths() {
+        return agent == null ? null : agent.paths(inputNanos);
+    }
+
+    @Override
+    public void receive(Endpoint sender, Envelope opened) {
+        Agent running = running();
+        long sentMillis = opened.sentMillis();
+        byte[] plain = opened.plain();
+        int length = opened.length();
         long arrived = clock.getAsLong();
         long lagNanos = lag.onOverdue(timers.overdueNanos(arrived));
         if (deferred.isBypassedBy(plain, Envelope.STAMP_BYTES, length)) {
@@ -381,29 +389,10 @@ final class NettyHost implements Host, DatagramPort.Receiver {
             if (tools != null && tools.verifier() instanceof SealVerifier verifier) {
                 verifier.retainShared(now.synchronised() ? 0 : retainedSealsMax);
             }
-            if (tree != null && previous != null && leadersDiffer(tree, previous.tree())) {
-                leadershipListeners.forEach(Runnable::run);
+            if (tree != null && previous != null) {
+                leadership.onView(tree, previous.tree());
             }
         }
-    }
-
-    private static boolean leadersDiffer(TreeView now, @Nullable TreeView before) {
-        return before == null
-                || !Leadership.of(now).equals(Leadership.of(before))
-                || !now.leader().equals(before.leader())
-                || !now.lost().equals(before.lost());
-    }
-
-    /**
-     * Adds a listener that runs on the event loop whenever a leader, its lease or the lost groups change.
-     * Thread-safe.
-     */
-    void addLeadershipListener(Runnable listener) {
-        leadershipListeners.add(listener);
-    }
-
-    void removeLeadershipListener(Runnable listener) {
-        leadershipListeners.remove(listener);
     }
 
     /** Returns the longest stall of the event loop since the last call. Thread-safe. */
@@ -431,7 +420,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
 
     @Override
     public void send(Endpoint to, DatagramWriter datagram) {
-        channel.send(to.address(), datagram.bytes(), datagram.offset(), datagram.length());
+        channel.send(to, datagram.bytes(), datagram.offset(), datagram.length());
     }
 
     private boolean transmit(InetSocketAddress to, byte[] bytes, int offset, int length) {
@@ -455,7 +444,17 @@ final class NettyHost implements Host, DatagramPort.Receiver {
 
     @Override
     public boolean provesSenders() {
-        return channel.provesSenders();
+        return channel.direct().provesSenders();
+    }
+
+    @Override
+    public boolean lacks(Address peer, Capability capability) {
+        return channel.lacks(peer, capability);
+    }
+
+    @Override
+    public void dialBack(Address to, long nonce) {
+        channel.dialBack(port::sendFromOtherPort, to, nonce);
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Refused;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
@@ -32,6 +33,7 @@ import io.murmur.sidecar.trust.pair.HostChannel;
 import io.murmur.sidecar.trust.security.Keyring;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.netty.channel.EventLoop;
+import java.net.InetSocketAddress;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -53,11 +55,13 @@ public final class Node implements AutoCloseable {
     private final LargeValues values;
     private final OpenRequests requests;
     private final NetworkWatch network;
+    private final AddressWatch address;
     private final PatternWatch patterns;
     private final Troubles troubles;
     private final Durability durability;
     private final CompletableFuture<Void> left;
     private volatile Member self;
+    private volatile AdvertisedAddress offered;
     private volatile boolean stopped;
     /** Confined to the resolver's thread. */
     private @Nullable SeedList appliedSeeds;
@@ -69,6 +73,7 @@ public final class Node implements AutoCloseable {
             NettyHost host,
             AgentStart start,
             Member self,
+            AdvertisedAddress offered,
             NodeObservers observers,
             Troubles troubles) {
         this.config = config;
@@ -79,6 +84,8 @@ public final class Node implements AutoCloseable {
         this.seeds = observers.seeds();
 
         this.self = self;
+        this.offered = offered;
+        this.address = observers.address();
         this.tasks = observers.tasks();
         this.values = new LargeValues(store.contents(), observers.requests().contents(), this::view);
         this.requests = observers.requests();
@@ -126,21 +133,26 @@ public final class Node implements AutoCloseable {
                 config, keyring, admission, store, loop, own.after(observers, config, troubles), protocols, traces);
         try {
             SeedList first = own.seeds().resolve();
+            Links links = Links.now();
+            InetSocketAddress bound = host.port().bound();
             AdvertisedAddress address = AdvertisedAddress.of(
-                            config.agent().advertise(), host.bound(), first.addresses(), Links.now())
+                            config.agent().advertise(), bound, first.addresses(), links)
                     .log();
+            boolean wildcard = bound.getAddress().isAnyLocalAddress();
+            host.port().respondFrom(wildcard ? address.ambiguous(links) : List.of());
+            own.address().start(address.address());
             AgentStart start = new AgentStart(config, store, host, protocols.extension(config, store));
             Member self = start.self(address.address(), Member.following(restored.incarnation()));
             store.saveIncarnation(self.incarnation());
-            Node node = new Node(config, loop, store, host, start, self, own, troubles);
+            Node node = new Node(config, loop, store, host, start, self, address, own, troubles);
             own.identity().onGone(() -> own.tasks().onResolver(node::resume));
-            loop.submit(() -> start.start(self, restored, first)).sync();
+            loop.submit(() -> start.start(self, restored, first, address)).sync();
             own.patterns().start(() -> node.view().roster().live());
             store.track(() -> node.view().savedState());
-            own.tasks().start(node, own.seeds(), address, config);
+            own.tasks().start(node, own.seeds(), wildcard, config);
             return node;
         } catch (RuntimeException | InterruptedException e) {
-            host.closePort();
+            host.port().close();
             throw e;
         }
     }
@@ -168,7 +180,8 @@ public final class Node implements AutoCloseable {
                 () -> {
                     if (!stopped) {
                         self = next;
-                        start.start(next, restored, first);
+                        address.start(next.address());
+                        start.start(next, restored, first, offered);
                     }
                 },
                 new CompletableFuture<>());
@@ -176,9 +189,19 @@ public final class Node implements AutoCloseable {
 
     // --- state -----------------------------------------------------------------------------------------------------
 
-    /** Returns the agent's member record, with the incarnation it started with. */
+    /** Returns the agent's member record, with its current address and the incarnation it started with. */
     public Member self() {
-        return self;
+        Address current = address.address();
+        return current.equals(self.address()) ? self : self.at(current);
+    }
+
+    public AddressWatch address() {
+        return address;
+    }
+
+    /** Returns the configured address, or else the machine's own. Unlike the advertised one, it is never a relay's. */
+    public Address hostAddress() {
+        return offered.address();
     }
 
     /** Returns the identity under which owned keys list this agent as a writer. */
@@ -270,11 +293,11 @@ public final class Node implements AutoCloseable {
      * must not block. It must detect lease expiry itself, because the event loop may stall.
      */
     public void addLeadershipListener(Runnable listener) {
-        host.addLeadershipListener(listener);
+        host.leadership.add(listener);
     }
 
     public void removeLeadershipListener(Runnable listener) {
-        host.removeLeadershipListener(listener);
+        host.leadership.remove(listener);
     }
 
     // --- commands --------------------------------------------------------------------------------------------------
@@ -359,6 +382,25 @@ public final class Node implements AutoCloseable {
             appliedSeeds = seeds;
             // failure is ignored: a stopped agent needs no seeds
             onLoop(() -> host.seeds(seeds), new CompletableFuture<>());
+        }
+    }
+
+    /** Passes a change of the machine's addresses on to the agent. Runs on the resolver's thread. */
+    void refreshAddresses(SeedList known) {
+        InetSocketAddress bound = host.port().bound();
+        if (stopped || !bound.getAddress().isAnyLocalAddress()) {
+            return;
+        }
+        Links links = Links.now();
+        AdvertisedAddress next =
+                offered.isConfigured() ? offered : AdvertisedAddress.of("", bound, known.addresses(), links);
+        host.port().respondFrom(next.ambiguous(links));
+        if (!next.equals(offered)) {
+            offered = next;
+            var _ = execute((agent, now) -> {
+                next.applyTo(agent.paths(now));
+                return true;
+            });
         }
     }
 
@@ -478,7 +520,7 @@ public final class Node implements AutoCloseable {
         stopped = true;
         tasks.stop();
         loop.submit(host::stop).syncUninterruptibly();
-        host.closePort();
+        host.port().close();
     }
 
     /** Returns the agent's name, id and address in human-readable form. */

@@ -16,6 +16,7 @@ record NodeObservers(
         NetworkWatch network,
         PatternWatch patterns,
         IdentityTrouble identity,
+        AddressWatch address,
         Seeds seeds) {
 
     static NodeObservers of(Config config, Store store, Troubles troubles) {
@@ -26,6 +27,7 @@ record NodeObservers(
                 new NetworkWatch(System::nanoTime),
                 new PatternWatch(System::nanoTime, InstantSource.system()),
                 new IdentityTrouble(troubles),
+                new AddressWatch(config, troubles),
                 new Seeds(config.agent().join(), store.restored().peers()));
     }
 
@@ -40,6 +42,7 @@ record NodeObservers(
         all.add(new ClockTrouble(troubles));
         all.add(new TopologyTrouble(troubles, config.hierarchical()));
         all.add(identity);
+        all.add(address);
         all.add(seeds);
 
         return Observer.of(all);

@@ -20,7 +20,7 @@ final class AddressCodec {
     /** Decodes an address. Input of the wrong length yields the unspecified address with port 0. */
     static Address read(byte[] bytes) {
         RecordReader in = new RecordReader(Bytes.of(bytes));
-        Address address = new Address(in.u64(), in.u64(), in.u16());
+        Address address = in.address();
         return in.isComplete() ? address : new Address(0, 0, 0);
     }
 }

@@ -21,7 +21,7 @@ public enum Trouble {
 
     /** All other members that the agent knows are dead. */
     ISOLATED(true),
-    /** The advertised address is not the one from which the agent reaches its seeds. */
+    /** Members cannot reach the advertised address, and none relays. */
     ADDRESS(true),
     /** Telemetry exports fail. */
     TELEMETRY(true),

@@ -51,9 +51,14 @@ public final class Addresses {
         return address instanceof Inet6Address && address.isLinkLocalAddress();
     }
 
-    /** Formats an address as {@code host:port}, with an IPv6 host in brackets. */
+    /** Returns whether this is the JDK's form of a relayed address, to which no socket can send. */
+    public static boolean isRelayed(InetSocketAddress socket) {
+        return socket.getAddress() instanceof Inet6Address && of(socket).isRelayed();
+    }
+
+    /** Formats an address as {@code host:port}, with an IPv6 host in brackets. A relayed one is {@code host:port/slot}. */
     public static String text(Address address) {
-        return text(socket(address));
+        return text(socket(address.relay())) + (address.isRelayed() ? "/" + address.port() : "");
     }
 
     /** Formats a resolved socket address likewise. */

@@ -3,6 +3,7 @@ package io.murmur.sidecar.os.transport;
 import io.murmur.config.Sockets;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
@@ -12,10 +13,19 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.socket.DatagramChannel;
 import io.netty.channel.socket.DatagramPacket;
+import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.UnsupportedAddressTypeException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * One UDP socket on one event loop. Outgoing datagrams are queued, and sent in one batch by {@link #flush}. Sending is
+ * One UDP port on one event loop. Outgoing datagrams are queued, and sent in one batch by {@link #flush}. Sending is
  * confined to the event loop, where {@link #open} and {@link #close} must not be called.
  */
 public final class DatagramPort implements AutoCloseable {
@@ -31,9 +41,20 @@ public final class DatagramPort implements AutoCloseable {
     /** The capacity of the send queue, in datagrams. */
     private static final int QUEUE_MAX = 16_384;
 
+    private static final int ARRIVALS_MAX = 4_096;
+
     private final DatagramChannel channel;
 
-    private DatagramPort(DatagramChannel channel) {
+    private final Bootstrap bootstrap;
+    private final Receiver receiver;
+    /** Sockets on the same port, each bound to one address of the machine. */
+    private final Map<InetAddress, Channel> specific = new ConcurrentHashMap<>();
+    /** The one of those at which each peer's datagrams arrive, the latest last. */
+    private final SequencedMap<InetSocketAddress, Channel> arrivals = new LinkedHashMap<>();
+
+    private DatagramPort(DatagramChannel channel, Bootstrap bootstrap, Receiver receiver) {
+        this.bootstrap = bootstrap;
+        this.receiver = receiver;
         this.channel = channel;
     }
 
@@ -73,7 +94,7 @@ public final class DatagramPort implements AutoCloseable {
             throw new IllegalArgumentException(
                     "agent.bind: cannot listen at " + at + ": " + bound.cause().getMessage(), bound.cause());
         }
-        return new DatagramPort((DatagramChannel) bound.channel());
+        return new DatagramPort((DatagramChannel) bound.channel(), bootstrap, receiver);
     }
 
     private static FixedRecvByteBufAllocator allocator(int bytes) {
@@ -87,29 +108,85 @@ public final class DatagramPort implements AutoCloseable {
         return channel.localAddress();
     }
 
+    /**
+     * Makes a wildcard port respond from each of these addresses to what arrives there. The system would pick the source by
+     * the route, and a peer's NAT drops a response from another address. Blocks.
+     */
+    public synchronized void respondFrom(List<InetAddress> addresses) {
+        specific.forEach((address, socket) -> {
+            if (!addresses.contains(address)) {
+                specific.remove(address);
+                socket.close().syncUninterruptibly();
+            }
+        });
+        for (InetAddress address : addresses) {
+            if (channel.isActive() && !specific.containsKey(address)) {
+                bindTo(address);
+            }
+        }
+    }
+
+    /** The port is shared only for this moment, so a second agent still finds it taken. */
+    private void bindTo(InetAddress address) {
+        channel.config().setReuseAddress(true);
+        ChannelFuture done = bootstrap
+                .clone()
+                .option(ChannelOption.SO_REUSEADDR, true)
+                .handler(new InboundHandler(receiver) {
+                    @Override
+                    protected void channelRead0(ChannelHandlerContext context, DatagramPacket packet) {
+                        arrivals.putLast(packet.sender(), context.channel());
+                        if (arrivals.size() > ARRIVALS_MAX) {
+                            arrivals.pollFirstEntry();
+                        }
+                        super.channelRead0(context, packet);
+                    }
+                })
+                .bind(address, bound().getPort())
+                .awaitUninterruptibly();
+        channel.config().setReuseAddress(false);
+        if (done.isSuccess()) {
+            done.channel().config().setOption(ChannelOption.SO_REUSEADDR, false);
+            specific.put(address, done.channel());
+        }
+    }
+
+    /** Sends a datagram at once from a temporary port, on which nothing is received. */
+    public boolean sendFromOtherPort(InetSocketAddress to, byte[] bytes, int offset, int length) {
+        try (var socket = java.nio.channels.DatagramChannel.open()) {
+            socket.bind(new InetSocketAddress(bound().getAddress(), 0)).configureBlocking(false);
+            return socket.send(ByteBuffer.wrap(bytes, offset, length), to) > 0;
+        } catch (IOException | UnsupportedAddressTypeException noRoute) {
+            return true; // like any datagram that the network loses
+        }
+    }
+
     /** Queues a datagram. Returns false if it is dropped because the queue is full or the socket is closed. */
     public boolean send(InetSocketAddress to, byte[] bytes, int offset, int length) {
-        if (!channel.isActive() || channel.unsafe().outboundBuffer().size() >= QUEUE_MAX) {
+        Channel socket = arrivals.get(to) instanceof Channel own && own.isActive() ? own : channel;
+        if (!socket.isActive() || socket.unsafe().outboundBuffer().size() >= QUEUE_MAX) {
             return false;
         }
         ByteBuf buffer = channel.alloc().directBuffer(length);
         buffer.writeBytes(bytes, offset, length);
-        var _ = channel.write(new DatagramPacket(buffer, to), channel.voidPromise());
+        var _ = socket.write(new DatagramPacket(buffer, to), socket.voidPromise());
         return true;
     }
 
     /** Passes all queued datagrams to the operating system. */
     public void flush() {
         channel.flush();
+        specific.values().forEach(Channel::flush);
     }
 
     /** Closes the socket and waits until it is closed. */
     @Override
-    public void close() {
+    public synchronized void close() {
+        respondFrom(List.of());
         channel.close().syncUninterruptibly();
     }
 
-    private static final class InboundHandler extends SimpleChannelInboundHandler<DatagramPacket> {
+    private static class InboundHandler extends SimpleChannelInboundHandler<DatagramPacket> {
         private final Receiver receiver;
         private final byte[] bytes = new byte[RECEIVE_BYTES_MAX];
 

@@ -19,6 +19,9 @@ sealed interface Greeting {
     int RESET = 6;
     int REPLAY = 7;
 
+    /** Not a greeting: the nonce (u64) of a check of an address. */
+    int DIAL_BACK = 8;
+
     /** Returns the kind and the fields. */
     Bytes encode();
 

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** What features may do on the gossip port, beside the kernel. Thread-safe; calls on a stopped agent have no effect. */
@@ -21,12 +22,12 @@ public final class HostChannel {
     /** The first byte of a datagram without an envelope, which an agent that lacks the swarm's key can send. */
     public static final int KEYLESS = 0x45;
 
-    private final SecureChannel channel;
+    private final Channels channels;
     private final Executor loop;
 
     /** Creates a facade whose calls run on {@code loop}, which must flush the socket after each task. */
-    public HostChannel(SecureChannel channel, Executor loop) {
-        this.channel = channel;
+    public HostChannel(Channels channels, Executor loop) {
+        this.channels = channels;
         this.loop = loop;
     }
 
@@ -40,18 +41,18 @@ public final class HostChannel {
             throw new IllegalArgumentException(
                     "a host message has " + body.length() + " bytes, at most " + BODY_BYTES_MAX + " fit");
         }
-        tryExecute(() -> channel.sendHostMessage(to, kind, body));
+        tryExecute(() -> channels.towards(to).forEach(channel -> channel.sendHostMessage(to, kind, body)));
     }
 
     /** Sets the listener for one kind of host message. */
     public void listen(int kind, Listener listener) {
         checkKind(kind);
-        tryExecute(() -> channel.listen(kind, listener));
+        onBoth(channel -> channel.listen(kind, listener));
     }
 
     /** Sends a datagram that starts with {@link #KEYLESS} as it is, without encryption. */
     public void sendKeyless(Address to, Bytes datagram) {
-        tryExecute(() -> channel.sendKeyless(to, datagram));
+        tryExecute(() -> channels.towards(to).forEach(channel -> channel.sendKeyless(to, datagram)));
     }
 
     /**
@@ -59,7 +60,7 @@ public final class HostChannel {
      * {@link Listener} does, and returns false for a datagram to be counted as malformed.
      */
     public void listenKeyless(BiPredicate<Address, Bytes> listener) {
-        tryExecute(() -> channel.listenKeyless(listener));
+        onBoth(channel -> channel.listenKeyless(listener));
     }
 
     /**
@@ -67,23 +68,32 @@ public final class HostChannel {
      * The predicate runs on the event loop for every peer, so it must be cheap.
      */
     public void evictIf(Predicate<Credentials> evicted) {
-        tryExecute(() -> channel.evictIf(evicted));
+        onBoth(channel -> channel.evictIf(evicted));
     }
 
     /** Precedes the next datagram to each peer with a greeting, which presents the agent's current credential. */
     public void greetAgain() {
-        tryExecute(channel::greetAgain);
+        onBoth(SecureChannel::greetAgain);
     }
 
     /** Reports a refusal to the agent's observers. */
     public void refuse(long member, Refusal reason) {
-        tryExecute(() -> channel.refuse(member, reason));
+        tryExecute(() -> channels.direct().refuse(member, reason));
     }
 
     /** Completes with what the peers that have a pair key presented. */
     public CompletableFuture<List<Credentials>> peers() {
         CompletableFuture<List<Credentials>> peers = new CompletableFuture<>();
-        return tryExecute(() -> peers.complete(channel.peers())) ? peers : CompletableFuture.completedFuture(List.of());
+        return tryExecute(() -> peers.complete(channels.both().stream()
+                        .flatMap(channel -> channel.peers().stream())
+                        .distinct()
+                        .toList()))
+                ? peers
+                : CompletableFuture.completedFuture(List.of());
+    }
+
+    private void onBoth(Consumer<SecureChannel> action) {
+        tryExecute(() -> channels.both().forEach(action));
     }
 
     private boolean tryExecute(Runnable task) {

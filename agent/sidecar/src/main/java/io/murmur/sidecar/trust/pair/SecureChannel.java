@@ -3,9 +3,14 @@ package io.murmur.sidecar.trust.pair;
 import io.murmur.config.Config;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Refused;
+import io.murmur.protocol.path.Frame;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.Capability;
+import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramPeek;
+import io.murmur.protocol.wire.Family;
+import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.trust.pair.SourceLimit.Rate;
 import io.murmur.sidecar.trust.security.Envelope;
@@ -19,6 +24,7 @@ import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
@@ -32,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * socket or thread, and is confined to the event loop.
  */
 public final class SecureChannel {
+    /** What precedes a relayed datagram: its frame, and the session of the hop. */
+    static final int FRAME_BYTES = Frame.BYTES + Long.BYTES;
+
     /** A datagram shorter than a hello gets no reply, so that spoofing its source amplifies nothing. */
     private static final int HELLO_BYTES = Envelope.OVERHEAD_BYTES + 1 + Cookies.BYTES;
     /** Spoofed datagrams replace a session at most this often, so those in flight can still be decrypted. */
@@ -117,7 +126,7 @@ public final class SecureChannel {
         long now = checkedNow();
         snapshots.onSend(now);
         if (trySend(to, bytes, offset, length, now)) {
-            if (DatagramPeek.isProbe(bytes, offset, length)) {
+            if (!isFrame(bytes, offset) && DatagramPeek.isProbe(bytes, offset, length)) {
                 probes.add(to, Bytes.copyOf(bytes, offset, length), now);
             }
         } else if (backlog.add(to, Bytes.copyOf(bytes, offset, length), now)) {
@@ -138,6 +147,18 @@ public final class SecureChannel {
 
     private boolean trySend(Address to, byte[] bytes, int offset, int length, long now) {
         PairTable.Pair pair = table.at(to);
+        boolean frame = isFrame(bytes, offset);
+        if (pair == null && (required || frame)) {
+            return false;
+        }
+        if ((frame || DatagramLayout.extensionFamily(bytes, offset, length) == Family.PATH)
+                && !Capability.PATHS.isIn(pair == null ? peers.at(to).capabilities : pair.capabilities)) {
+            return true; // the peer would count it as malformed
+        }
+        if (pair != null && frame) {
+            transmitter.sendFrame(to, pair.key(), bytes, offset, length);
+            return true;
+        }
         if (pair != null) {
             transmitter.sendPaired(to, pair.key(), bytes, offset, length);
         }
@@ -145,7 +166,25 @@ public final class SecureChannel {
         if (!required && (pair == null || pair.countUnanswered(now))) {
             transmitter.sendUnpaired(to, bytes, offset, length);
         }
-        return pair != null || !required;
+        return true;
+    }
+
+    private static boolean isFrame(byte[] bytes, int offset) {
+        return Frame.startsWith(bytes[offset]);
+    }
+
+    boolean lacks(Address peer, Capability capability) {
+        return table.at(peer) instanceof PairTable.Pair pair && !capability.isIn(pair.capabilities);
+    }
+
+    void dialBack(Socket through, Address to, long nonce) {
+        if (admission.sends()) {
+            transmitter.sendHostMessage(
+                    through,
+                    to,
+                    Greeting.join(
+                            Greeting.DIAL_BACK, new RecordWriter().u64(nonce).toBytes()));
+        }
     }
 
     private void sendAll(Address to, List<Bytes> datagrams, long now) {
@@ -191,6 +230,20 @@ public final class SecureChannel {
         return envelope;
     }
 
+    /** Returns the pair key that a frame names, or null if its sender is not admitted. */
+    @Nullable
+    PairKey openFrame(Address from, byte[] bytes, int offset, int length) {
+        long session = DatagramLayout.u64(bytes, offset + Frame.BYTES);
+        PairKey key = table.find(session);
+        if (key != null) {
+            var _ = table.onReceived(session);
+        } else if (envelope.namesSwarm(bytes, offset + FRAME_BYTES) && resets.tryAcquire(from, clock.getAsLong())) {
+            transmitter.reset(from, session);
+        }
+        observer.received(key == null ? OpenResult.UNPAIRED : OpenResult.OPENED, length);
+        return key;
+    }
+
     private OpenResult accept(Address from, InetSocketAddress source, int sealedLength) {
         int version = envelope.version();
         if (version == Envelope.HOST_MESSAGE) {
@@ -209,7 +262,9 @@ public final class SecureChannel {
         } else {
             table.suspend(from); // the peer no longer requires a pair key
         }
-        peers.at(from).recordKey(envelope.keyId());
+        Peers.Peer peer = peers.at(from);
+        peer.recordKey(envelope.keyId());
+        peer.capabilities = envelope.capabilities();
         return OpenResult.OPENED;
     }
 
@@ -303,6 +358,7 @@ public final class SecureChannel {
 
         @Override
         public void established(Address address, long nowNanos) {
+            Objects.requireNonNull(table.at(address)).capabilities = envelope.capabilities();
             sendAll(address, probes.resend(address, nowNanos), nowNanos);
             for (Bytes datagram : backlog.take(address, nowNanos)) {
                 send(address, transmitter.withHeadroom(datagram), Envelope.STAMP_BYTES, datagram.length());

@@ -1,11 +1,13 @@
 package io.murmur.sidecar.trust.pair;
 
+import io.murmur.protocol.path.Frame;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.trust.security.Envelope;
 import io.murmur.sidecar.trust.security.PairKey;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 
 /** Encrypts datagrams and host messages, under the swarm keys that each peer needs. */
 final class Transmitter {
@@ -21,7 +23,7 @@ final class Transmitter {
         this.peers = peers;
         this.socket = socket;
         this.observer = observer;
-        this.plain = new byte[mtu];
+        this.plain = new byte[Envelope.STAMP_BYTES + SecureChannel.FRAME_BYTES + mtu];
         this.sealed = new byte[mtu];
     }
 
@@ -68,13 +70,37 @@ final class Transmitter {
         transmit(Addresses.socket(to), datagram.length());
     }
 
+    /** Sends a frame, after writing the session into it. */
+    void sendFrame(Address to, PairKey pair, byte[] bytes, int offset, int length) {
+        ByteBuffer.wrap(bytes).putLong(offset + Frame.BYTES, PairKey.reverse(pair.incomingSession()));
+        transmit(socket, peers.at(to).socket(), bytes, offset, length);
+    }
+
+    /** Sends a host message under each swarm key, through any socket. It caches nothing about the address. */
+    void sendHostMessage(SecureChannel.Socket through, Address to, Bytes message) {
+        for (int key = 0; key < envelope.keyCount(); key++) {
+            int length = envelope.seal(
+                    Envelope.HOST_MESSAGE, key, withHeadroom(message), Envelope.STAMP_BYTES, message.length(), sealed);
+            transmit(through, Addresses.socket(to), sealed, 0, length);
+        }
+    }
+
+    /** Responds to a frame, which names no swarm key. */
+    void reset(Address to, long session) {
+        sendHostMessage(Addresses.socket(to), 0, new Greeting.Reset(session).encode());
+    }
+
     /** During key rotation, a peer that has only the old key must not be cut off. */
     private int keysFor(Peers.Peer peer) {
         return peer.usesKey(envelope.primaryKeyId()) ? 1 : envelope.keyCount();
     }
 
     private void transmit(InetSocketAddress to, int length) {
-        if (socket.send(to, sealed, 0, length)) {
+        transmit(socket, to, sealed, 0, length);
+    }
+
+    private void transmit(SecureChannel.Socket through, InetSocketAddress to, byte[] bytes, int offset, int length) {
+        if (through.send(to, bytes, offset, length)) {
             observer.sent(length);
         } else {
             observer.sendDropped(length);

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.trust.security;
 
+import io.murmur.protocol.wire.Capability;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *  5  the rest of the header, and the ciphertext: see {@link VersionTwo} and {@link VersionThree}
  * </pre>
  *
- * <p>The plaintext starts with a stamp, which holds the sender's wall-clock time. Confined to one event loop.
+ * <p>The plaintext starts with a stamp, which holds the sender's capabilities and wall-clock time. Confined to one event loop.
  */
 public final class Envelope {
     /** The maximum number of bytes that the envelope adds to a datagram. */
@@ -37,8 +38,8 @@ public final class Envelope {
     private static final int KEY_AT = 3;
     private static final int MILLIS_BITS = 48;
     private static final long MILLIS_MAX = (1L << MILLIS_BITS) - 1;
-    /** The format sets all of these bits. */
-    private static final long RESERVED = 0xFFFFL << MILLIS_BITS;
+    /** Inverted, because the releases without any capability set all of these bits. */
+    private static final long CAPABILITIES = (long) ~Capability.ALL << MILLIS_BITS;
 
     private List<Keyring.Key> keys;
     private final int swarmTag;
@@ -136,7 +137,7 @@ public final class Envelope {
 
     /** Writes the stamp before a datagram, and returns its offset. */
     private int writeStamp(byte[] bytes, int offset) {
-        Gcm.LONGS.set(bytes, offset - STAMP_BYTES, RESERVED | (wallMillis.getAsLong() & MILLIS_MAX));
+        Gcm.LONGS.set(bytes, offset - STAMP_BYTES, CAPABILITIES | (wallMillis.getAsLong() & MILLIS_MAX));
         return offset - STAMP_BYTES;
     }
 
@@ -160,7 +161,7 @@ public final class Envelope {
         if (!known || sealedLength > sealedBytesMax) {
             return OpenResult.MALFORMED;
         }
-        if (((short) Gcm.SHORTS.get(bytes, offset + SWARM_AT) & 0xFFFF) != swarmTag) {
+        if (!namesSwarm(bytes, offset)) {
             return OpenResult.OTHER_SWARM;
         }
         if (wireVersion == 1) {
@@ -255,6 +256,16 @@ public final class Envelope {
     /** Returns when the last opened datagram was sent, by its sender's wall clock. */
     public long sentMillis() {
         return sentMillis;
+    }
+
+    /** Returns the bits of the last opened datagram's sender; see {@link Capability}. */
+    public int capabilities() {
+        return ~(short) Gcm.SHORTS.get(plain, 0) & 0xFFFF;
+    }
+
+    /** Returns whether a sealed datagram has this swarm's tag, which proves nothing. */
+    public boolean namesSwarm(byte[] bytes, int offset) {
+        return ((short) Gcm.SHORTS.get(bytes, offset + SWARM_AT) & 0xFFFF) == swarmTag;
     }
 
     private int indexOf(int id) {

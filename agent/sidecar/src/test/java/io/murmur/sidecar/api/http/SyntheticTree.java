@@ -122,7 +122,16 @@ final class SyntheticTree {
     private static MemberDocument document(MemberQuery.Row row) {
         MemberDocument it = MemberDocument.of(row.member(), 0);
         return new MemberDocument(
-                it.id(), it.name(), it.zone(), it.address(), it.status(), 0, false, null, Encodings.hex(row.group()));
+                it.id(),
+                it.name(),
+                it.zone(),
+                it.address(),
+                it.status(),
+                0,
+                false,
+                null,
+                Encodings.hex(row.group()),
+                null);
     }
 
     private SwarmDocument overview() {

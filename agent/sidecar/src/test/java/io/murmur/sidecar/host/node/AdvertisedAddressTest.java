@@ -2,11 +2,8 @@ package io.murmur.sidecar.host.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.roster.Address;
-import io.murmur.sidecar.os.health.Trouble;
-import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.os.transport.Links;
 import io.murmur.sidecar.os.transport.Links.Link;
@@ -97,18 +94,12 @@ class AdvertisedAddressTest {
     }
 
     @Test
-    void aChangedRouteIsATroubleUntilItChangesBack() {
-        Troubles troubles = new Troubles();
-        AdvertisedAddress advertised = AdvertisedAddress.of("", WILDCARD, List.of(), machine(Map.of(), ETH0));
-        advertised.check(List.of(SEED), machine(Map.of()).routing(), troubles);
-        assertTrue(troubles.active().isEmpty(), "a seed without a route raises no trouble");
-        advertised.check(List.of(SEED), machine(Map.of("10.0.0.9", "10.0.0.2")).routing(), troubles);
-        Troubles.Report report = troubles.active().iterator().next();
-        assertEquals(Trouble.ADDRESS, report.trouble());
-        assertTrue(
-                report.reason().contains("192.168.1.20:7946") && report.reason().contains("10.0.0.2"));
-        advertised.check(
-                List.of(SEED), machine(Map.of("10.0.0.9", "192.168.1.20")).routing(), troubles);
-        assertTrue(troubles.active().isEmpty());
+    void offersTheOtherAddressesOfTheMachineAndRespondsFromEachOfSeveral() {
+        Links machine = machine(Map.of("10.0.0.9", "10.0.0.2"), ETH0, new Link("wg0", 3, List.of(ip("10.0.0.2"))));
+        AdvertisedAddress advertised = AdvertisedAddress.of("", WILDCARD, List.of(SEED), machine);
+
+        assertEquals("192.168.1.20:7946", Addresses.text(advertised.others().getFirst()));
+        assertEquals(List.of(ip("10.0.0.2"), ip("192.168.1.20")), advertised.ambiguous(machine));
+        assertEquals(List.of(), advertised.ambiguous(machine(Map.of(), ETH0)));
     }
 }

@@ -9,8 +9,6 @@ import io.murmur.sidecar.host.store.DiskStore;
 import io.murmur.sidecar.host.store.SavedState;
 import io.murmur.sidecar.host.store.StoreException;
 import io.murmur.sidecar.os.health.Troubles;
-import io.murmur.sidecar.os.transport.Addresses;
-import io.murmur.sidecar.os.transport.Links;
 import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.nio.file.Path;
@@ -90,11 +88,7 @@ class BackgroundTasksIT {
     private void start(BackgroundTasks tasks, Node node) {
         Config config = TestSwarm.parse("store: {dataDir: '" + directory + "', interval: 10ms}");
         List<Address> none = List.of();
-        tasks.start(
-                node,
-                new Seeds(List.of(), none),
-                AdvertisedAddress.of("", Addresses.socket(node.self().address()), none, Links.now()),
-                config);
+        tasks.start(node, new Seeds(List.of(), none), false, config);
     }
 
     private static void join(CountDownLatch resolved) {

@@ -224,8 +224,8 @@ class SecureChannelTest {
         End bob = wire.start(2, 1);
         List<Bytes> bodies = new ArrayList<>();
         Bytes body = Bytes.of(new byte[HostChannel.BODY_BYTES_MAX]);
-        new HostChannel(ada.channel, Runnable::run).listen(200, (_, received) -> bodies.add(received));
-        new HostChannel(bob.channel, Runnable::run).send(ada.address, 200, body);
+        ada.channel.listen(200, (_, received) -> bodies.add(received));
+        bob.channel.sendHostMessage(ada.address, 200, body);
         wire.settle();
 
         assertEquals(List.of(body), bodies);

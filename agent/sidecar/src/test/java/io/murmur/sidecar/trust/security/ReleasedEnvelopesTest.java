@@ -2,6 +2,7 @@ package io.murmur.sidecar.trust.security;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.protocol.wire.Capability;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -42,11 +43,12 @@ class ReleasedEnvelopesTest {
     }
 
     @Test
-    void theStampNeverAsksForVersionOne() {
+    void theStampAnnouncesTheCapabilitiesInverted() {
         byte[] sealed = new byte[1_200];
         int length = receiver.seal(2, new byte[Envelope.STAMP_BYTES + 1], Envelope.STAMP_BYTES, 1, sealed);
         assertEquals(OpenResult.OPENED, receiver.open(sealed, 0, length));
-        assertEquals("ffff", HexFormat.of().formatHex(receiver.plain(), 0, 2));
+        assertEquals(Capability.ALL, receiver.capabilities());
+        assertEquals("fffe", HexFormat.of().formatHex(receiver.plain(), 0, 2));
     }
 
     private OpenResult open(String hex) {

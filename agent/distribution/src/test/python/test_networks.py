@@ -1,0 +1,184 @@
+"""Installed agents behind NAT, firewalls and broken links, with only `init` and `join`.
+
+Times are printed, not asserted. NETWORKS_LONG=1 adds ten idle minutes, and lets a laptop sleep for five.
+"""
+
+import itertools
+import os
+import re
+import signal
+import time
+from collections.abc import Callable
+from contextlib import ExitStack
+from functools import partial
+from pathlib import Path
+
+from machines import Machine
+from support import WorkspaceTest, built, program, require_isolation, run, swarm_key, until, write
+
+LONG = "NETWORKS_LONG" in os.environ
+CALLS = itertools.count()
+
+
+def timed(what: str, attempt: Callable[[], object]) -> None:
+    began = time.monotonic()
+    until(attempt)
+    print(f"{what} {time.monotonic() - began:.1f} s; ", end="", flush=True)
+
+
+def is_healthy(machines: list[Machine]) -> bool:
+    for machine in machines:
+        health, members = machine.get("health"), machine.get("members?group=true")["members"]
+        assert health["ready"] and not health.get("troubles"), f"{machine.name}: {health}"
+        assert sum(member["status"] == "alive" for member in members) == len(machines), f"{machine.name}: {members}"
+    return sum(machine.get("leader")["acts"] for machine in machines) == 1
+
+
+def call(caller: Machine, callee: Machine) -> bool:
+    body = f"{next(CALLS)}\n".encode()
+    response = caller.http("POST", f"calls?agent={callee.name}&service=echo&timeout=3s", body)
+    assert response == (200, body), f"{caller.name} to {callee.name}: {response}"
+    return True
+
+
+def call_all(machines: list[Machine]) -> bool:
+    return all(until(partial(call, *pair)) for pair in itertools.permutations(machines, 2))
+
+
+def reachability(machines: list[Machine]) -> list[str]:
+    return [machine.get("network")["paths"]["reachability"] for machine in machines]
+
+
+class NetworksTest(WorkspaceTest):
+    @classmethod
+    def prepare(cls) -> None:
+        require_isolation()
+        program("nft")
+        run("tar", "-xzf", built("murmur-*.tar.gz"), "--strip-components=1")
+        echo = f"{{on: call, name: echo, run: [/usr/bin/tee, -a, {cls.work}/runs]}}"
+        write(Path("echo.yaml"), f"events: {{handlers: [{echo}]}}")
+
+    def setUp(self) -> None:
+        self.cleanup = self.enterContext(ExitStack())
+        self.internet = self.machine("internet")
+        self.runs = write(Path("runs"), "")
+        for log in self.work.glob("*.log"):
+            log.unlink()
+
+    def machine(self, name: str) -> Machine:
+        return Machine(name, self.work / "bin/murmur", self.cleanup)
+
+    def router(self, number: int, flags: str = "") -> Machine:
+        return self.machine("router").plug(self.internet, f"198.18.{number}.").translate(flags)
+
+    def form(self, machines: list[Machine], *init: str) -> None:
+        first, *others = machines
+        first.start("init", "--config", "echo.yaml", *init)
+        (token,) = until(lambda: re.findall(r"^murmur join (\S+)\n", first.log.read_text(), re.MULTILINE))
+        for machine in others:
+            machine.start("join", token, "--config", "echo.yaml")
+        timed("healthy", lambda: is_healthy(machines))
+        call_all(machines)
+
+    def cloud_and_homes(self) -> tuple[list[Machine], list[Machine]]:
+        """Returns two servers behind 1:1 NAT and four laptops, and the laptops' three routers."""
+        machines = []
+        for number in 1, 2:
+            gateway = self.router(number)
+            gateway.rule("prerouting", f"iifname eth0 dnat ip to 172.31.{number}.2", "nat")
+            machines.append(self.machine(f"server{number}").plug(gateway, f"172.31.{number}."))
+        routers = [self.router(3), self.router(4, "fully-random"), self.router(5)]
+        for number, router in enumerate([*routers, routers[0]]):
+            machines.append(self.machine(f"laptop{number}").plug(router, f"192.168.{number // 3}."))
+        self.form(machines, "--address", "198.18.1.2")
+        until(lambda: reachability(machines) == ["direct"] * 2 + ["relayed"] * 4)
+        if LONG:
+            self.stay_idle(machines)
+        return machines, routers
+
+    def stay_idle(self, machines: list[Machine]) -> None:
+        def changes() -> list[object]:
+            return [(each.get("leader")["term"], each.log.read_text().count(" dead")) for each in machines]
+
+        before = changes()
+        time.sleep(600)
+        self.assertEqual(before, changes())
+        self.assertTrue(all(call(*pair) for pair in itertools.permutations(machines, 2)))
+
+    def test_laptops_outlive_their_addresses_and_their_relay(self) -> None:
+        machines, routers = self.cloud_and_homes()
+        servers, (first, second, sleeper, _) = machines[:2], machines[2:]
+        self.assertEqual(4, first.murmur("members").count("via:server"))
+        self.assertIn("forward UDP port 7946 at 198.18.3.2", until(lambda: first.murmur("doctor")))
+
+        routers[0].sh("ip -4 address flush eth0; ip address add 198.18.3.9/24 dev eth0; ip route add 0/0 via 198.18.3.1")
+        timed("a router's new address", lambda: call(second, first))
+
+        sleeper.agent.send_signal(signal.SIGSTOP)
+        sleeper.sh("ip link delete eth0")
+        until(lambda: servers[0].get("swarm")["dead"] == 1)
+        time.sleep(300 if LONG else 0)
+        sleeper.plug(self.router(6), "10.9.9.")
+        sleeper.agent.send_signal(signal.SIGCONT)
+        timed("another network", lambda: call(second, sleeper))
+
+        until(lambda: is_healthy(machines))
+        relay = max(servers, key=lambda server: int(server.get("network")["paths"]["clients"]))
+        relay.agent.kill()
+        machines.remove(relay)
+        timed("a dead relay", lambda: call_all(machines))
+        until(lambda: is_healthy(machines))
+        runs = self.runs.read_text().split()
+        self.assertEqual(len(runs), len(set(runs)))
+
+    def test_a_mebibyte_crosses_a_slow_and_lossy_network(self) -> None:
+        if not Path("/dev/net/tun").exists():
+            self.skipTest("needs /dev/net/tun")
+        self.internet.degrade(0.04, 0.02)
+        machines, _ = self.cloud_and_homes()
+        body, path = os.urandom(1 << 20), "calls?agent=laptop1&service=echo&timeout=80s"
+        timed("1 MiB each way", lambda: machines[2].http("POST", path, body) == (200, body))
+
+    def test_a_vpn_beside_a_lan_with_one_broken_link(self) -> None:
+        machines = [self.machine(f"host{n}").plug(self.machine("lan"), "192.168.1.") for n in range(3)]
+        for number, machine in enumerate(machines):
+            machine.plug(self.internet, f"10.8.{number}.", device="wg0")
+            machine.sh(f"ip route add 10.8.0.0/16 via 10.8.{number}.1")
+        self.form(machines, "--address", "wg0")
+        self.assertEqual(["direct"] * 3, reachability(machines))
+
+        leader = next(number for number, machine in enumerate(machines) if machine.get("leader")["acts"])
+        ends = f"{{ 10.8.{leader}.2, 10.8.{(leader + 1) % 3}.2 }}"
+        self.internet.rule("forward", f"ip saddr {ends} ip daddr {ends} drop")
+        timed("a broken link", lambda: call_all(machines) and is_healthy(machines))
+        self.assertIn("broken link", until(lambda: machines[leader].murmur("doctor")))
+
+    def test_only_ipv6_with_one_member_behind_a_firewall(self) -> None:
+        machines = [self.machine(f"host{n}").plug(self.internet, f"fd00:{n}::") for n in range(3)]
+        machines[2].rule("input", "udp dport 7946 ct state new drop")
+        self.form(machines)
+        self.assertEqual(["direct", "direct", "relayed"], reachability(machines))
+
+    def test_dual_stack_with_one_member_that_has_only_ipv6(self) -> None:
+        machines = [self.machine(f"host{n}").plug(self.internet, f"10.{n}.0.", f"fd00:{n}::") for n in range(2)]
+        machines.append(self.machine("six").plug(self.internet, "fd00:6::"))
+        self.form(machines)
+        self.assertEqual(["direct", "direct", "relayed"], reachability(machines))
+
+    def test_without_pair_keys_a_laptop_names_the_cause_and_harms_nobody(self) -> None:
+        """The server has a second address, and the laptop's network comes up late."""
+        server, laptop = self.machine("server").plug(self.internet, "10.1.0."), self.machine("laptop")
+        server.sh("ip address add 10.1.0.50/24 dev eth0")
+        key = write(self.work / "swarm.key", swarm_key())
+        config = write(Path("plain.yaml"), f"swarm: {{topology: hierarchical}}\nsecurity: {{keyFile: {key}}}")
+        server.start("agent", "--config", config, "--bind", "0.0.0.0:7946", "--advertise", "10.1.0.50")
+        laptop.start("agent", "--config", config, "--bind", "0.0.0.0:7946", "--join", "10.1.0.50:7946")
+        until(lambda: server.get("leader")["acts"] and "advertising 127.0.0.1" in laptop.log.read_text())
+        laptop.plug(self.router(1), "192.168.1.")
+
+        until(lambda: server.get("swarm")["dead"] == 1 and reachability([laptop]) == ["unreachable"])
+        cause = "10.1.0.50:7946 cannot reach this agent at 192.168.1.2:7946"
+        self.assertIn(cause, laptop.murmur("doctor", code=1))
+        self.assertTrue(server.get("leader")["acts"])
+        laptop.murmur("put", "greeting", "hello")
+        until(lambda: server.murmur("get", "greeting") == "hello")

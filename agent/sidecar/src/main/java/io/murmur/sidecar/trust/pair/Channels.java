@@ -1,0 +1,151 @@
+package io.murmur.sidecar.trust.pair;
+
+import io.murmur.config.Config;
+import io.murmur.protocol.host.Event;
+import io.murmur.protocol.path.Frame;
+import io.murmur.protocol.path.Paths;
+import io.murmur.protocol.path.Route;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
+import io.murmur.protocol.wire.Capability;
+import io.murmur.protocol.wire.RecordReader;
+import io.murmur.sidecar.os.transport.Addresses;
+import io.murmur.sidecar.trust.security.Envelope;
+import io.murmur.sidecar.trust.security.Keyring;
+import io.murmur.sidecar.trust.security.OpenResult;
+import io.murmur.sidecar.trust.security.PairKey;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An agent's two channels. The direct one carries datagrams and frames to the next agent. The relayed one runs inside those
+ * frames, from end to end, so a relay can neither read nor alter what it forwards. Confined to the event loop.
+ */
+public final class Channels {
+    private static final int FRAMED_AT = Envelope.STAMP_BYTES + SecureChannel.FRAME_BYTES;
+
+    private final SecureChannel direct;
+    private final SecureChannel relayed;
+    private final Kernel kernel;
+    private final ByteBuffer framed;
+
+    /** The agent above the channels. */
+    public interface Kernel {
+        /** Returns its paths, or null if it is not running. */
+        @Nullable
+        Paths paths();
+
+        /** Handles the datagram that an envelope holds. */
+        void receive(Endpoint from, Envelope opened);
+    }
+
+    public Channels(
+            Config config,
+            SecureChannel.Keys keys,
+            SecureChannel.Clocks clocks,
+            SecureChannel.Socket socket,
+            ChannelObserver observer,
+            Kernel kernel) {
+        this.kernel = kernel;
+        this.framed = ByteBuffer.allocate(FRAMED_AT + config.transport().mtu().intBytes());
+        this.direct = new SecureChannel(
+                config,
+                keys,
+                clocks,
+                (to, bytes, offset, length) -> !Addresses.isRelayed(to) && socket.send(to, bytes, offset, length),
+                observer);
+        this.relayed = new SecureChannel(config, keys, clocks, this::sendRelayed, new Failures(observer));
+        direct.listen(Greeting.DIAL_BACK, (from, body) -> {
+            if (body.length() == Long.BYTES && kernel.paths() instanceof Paths paths) {
+                paths.onDialBack(new RecordReader(body).u64(), from);
+            }
+        });
+    }
+
+    /** The direct channel has counted the traffic already. */
+    private record Failures(ChannelObserver observer) implements ChannelObserver {
+        @Override
+        public void event(Event event) {
+            observer.event(event);
+        }
+
+        @Override
+        public void received(OpenResult result, int bytes) {
+            if (result != OpenResult.OPENED) {
+                observer.received(result, bytes);
+            }
+        }
+    }
+
+    public SecureChannel direct() {
+        return direct;
+    }
+
+    List<SecureChannel> both() {
+        return List.of(direct, relayed);
+    }
+
+    /** Returns the channels for a host message. It also goes directly, because an agent that is not admitted has no relay. */
+    List<SecureChannel> towards(Address to) {
+        if (to.isRelayed()) {
+            return List.of(relayed);
+        }
+        return kernel.paths() instanceof Paths paths && paths.frame(to) != null ? both() : List.of(direct);
+    }
+
+    public void keyring(Keyring keyring) {
+        both().forEach(channel -> channel.keyring(keyring));
+    }
+
+    public boolean lacks(Address peer, Capability capability) {
+        return direct.lacks(peer, capability);
+    }
+
+    public void dialBack(SecureChannel.Socket through, Address to, long nonce) {
+        direct.dialBack(through, to, nonce);
+    }
+
+    /** Sends a datagram of the kernel, as {@link SecureChannel#send} does. */
+    public void send(Endpoint to, byte[] bytes, int offset, int length) {
+        if (kernel.paths() instanceof Paths paths && paths.route(to) instanceof Route route) {
+            (route.relayed() ? relayed : direct).send(route.address(), bytes, offset, length);
+        }
+    }
+
+    private boolean sendRelayed(InetSocketAddress to, byte[] bytes, int offset, int length) {
+        if (kernel.paths() instanceof Paths paths && paths.frame(Addresses.of(to)) instanceof Frame frame) {
+            sendFrame(frame, bytes, offset, length);
+        }
+        return true;
+    }
+
+    private void sendFrame(Frame frame, byte[] bytes, int offset, int length) {
+        frame.write(framed.position(Envelope.STAMP_BYTES));
+        framed.put(FRAMED_AT, bytes, offset, length);
+        direct.send(frame.hop(), framed.array(), Envelope.STAMP_BYTES, SecureChannel.FRAME_BYTES + length);
+    }
+
+    /** Handles what has arrived at the socket. */
+    public void receive(InetSocketAddress source, byte[] bytes, int offset, int length) {
+        Address from = Addresses.of(source);
+        int sealedAt = offset + SecureChannel.FRAME_BYTES;
+        int sealedLength = length - SecureChannel.FRAME_BYTES;
+        boolean fits = sealedLength >= Envelope.OVERHEAD_BYTES && FRAMED_AT + sealedLength <= framed.capacity();
+        Frame frame = fits ? Frame.read(from, bytes, offset, length) : null;
+        if (frame == null) {
+            if (direct.receive(source, bytes, offset, length)) {
+                kernel.receive(from, direct.opened());
+            }
+        } else if (direct.openFrame(from, bytes, offset, length) instanceof PairKey hop
+                && kernel.paths() instanceof Paths paths
+                && paths.forward(hop.peer(), frame) instanceof Frame next) {
+            if (!paths.isArrival(next)) {
+                sendFrame(next, bytes, sealedAt, sealedLength);
+            } else if (relayed.receive(Addresses.socket(next.address()), bytes, sealedAt, sealedLength)) {
+                kernel.receive(new Route(next.address(), true), relayed.opened());
+            }
+        }
+    }
+}
