@@ -49,7 +49,9 @@ def reachability(machines: list[Machine]) -> list[str]:
     return [machine.get("network")["paths"]["reachability"] for machine in machines]
 
 
-class NetworksTest(WorkspaceTest):
+class InternetTest(WorkspaceTest):
+    """Builds swarms around one router, which stands for the Internet."""
+
     @classmethod
     def prepare(cls) -> None:
         require_isolation()
@@ -80,6 +82,8 @@ class NetworksTest(WorkspaceTest):
         timed("healthy", lambda: is_healthy(machines))
         call_all(machines)
 
+
+class NetworksTest(InternetTest):
     def cloud_and_homes(self) -> tuple[list[Machine], list[Machine]]:
         """Returns two servers behind 1:1 NAT and four laptops, and the laptops' three routers."""
         machines = []
@@ -111,7 +115,9 @@ class NetworksTest(WorkspaceTest):
         self.assertEqual(4, first.murmur("members").count("via:server"))
         self.assertIn("forward UDP port 7946 at 198.18.3.2", until(lambda: first.murmur("doctor")))
 
-        routers[0].sh("ip -4 address flush eth0; ip address add 198.18.3.9/24 dev eth0; ip route add 0/0 via 198.18.3.1")
+        routers[0].sh(
+            "ip -4 address flush eth0; ip address add 198.18.3.9/24 dev eth0; ip route add 0/0 via 198.18.3.1"
+        )
         timed("a router's new address", lambda: call(second, first))
 
         sleeper.agent.send_signal(signal.SIGSTOP)

@@ -1,0 +1,86 @@
+"""What relays and checks cost: `agent/distribution/check measure_networks`.
+
+LAUNCHERS names this build's `murmur` and the last release's, separated by a colon.
+"""
+
+import http.client
+import json
+import os
+import statistics
+import time
+from contextlib import closing, suppress
+from pathlib import Path
+
+from machines import Machine
+from support import until
+from test_networks import InternetTest
+
+BODY = b"x" * 1024
+
+
+def connect() -> closing[http.client.HTTPConnection]:
+    return closing(http.client.HTTPConnection("127.0.0.1", 7947))
+
+
+def post(connection: http.client.HTTPConnection, path: str) -> float:
+    began = time.perf_counter()
+    connection.request("POST", path, BODY)
+    with connection.getresponse() as response:
+        body = response.read()
+        assert response.status < 300, body
+    return 1000 * (time.perf_counter() - began)
+
+
+def serve() -> None:
+    with connect() as stream, connect() as responses, suppress(OSError, http.client.HTTPException):
+        stream.request("GET", "/v1/calls/quick?concurrency=4")
+        for line in stream.getresponse():
+            if line.startswith(b"data: ") and b'"body"' in line:
+                post(responses, "/v1/call-responses/" + json.loads(line[6:])["id"])
+
+
+def median_millis(callee: Machine, calls: int) -> float:
+    with connect() as connection:
+        return statistics.median(post(connection, f"/v1/calls?agent={callee.name}&service=quick") for _ in range(calls))
+
+
+def used(machines: list[Machine]) -> tuple[int, int]:
+    """Returns the datagrams that the agents have sent, and their CPU ticks."""
+    datagrams = ticks = 0
+    for process in (Path(f"/proc/{machine.agent.pid}") for machine in machines):
+        datagrams += int((process / "net/snmp").read_text().split("\nUdp: ")[2].split()[3])
+        ticks += sum(map(int, (process / "stat").read_text().split()[13:15]))
+    return datagrams, ticks
+
+
+class Costs(InternetTest):
+    def test_latency(self) -> None:
+        servers = [self.machine(f"server{n}").plug(self.internet, f"10.{n}.0.") for n in range(3)]
+        laptop = self.machine("laptop").plug(self.router(1), "192.168.1.")
+        self.form([*servers, laptop])
+        (relay,) = (member["relay"] for member in laptop.get("members")["members"] if member["self"])
+        caller, direct = (server for server in servers if server.get("version")["address"] != relay)
+        for callee in direct, laptop:
+            callee.inside.submit(serve)
+        until(lambda: all(caller.inside.submit(median_millis, callee, 1).result() for callee in (direct, laptop)))
+        for turn, calls in ("cold", 200), ("warm", 3000), ("warm", 3000), ("warm", 3000), ("80 ms", 20):
+            if turn == "80 ms":
+                self.internet.degrade(0.04, 0)
+            one, two = (caller.inside.submit(median_millis, callee, calls).result() for callee in (direct, laptop))
+            print(f"\n{turn}: direct {one:.2f} ms, relayed {two:.2f} ms: {two / one:.2f} times", end=" ")
+
+    def test_idle_swarms_side_by_side(self) -> None:
+        if "LAUNCHERS" not in os.environ:
+            self.skipTest("needs LAUNCHERS")
+        swarms = []
+        for site, launcher in enumerate(map(Path, os.environ["LAUNCHERS"].split(":"))):
+            hosts = [Machine(f"host{n}", launcher, self.cleanup) for n in range(5)]
+            swarms.append([host.plug(self.internet, f"10.{site}.{n}.") for n, host in enumerate(hosts)])
+            self.form(hosts)
+        time.sleep(60)
+        for _ in range(3):
+            before = list(map(used, swarms))
+            time.sleep(120)
+            for index, what in enumerate(("datagrams", "CPU ticks")):
+                new, old = (used(swarm)[index] - start[index] for swarm, start in zip(swarms, before, strict=True))
+                print(f"\n{what}: {new} against {old}: {new / old:.2f} times", end=" ")
