@@ -58,7 +58,8 @@ final class Routers {
     }
 
     boolean admits(int agent, int peer, long nowNanos) {
-        return admitsAll(agent) || (mappings.get(key(agent, peer)) instanceof Long sent && !isExpired(sent, nowNanos));
+        Long sent = mappings.get(key(agent, peer));
+        return admitsAll(agent) || (sent != null && !isExpired(sent, nowNanos));
     }
 
     private boolean isExpired(long sentNanos, long nowNanos) {

@@ -113,11 +113,13 @@ final class ShardPaths {
             paths.onDialBack(DatagramLayout.u64(packet, 0), new Address(from.high(), from.low(), 0));
         } else if (frame == null) {
             shard.pass(author, from, sentMillis, packet, length);
-        } else if (paths.forward(population.id(sender), frame) instanceof Frame next) {
+        } else {
+            Frame next = paths.forward(population.id(sender), frame);
             Interceptor liar = shard.interceptor();
-            if (paths.isArrival(next)) {
+            Frame sent = next == null || liar == null ? next : liar.onForward(next);
+            if (next != null && paths.isArrival(next)) {
                 shard.pass(author, new Route(next.address(), true), sentMillis, packet, length);
-            } else if ((liar == null ? next : liar.onForward(next)) instanceof Frame sent) {
+            } else if (sent != null) {
                 System.arraycopy(packet, 0, buffer, 0, length);
                 serve(shard, sent.hop(), sent, author, length);
             }

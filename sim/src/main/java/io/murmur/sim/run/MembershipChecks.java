@@ -59,10 +59,10 @@ final class MembershipChecks {
 
     private boolean isAtFormerAddress(Member member) {
         int index = member.status().live() ? view.indexOf(member) : -1;
-        return index >= 0
-                && UpdateTracker.judged(swarm, index)
-                && Objects.requireNonNull(swarm.agent(index)).roster().find(member.id()) instanceof Member self
-                && !member.address().equals(self.address());
+        Member self = index >= 0 && UpdateTracker.judged(swarm, index)
+                ? Objects.requireNonNull(swarm.agent(index)).roster().find(member.id())
+                : null;
+        return self != null && !member.address().equals(self.address());
     }
 
     /** Tests the status first, because looking at a member's agent is a cache miss. */

@@ -155,10 +155,7 @@ public final class Paths implements Connectivity {
             return null;
         }
         Frame next = switch (frame.kind()) {
-            case SEND ->
-                server.find(frame.slot()) instanceof RelayServer.Client client && client.id() == sender
-                        ? onward(self().slot(frame.slot()), address)
-                        : null;
+            case SEND -> server.isHeldBy(frame.slot(), sender) ? onward(self().slot(frame.slot()), address) : null;
             case DETOUR -> deliver(frame.slot() == 0 ? from : from.slot(frame.slot()), address);
             case DELIVER -> deliver(address, self().slot(frame.slot()));
         };

@@ -67,6 +67,11 @@ final class RelayServer {
         return client == null || isExpired(client) ? null : client;
     }
 
+    boolean isHeldBy(int slot, long id) {
+        Client client = find(slot);
+        return client != null && client.id == id;
+    }
+
     int size() {
         clients.values().removeIf(this::isExpired);
         return clients.size();

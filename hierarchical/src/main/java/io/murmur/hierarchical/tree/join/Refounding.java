@@ -71,13 +71,15 @@ final class Refounding {
     }
 
     private boolean isAlivePeer(long id) {
-        return id != local.id() && local.roster().find(id) instanceof Member member && member.status() == Status.ALIVE;
+        Member member = local.roster().find(id);
+        return id != local.id() && member != null && member.status() == Status.ALIVE;
     }
 
     /** Asks some members for their leader, and returns whether enough of them have one. */
     private boolean hasLeaderElsewhere() {
         for (int i = 0; i < Math.min(VOUCHERS, local.peers()); i++) {
-            if (local.randomPeer() instanceof Member peer) {
+            Member peer = local.randomPeer();
+            if (peer != null) {
                 group.send(
                         peer.id(),
                         new ElectionMessage.LeaderRequest(

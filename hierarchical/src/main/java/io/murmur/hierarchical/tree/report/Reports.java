@@ -262,9 +262,9 @@ public final class Reports {
         if (membership.leads()) {
             record(report, from);
         }
-        if (report.self() == null
-                && local.roster().find(from) instanceof Member member
-                && member.address().equals(reply.to())) {
+        Member member =
+                report.self() == null && !groups.counts(from) ? local.roster().find(from) : null;
+        if (member != null && member.address().equals(reply.to())) {
             groups.heardFrom(from, report.group()); // any other member must first respond at its address
         }
         if (membership.isRetired()) {

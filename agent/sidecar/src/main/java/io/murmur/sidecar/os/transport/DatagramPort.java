@@ -163,7 +163,8 @@ public final class DatagramPort implements AutoCloseable {
 
     /** Queues a datagram. Returns false if it is dropped because the queue is full or the socket is closed. */
     public boolean send(InetSocketAddress to, byte[] bytes, int offset, int length) {
-        Channel socket = arrivals.get(to) instanceof Channel own && own.isActive() ? own : channel;
+        Channel own = arrivals.get(to);
+        Channel socket = own != null && own.isActive() ? own : channel;
         if (!socket.isActive() || socket.unsafe().outboundBuffer().size() >= QUEUE_MAX) {
             return false;
         }

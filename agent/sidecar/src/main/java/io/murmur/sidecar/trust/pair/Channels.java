@@ -58,7 +58,8 @@ public final class Channels {
                 observer);
         this.relayed = new SecureChannel(config, keys, clocks, this::sendRelayed, new Failures(observer));
         direct.listen(Greeting.DIAL_BACK, (from, body) -> {
-            if (body.length() == Long.BYTES && kernel.paths() instanceof Paths paths) {
+            Paths paths = kernel.paths();
+            if (body.length() == Long.BYTES && paths != null) {
                 paths.onDialBack(new RecordReader(body).u64(), from);
             }
         });
@@ -92,7 +93,12 @@ public final class Channels {
         if (to.isRelayed()) {
             return List.of(relayed);
         }
-        return kernel.paths() instanceof Paths paths && paths.frame(to) != null ? both() : List.of(direct);
+        return frame(to) != null ? both() : List.of(direct);
+    }
+
+    private @Nullable Frame frame(Address to) {
+        Paths paths = kernel.paths();
+        return paths == null ? null : paths.frame(to);
     }
 
     public void keyring(Keyring keyring) {
@@ -109,13 +115,16 @@ public final class Channels {
 
     /** Sends a datagram of the kernel, as {@link SecureChannel#send} does. */
     public void send(Endpoint to, byte[] bytes, int offset, int length) {
-        if (kernel.paths() instanceof Paths paths && paths.route(to) instanceof Route route) {
+        Paths paths = kernel.paths();
+        Route route = paths == null ? null : paths.route(to);
+        if (route != null) {
             (route.relayed() ? relayed : direct).send(route.address(), bytes, offset, length);
         }
     }
 
     private boolean sendRelayed(InetSocketAddress to, byte[] bytes, int offset, int length) {
-        if (kernel.paths() instanceof Paths paths && paths.frame(Addresses.of(to)) instanceof Frame frame) {
+        Frame frame = frame(Addresses.of(to));
+        if (frame != null) {
             sendFrame(frame, bytes, offset, length);
         }
         return true;
@@ -138,9 +147,12 @@ public final class Channels {
             if (direct.receive(source, bytes, offset, length)) {
                 kernel.receive(from, direct.opened());
             }
-        } else if (direct.openFrame(from, bytes, offset, length) instanceof PairKey hop
-                && kernel.paths() instanceof Paths paths
-                && paths.forward(hop.peer(), frame) instanceof Frame next) {
+            return;
+        }
+        PairKey hop = direct.openFrame(from, bytes, offset, length);
+        Paths paths = kernel.paths();
+        Frame next = hop == null || paths == null ? null : paths.forward(hop.peer(), frame);
+        if (paths != null && next != null) {
             if (!paths.isArrival(next)) {
                 sendFrame(next, bytes, sealedAt, sealedLength);
             } else if (relayed.receive(Addresses.socket(next.address()), bytes, sealedAt, sealedLength)) {

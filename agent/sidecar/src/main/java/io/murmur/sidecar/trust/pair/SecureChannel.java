@@ -174,7 +174,8 @@ public final class SecureChannel {
     }
 
     boolean lacks(Address peer, Capability capability) {
-        return table.at(peer) instanceof PairTable.Pair pair && !capability.isIn(pair.capabilities);
+        PairTable.Pair pair = table.at(peer);
+        return pair != null && !capability.isIn(pair.capabilities);
     }
 
     void dialBack(Socket through, Address to, long nonce) {
