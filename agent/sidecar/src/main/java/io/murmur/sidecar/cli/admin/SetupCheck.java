@@ -29,14 +29,19 @@ record SetupCheck(List<String> findings, List<String> notes) {
     static SetupCheck of(Client client, HealthDocument health, boolean partial) {
         SetupCheck check = new SetupCheck(new ArrayList<>(), new ArrayList<>());
         boolean ready = health.lifecycle().equals("ready");
-        boolean needsPassport = hasTrouble(health, Set.of("admission", "passport", "enrolment"));
-        if (ready || needsPassport) { // a joining agent has not heard of the issuers yet
+        boolean needsPassport = needsPassport(health);
+        // a joining or unreachable agent does not hear from the issuers
+        if ((ready && !hasTrouble(health, Set.of("address"))) || needsPassport) {
             check.countIssuers(client, partial && !needsPassport);
         }
         if (ready) {
             check.compareNames(client, hasTrouble(health, Set.of("ledger")));
         }
         return check;
+    }
+
+    static boolean needsPassport(HealthDocument health) {
+        return hasTrouble(health, Set.of("admission", "passport", "enrolment"));
     }
 
     private static boolean hasTrouble(HealthDocument health, Set<String> kinds) {

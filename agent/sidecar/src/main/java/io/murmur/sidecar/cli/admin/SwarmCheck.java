@@ -34,13 +34,21 @@ record SwarmCheck(
                     agent,
                     health,
                     Json.read(client.getFresh("/v1/swarm", Duration.ZERO), SwarmDocument.class),
-                    Json.read(client.get("/v1/network"), NetworkDocument.class).paths());
+                    paths(client));
         } catch (Failure failure) {
             if (!failure.is("not-found")) {
                 throw failure;
             }
             return new SwarmCheck(
                     agent, health, ofRoster(Json.read(client.get("/v1/members"), MembersDocument.class)), null);
+        }
+    }
+
+    private static @Nullable PathsDocument paths(Client client) {
+        try {
+            return Json.read(client.get("/v1/network"), NetworkDocument.class).paths();
+        } catch (Failure busy) {
+            return null; // the other findings still hold
         }
     }
 
@@ -88,6 +96,8 @@ record SwarmCheck(
     boolean covers(String trouble, boolean ready) {
         return switch (trouble) {
             case "lost" -> !swarm.lostGroups().isEmpty();
+            // an agent that is not admitted loses its relay too
+            case "address" -> SetupCheck.needsPassport(health);
             case "isolated" -> swarm.coverage().agents() <= 1 && swarm.dead() > 0;
             case "tree" -> isUnreachable() || (ready && swarm.cutOff());
             default -> false;

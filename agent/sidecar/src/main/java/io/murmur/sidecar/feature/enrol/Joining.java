@@ -348,6 +348,7 @@ public final class Joining {
         return (unroutable.isEmpty() ? "" : "this machine has no route to " + String.join(", ", unroutable) + "; ")
                 + "open UDP port " + ports
                 + " at the issuer, in both directions, and check that it runs with security.deliverKey."
+                + " If it is behind NAT, run `murmur invite --address PUBLIC_IP` there."
                 + " If it has another address or is gone, name an issuer with --join";
     }
 
