@@ -14,7 +14,7 @@ from functools import partial
 from pathlib import Path
 
 from machines import Machine
-from support import WorkspaceTest, built, program, require_isolation, run, swarm_key, until, write
+from support import WorkspaceTest, built, program, require_isolation, run, stop, swarm_key, until, write
 
 LONG = "NETWORKS_LONG" in os.environ
 CALLS = itertools.count()
@@ -170,6 +170,26 @@ class NetworksTest(InternetTest):
         machines.append(self.machine("six").plug(self.internet, "fd00:6::"))
         self.form(machines)
         self.assertEqual(["direct", "direct", "relayed"], reachability(machines))
+
+    def test_a_container_on_a_servers_bridge_takes_a_relay_also_after_restarts(self) -> None:
+        servers = [self.machine(f"server{n}").plug(self.internet, f"10.{n}.0.") for n in range(2)]
+        servers[0].rule("postrouting", "ip saddr 172.17.0.2 masquerade", "nat")
+        machines = [*servers, self.machine("container").plug(servers[0], "172.17.0.")]
+        self.form(machines)
+        for machine in servers[1], servers[0], machines[2]:
+            stop(machine.agent)
+        for machine in machines:
+            machine.start("join", "--config", "echo.yaml")
+
+        until(lambda: is_healthy(machines) and reachability(machines) == ["direct", "direct", "relayed"])
+        self.assertEqual("10.0.0.2:7946", servers[0].get("version")["address"])
+
+    def test_a_stale_entry_in_front_of_a_published_port_leads_to_a_relay(self) -> None:
+        host = self.router(1, "fully-random")
+        host.rule("prerouting", "iifname eth0 udp dport 7946 udp sport != 7946 dnat ip to 172.17.0.2", "nat")
+        server, container = self.machine("server"), self.machine("container")
+        self.form([server.plug(self.internet, "10.1.0."), container.plug(host, "172.17.0.")])
+        self.assertEqual(["relayed"], reachability([container]))
 
     def test_without_pair_keys_a_laptop_names_the_cause_and_harms_nobody(self) -> None:
         """The server has a second address, and the laptop's network comes up late."""

@@ -558,10 +558,10 @@ final class Shard implements ShardPrograms.Shard {
     }
 
     @Override
-    public void dialBack(Address to, long nonce) {
+    public void dialBack(Address to, long nonce, boolean unsolicited) {
         Interceptor liar = interceptor();
         if (paths != null && (liar == null || liar.dialsBack())) {
-            paths.dialBack(this, to, nonce);
+            paths.dialBack(this, to, nonce, unsolicited);
         }
     }
 

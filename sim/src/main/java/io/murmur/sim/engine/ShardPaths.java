@@ -25,6 +25,9 @@ final class ShardPaths {
     /** The author of a dial-back, whose datagram is only the nonce. */
     private static final int DIAL_BACK = -1;
 
+    /** The same, from another port. */
+    private static final int UNSOLICITED = -2;
+
     private final Population population;
     private final Routers routers;
     private final byte[] buffer = new byte[PACKET_BYTES_MAX];
@@ -59,10 +62,10 @@ final class ShardPaths {
         return DatagramLayout.extensionFamily(datagram.bytes(), datagram.offset(), datagram.length()) == Family.PATH;
     }
 
-    void dialBack(Shard shard, Address to, long nonce) {
+    void dialBack(Shard shard, Address to, long nonce, boolean unsolicited) {
         Arrays.fill(buffer, 0, DatagramLayout.HEADER_BYTES, (byte) 0);
         ByteBuffer.wrap(buffer).putLong(nonce);
-        serve(shard, to, null, DIAL_BACK, Long.BYTES);
+        serve(shard, to, null, unsolicited ? UNSOLICITED : DIAL_BACK, Long.BYTES);
     }
 
     private void serve(Shard shard, Address to, @Nullable Frame frame, int author, int length) {
@@ -78,7 +81,7 @@ final class ShardPaths {
             frame.write(trailer);
         }
         int receiver = routers.receiver(shard.current(), to);
-        if (receiver >= 0 && author != DIAL_BACK) {
+        if (receiver >= 0 && author != UNSOLICITED) {
             routers.onSent(shard.current(), receiver, shard.nowNanos());
         }
         shard.post(
@@ -92,12 +95,12 @@ final class ShardPaths {
     /** Returns the agent that sealed a packet, which the sender may only have forwarded. */
     static int author(int sender, byte[] packet, int length) {
         int author = DatagramLayout.i32(packet, length - TRAILER_BYTES);
-        return author == DIAL_BACK ? sender : author;
+        return author < 0 ? sender : author;
     }
 
     /** Returns whether a packet passes its receiver's router. */
     boolean admits(int agent, int sender, byte[] packet, int length, long nowNanos) {
-        return DatagramLayout.i32(packet, length - TRAILER_BYTES) == DIAL_BACK
+        return DatagramLayout.i32(packet, length - TRAILER_BYTES) == UNSOLICITED
                 ? routers.admitsAll(agent)
                 : routers.admits(agent, sender, nowNanos);
     }
@@ -109,8 +112,10 @@ final class ShardPaths {
         Address from = routers.source(sender, shard.current());
         Frame frame = Frame.read(from, packet, length + Integer.BYTES, Frame.BYTES);
         Paths paths = shard.currentAgent().paths(shard.nowNanos());
-        if (author == DIAL_BACK) {
-            paths.onDialBack(DatagramLayout.u64(packet, 0), new Address(from.high(), from.low(), 0));
+        if (author < 0) {
+            paths.onDialBack(
+                    DatagramLayout.u64(packet, 0),
+                    author == UNSOLICITED ? new Address(from.high(), from.low(), 0) : from);
         } else if (frame == null) {
             shard.pass(author, from, sentMillis, packet, length);
         } else {

@@ -49,8 +49,12 @@ public interface Host {
         return false;
     }
 
-    /** Sends a nonce from another port than the agent's, so that it passes only where unsolicited datagrams do. */
-    default void dialBack(Address to, long nonce) {}
+    /**
+     * Sends a nonce, which needs no pair key.
+     *
+     * @param unsolicited whether to use another port than the agent's, so that no NAT mapping lets it pass
+     */
+    default void dialBack(Address to, long nonce, boolean unsolicited) {}
 
     /** Signs a statement in the agent's name, whether or not entries are sealed. The result has up to 96 bytes. */
     default Bytes sign(Hash statement) {

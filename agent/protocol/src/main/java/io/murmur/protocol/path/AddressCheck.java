@@ -34,6 +34,8 @@ final class AddressCheck {
     private final int given;
     /** The port on which the agent listens, or 0 if it takes no address from witnesses. */
     private final int port;
+    /** Whether an address must be reached from outside its subnet. Neighbours behind one router reach each other. */
+    private final boolean needsFar;
 
     private final List<Witness> witnesses = new ArrayList<>();
 
@@ -48,7 +50,10 @@ final class AddressCheck {
         /** Whether it contacted this agent first. It may be badly connected itself, so it can only confirm. */
         final boolean caller;
 
-        final BitSet reached = new BitSet();
+        /** The dial-backs that have arrived, by their offset from the nonce, and those that came from another subnet. */
+        final BitSet dialled = new BitSet();
+
+        final BitSet far = new BitSet();
 
         @Nullable
         Response response;
@@ -64,6 +69,11 @@ final class AddressCheck {
             return response != null && (caller || response.advertised().equals(address));
         }
 
+        boolean observes(Address source) {
+            return response != null && response.observed().equals(source);
+        }
+
+        /** Ignores the port. */
         boolean sees(Address candidate) {
             return response != null
                     && response.observed().high() == candidate.high()
@@ -71,7 +81,8 @@ final class AddressCheck {
         }
     }
 
-    AddressCheck(AgentContext local, DirectAgents agents, List<Address> candidates, int port) {
+    AddressCheck(AgentContext local, DirectAgents agents, List<Address> candidates, int port, boolean needsFar) {
+        this.needsFar = needsFar;
         this.local = local;
         this.agents = agents;
         this.candidates = new ArrayList<>(candidates);
@@ -101,6 +112,12 @@ final class AddressCheck {
             if (drawn != null && asked.add(drawn)) {
                 ask(drawn, false);
             }
+        }
+        Address distant = needsFar && rounds > 1
+                ? agents.draw(true, each -> asked.contains(each) || each.isNear(candidates.getFirst()))
+                : null;
+        if (distant != null) {
+            ask(distant, false);
         }
     }
 
@@ -159,12 +176,26 @@ final class AddressCheck {
         }
     }
 
-    /** A dial-back from a witness's own port proves nothing, because the request has opened the way. */
+    /** A dial-back from a witness's own port is not unsolicited, because the request has opened the way. */
     void onDialBack(long nonce, Address from) {
-        Witness witness = find(known -> Long.compareUnsigned(nonce - known.nonce, candidates.size()) < 0);
-        if (witness != null && !from.equals(witness.address)) {
-            witness.reached.set((int) (nonce - witness.nonce));
+        Witness witness = find(known -> Long.compareUnsigned(nonce - known.nonce, 2 * PathMessage.ADDRESSES_MAX) < 0);
+        if (witness == null) {
+            return;
         }
+        int offset = (int) (nonce - witness.nonce);
+        if (offset >= PathMessage.ADDRESSES_MAX) {
+            witness.dialled.set(offset);
+        } else if (offset < candidates.size() && !from.equals(witness.address)) {
+            witness.dialled.set(offset);
+            witness.far.set(offset, !from.isNear(candidates.get(offset)));
+        }
+    }
+
+    /** The witness's own port must get through too. A stale NAT entry may still lead that to a former container. */
+    private boolean reaches(Witness witness, int index) {
+        return witness.counts()
+                && witness.dialled.get(index)
+                && (witness.dialled.get(PathMessage.ADDRESSES_MAX + index) || witness.observes(candidates.get(index)));
     }
 
     /** Returns the number of rounds in which any witness responded. */
@@ -179,8 +210,22 @@ final class AddressCheck {
 
     /** Returns whether any witness has reached an address. Liars therefore cannot take an agent off its address. */
     boolean confirms(Address address) {
+        return isReached(address, needsFar);
+    }
+
+    boolean isReached(Address address, boolean fromFar) {
         int index = candidates.indexOf(address);
-        return index >= 0 && find(witness -> witness.counts() && witness.reached.get(index)) != null;
+        return index >= 0 && find(witness -> reaches(witness, index) && (!fromFar || witness.far.get(index))) != null;
+    }
+
+    /** Returns whether a neighbour has reached an address, and no witness in another subnet has failed to. */
+    boolean isUndisputed(Address address) {
+        return isReached(address, false)
+                && find(witness -> !witness.caller
+                                && witness.counts()
+                                && !witness.address.isNear(address)
+                                && !reaches(witness, candidates.indexOf(address)))
+                        == null;
     }
 
     /** Returns a candidate that all witnesses have reached, or null. One of several cannot make it up. */
@@ -188,7 +233,7 @@ final class AddressCheck {
     Address agreed() {
         List<Witness> counted = witnesses.stream().filter(Witness::counts).toList();
         return IntStream.range(0, counted.isEmpty() ? 0 : candidates.size())
-                .filter(index -> counted.stream().allMatch(witness -> witness.reached.get(index)))
+                .filter(index -> counted.stream().allMatch(witness -> reaches(witness, index)))
                 .filter(index -> index < given
                         || counted.stream()
                                         .filter(witness -> witness.sees(candidates.get(index)))
@@ -201,16 +246,13 @@ final class AddressCheck {
 
     /** Returns whether a witness receives this agent's datagrams from an address. */
     boolean isSource(Address address) {
-        return find(witness -> witness.counts()
-                        && witness.response != null
-                        && witness.response.observed().equals(address))
-                != null;
+        return find(witness -> witness.counts() && witness.observes(address)) != null;
     }
 
     /** Returns what a witness has reported, or null if only callers have responded. */
     @Nullable
     Evidence evidence() {
-        Witness direct = find(witness -> !witness.caller && witness.counts());
+        Witness direct = find(witness -> !witness.caller && witness.counts() && !reaches(witness, 0));
         Witness any = direct != null ? direct : find(witness -> !witness.caller && witness.response != null);
         return any == null || any.response == null
                 ? null

@@ -125,12 +125,14 @@ final class Detours {
         silent.remove(peer);
     }
 
-    /** Records that a peer's datagram has come through a third agent. */
-    void onOffered(Address peer, Address via) {
-        Detour detour = detours.containsKey(peer) || detours.size() >= DETOURS_MAX / 2 ? detours.get(peer) : add(peer);
+    /** Records that a peer's datagram has come through a third agent. Returns whether that is new. */
+    boolean onOffered(Address peer, Address via) {
+        boolean known = detours.containsKey(peer);
+        Detour detour = known || detours.size() >= DETOURS_MAX / 2 ? detours.get(peer) : add(peer);
         if (detour != null && (detour.via == null || detour.stage == Stage.OFFERED)) {
             detour.via = via;
         }
+        return !known;
     }
 
     private Detour add(Address peer) {

@@ -44,6 +44,11 @@ final class DirectAgents {
                 .toList());
     }
 
+    /** Returns whether the operator has placed the swarm outside an address's subnet. */
+    boolean areSeedsFarFrom(Address address) {
+        return !seeds.configured().isEmpty() && seeds.configured().stream().noneMatch(address::isNear);
+    }
+
     /**
      * Returns a live member or the relay of one, if possible, or null if no agent is known.
      *

@@ -54,6 +54,9 @@ final class OwnAddress {
     /** What the last check found, if it failed. It applies unless a relay is found. */
     private @Nullable Reachability failure;
 
+    /** The last address that a witness in another subnet has reached. */
+    private @Nullable Address reachedFromFar;
+
     private long checkedNanos;
     private long dueNanos;
     private long pauseNanos;
@@ -121,8 +124,20 @@ final class OwnAddress {
                 .limit(PathMessage.ADDRESSES_MAX - 2)
                 .toList();
         check = new AddressCheck(
-                local, agents, candidates, configured ? 0 : addresses.getFirst().port());
+                local,
+                agents,
+                candidates,
+                configured ? 0 : addresses.getFirst().port(),
+                needsFar(candidates.getFirst()));
         nextRound(check);
+    }
+
+    /** Only an agent that can take a relay gains anything by distrusting its neighbours. */
+    private boolean needsFar(Address address) {
+        return !configured
+                && local.host().provesSenders()
+                && !address.equals(reachedFromFar)
+                && agents.areSeedsFarFrom(address);
     }
 
     private void nextRound(AddressCheck open) {
@@ -173,7 +188,9 @@ final class OwnAddress {
     }
 
     private boolean concludes(AddressCheck open) {
-        Address agreed = open.answeredRounds() < MOVE_ROUNDS ? null : open.agreed();
+        Address agreed = open.answeredRounds() < MOVE_ROUNDS
+                ? null
+                : open.isUndisputed(state.address()) ? state.address() : open.agreed();
         boolean filtered = open.isSource(state.address());
         int needed = state.kind() == Kind.RELAYED ? MOVE_ROUNDS : filtered ? FILTERED_ROUNDS : FAIL_ROUNDS;
         if (agreed != null) {
@@ -208,8 +225,9 @@ final class OwnAddress {
     }
 
     private void succeed(Address address) {
-        endCheck(INTERVAL_NANOS);
-        pauseNanos = 0;
+        reachedFromFar = check != null && check.isReached(address, true) ? address : reachedFromFar;
+        pauseNanos = needsFar(address) ? Math.clamp(2 * pauseNanos, 2 * RETRY_NANOS, INTERVAL_NANOS) : 0;
+        endCheck(pauseNanos == 0 ? INTERVAL_NANOS : pauseNanos);
         client = null;
         failure = null;
         enter(new Reachability(Kind.DIRECT, address, null));

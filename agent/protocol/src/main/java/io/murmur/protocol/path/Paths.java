@@ -140,8 +140,9 @@ public final class Paths implements Connectivity {
         detours.onHeard(from);
         if (frame.kind() == Frame.Kind.DELIVER
                 && !self().isRelayed()
-                && !address.relay().equals(from)) {
-            detours.onOffered(address.relay(), from);
+                && !address.relay().equals(from)
+                && detours.onOffered(address.relay(), from)) {
+            own.doubt();
         }
         if (frame.isLast()) {
             return deliver(address, self());
@@ -227,12 +228,16 @@ public final class Paths implements Connectivity {
 
     private void respond(Request request, long sender, Address from, boolean relayed) {
         List<Address> candidates = request.candidates();
-        if (local.isStale() || !budget.tryAcquire(sender, 1 + candidates.size(), local.nowNanos())) {
+        if (local.isStale() || !budget.tryAcquire(sender, 1 + 2 * candidates.size(), local.nowNanos())) {
             return;
         }
         for (int i = 0; i < candidates.size(); i++) {
-            if (!candidates.get(i).isRelayed()) {
-                local.host().dialBack(candidates.get(i), request.nonce() + i);
+            Address candidate = candidates.get(i);
+            if (!candidate.isRelayed()) {
+                local.host().dialBack(candidate, request.nonce() + i, true);
+                if (!candidate.equals(from)) { // otherwise the response tests this way
+                    local.host().dialBack(candidate, request.nonce() + PathMessage.ADDRESSES_MAX + i, false);
+                }
             }
         }
         boolean grants = request.slot() != 0

@@ -35,6 +35,11 @@ public record Address(long high, long low, int port) implements Endpoint, Compar
         return high == 0 && low >>> Integer.SIZE == 0xFFFF;
     }
 
+    /** Returns whether another address is in the same /24 of IPv4, or /64 of IPv6. */
+    public boolean isNear(Address other) {
+        return high == other.high && (high != 0 || low >>> Byte.SIZE == other.low >>> Byte.SIZE);
+    }
+
     public boolean isRelayed() {
         return (high ^ (high << 1)) < 0;
     }

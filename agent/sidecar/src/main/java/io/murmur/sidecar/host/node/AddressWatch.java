@@ -104,7 +104,7 @@ public final class AddressWatch implements Observer {
         return evidence.witness().equals(evidence.advertised())
                 ? "open or forward UDP port " + config.agent().bind().port() + " at "
                         + Addresses.socket(evidence.observed()).getAddress().getHostAddress()
-                : "give this machine a route to that address, or correct that member's agent.advertise";
+                : "give this machine a route to that address, unless the address is wrong";
     }
 
     private String whyNoRelay() {

@@ -36,7 +36,7 @@ public record AdvertisedAddress(Address address, List<Address> others, String re
     /**
      * Returns the configured address, or else the bound one, or for a wildcard the machine's best address.
      *
-     * @param seeds the seed addresses resolved so far
+     * @param seeds the configured seeds. A former peer may be on a network that no other member reaches, such as a bridge
      * @throws UncheckedIOException if the configured address cannot be resolved
      * @throws IllegalArgumentException if other agents could not send to it
      */

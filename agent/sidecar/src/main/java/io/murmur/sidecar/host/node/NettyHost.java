@@ -453,8 +453,8 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
     }
 
     @Override
-    public void dialBack(Address to, long nonce) {
-        channel.dialBack(port::sendFromOtherPort, to, nonce);
+    public void dialBack(Address to, long nonce, boolean unsolicited) {
+        channel.dialBack(unsolicited ? port::sendFromOtherPort : port::send, to, nonce);
     }
 
     @Override

@@ -136,7 +136,7 @@ public final class Node implements AutoCloseable {
             Links links = Links.now();
             InetSocketAddress bound = host.port().bound();
             AdvertisedAddress address = AdvertisedAddress.of(
-                            config.agent().advertise(), bound, first.addresses(), links)
+                            config.agent().advertise(), bound, first.configured(), links)
                     .log();
             boolean wildcard = bound.getAddress().isAnyLocalAddress();
             host.port().respondFrom(wildcard ? address.ambiguous(links) : List.of());
@@ -393,7 +393,7 @@ public final class Node implements AutoCloseable {
         }
         Links links = Links.now();
         AdvertisedAddress next =
-                offered.isConfigured() ? offered : AdvertisedAddress.of("", bound, known.addresses(), links);
+                offered.isConfigured() ? offered : AdvertisedAddress.of("", bound, known.configured(), links);
         host.port().respondFrom(next.ambiguous(links));
         if (!next.equals(offered)) {
             offered = next;
