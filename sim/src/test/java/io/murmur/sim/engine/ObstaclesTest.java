@@ -116,6 +116,19 @@ class ObstaclesTest {
         }
     }
 
+    @Test
+    void aQuorumOfRelayedVotersOutlastsSomeLoss() {
+        try (Swarm swarm = start(6, HOMES, true)) {
+            swarm.conditions(swarm.plan().conditions().withLoss(0.05));
+            events.clear();
+            run(swarm, 300);
+
+            assertTrue(events.stream()
+                    .noneMatch(event -> event instanceof TreeEvent.Elected elected
+                            && elected.event() instanceof ElectionEvent.SteppedDown));
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void serversBehindOneToOneNatFindTheirPublicAddresses(boolean pairKeys) {

@@ -100,6 +100,11 @@ public interface ElectionHost {
         return false;
     }
 
+    /** Returns whether the voters without a relay have no vote to spare for a quorum. */
+    default boolean needsRelayedVoters() {
+        return false;
+    }
+
     /** Emits an event to observers. */
     void observe(ElectionEvent event);
 }

@@ -63,6 +63,9 @@ final class LeaderLease {
 
     /** Returns the length of the lease for a round that starts now. */
     long request() {
+        if (context.host.needsRelayedVoters()) {
+            onTimeout(); // their acknowledgements cross more links, and a relay delays several at once
+        }
         boolean outlasted = requestedNanos > context.nowNanos + context.settings.actingNanos(nanos());
         long leaseNanos = outlasted ? context.settings.leaseNanos(requestedNanos - context.nowNanos) : nanos();
         requestedNanos = context.nowNanos + context.settings.actingNanos(leaseNanos);

@@ -411,6 +411,11 @@ public final class LocalGroup implements ElectionHost {
     }
 
     @Override
+    public boolean needsRelayedVoters() {
+        return !local.connectivity().isAssumed() && groups.needsRelayed(level, election.configuration());
+    }
+
+    @Override
     public long lagNanos() {
         return local.lagNanos();
     }

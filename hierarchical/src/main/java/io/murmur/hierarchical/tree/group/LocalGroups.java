@@ -494,6 +494,16 @@ public final class LocalGroups extends TreeKnowledge {
         return peer == null ? null : peer.address();
     }
 
+    boolean needsRelayed(int level, Configuration voters) {
+        long relayed = Arrays.stream(voters.members().toArray())
+                .filter(voter -> {
+                    Address address = addressOf(level, voter);
+                    return address != null && address.isRelayed();
+                })
+                .count();
+        return relayed > 0 && voters.members().size() - relayed <= voters.quorum();
+    }
+
     /** Returns this agent's id and advertised address. */
     public Contact self() {
         return new Contact(local.id(), local.self().address());
