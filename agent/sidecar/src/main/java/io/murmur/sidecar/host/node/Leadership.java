@@ -8,7 +8,7 @@ import io.murmur.hierarchical.tree.election.HardState;
  * The leader of a group.
  *
  * @param group the group's id, or 0 while the agent is in no group
- * @param leader the leader's id, or {@link HardState#NO_MEMBER}
+ * @param leader the leader's id, or {@link HardState#NO_MEMBER} if none is known or its lease has expired
  * @param term the group's term; terms of different groups are not comparable
  * @param actsUntilNanos when this agent's leader lease expires unless renewed, on the node's clock;
  *     {@link Long#MIN_VALUE} if it is not the acting leader
@@ -26,7 +26,8 @@ public record Leadership(long group, long leader, long term, long actsUntilNanos
             return new Leadership(0, HardState.NO_MEMBER, 0, Long.MIN_VALUE);
         }
         TreeView.GroupView own = tree.memberships().getFirst();
-        return new Leadership(own.group(), own.leader(), own.term(), own.actsUntilNanos());
+        return new Leadership(
+                own.group(), own.led() ? own.leader() : HardState.NO_MEMBER, own.term(), own.actsUntilNanos());
     }
 
     /** Returns whether this agent may act as leader at the given time. */
