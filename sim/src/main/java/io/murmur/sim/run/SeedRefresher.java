@@ -45,8 +45,9 @@ final class SeedRefresher {
     /** Gives stopped agents new addresses. */
     void move(Set<Integer> agents) {
         agents.forEach(swarm::move);
+        boolean standIns = swarm.plan().conditions().obstacles().isSet();
         seeds.forEach((index, its) -> {
-            if (swarm.running(index) && its.stream().anyMatch(agents::contains)) {
+            if (swarm.running(index) && (standIns || its.stream().anyMatch(agents::contains))) {
                 outdated.add(index);
             }
         });
