@@ -7,6 +7,7 @@ import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Addressee;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Scope;
@@ -133,7 +134,7 @@ final class CallContext {
         sent = current == interval ? sent + 1 : 1;
         interval = current;
         if (sent <= DATAGRAMS_PER_INTERVAL) {
-            local.sendUnlessSilent(to.address, datagram);
+            local.sendUnlessSilent(new Addressee(to.id, to.address), datagram);
         } else {
             local.observe(new Event.Throttled());
         }

@@ -6,6 +6,7 @@ import io.murmur.protocol.call.CallMessage.Open;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Addressee;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.Message;
@@ -73,7 +74,9 @@ public final class Calls {
         }
         Bytes part = new RecordWriter().u8(0).bytes(body).toBytes(); // a Chunk cannot be empty
         return context.local.send(
-                address, new Message.Chunk(CallMessage.name(0, to), part.length(), 0, part), Scope.SWARM);
+                new Addressee(to, address),
+                new Message.Chunk(CallMessage.name(0, to), part.length(), 0, part),
+                Scope.SWARM);
     }
 
     // --- inputs from the agent -------------------------------------------------------------------------------------

@@ -264,8 +264,10 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
     public void received(InetSocketAddress from, byte[] bytes, int offset, int length) {
         if (agent != null) {
             lag.onDatagram();
-            inputNanos = time.now(agent);
-            guarded(() -> channel.receive(from, bytes, offset, length));
+            guarded(() -> {
+                inputNanos = time.now(running());
+                channel.receive(from, bytes, offset, length);
+            });
         }
     }
 

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.trust.pair;
 
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.wire.Bytes;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -22,7 +23,7 @@ final class Backlog {
     private final IntConsumer overflowed;
     private int size;
 
-    private record Datagram(Bytes bytes, long nanos) {}
+    record Datagram(Endpoint to, Bytes bytes, long nanos) {}
 
     private static final class Waiting {
         final ArrayDeque<Datagram> datagrams = new ArrayDeque<>(2);
@@ -51,14 +52,15 @@ final class Backlog {
     }
 
     /** Queues a datagram. Returns whether a hello is due. */
-    boolean add(Address to, Bytes datagram, long nowNanos) {
+    boolean add(Endpoint destination, Bytes datagram, long nowNanos) {
+        Address to = destination.address();
         boolean due = await(to, nowNanos);
         ArrayDeque<Datagram> datagrams = Objects.requireNonNull(waiting.get(to)).datagrams;
         while (!datagrams.isEmpty()
                 && (datagrams.size() >= PER_ADDRESS_MAX || isExpired(datagrams.getFirst().nanos, nowNanos))) {
             drop(datagrams.removeFirst(), nowNanos);
         }
-        datagrams.add(new Datagram(datagram, nowNanos));
+        datagrams.add(new Datagram(destination, datagram, nowNanos));
         size++;
         trim(nowNanos);
         return due;
@@ -69,7 +71,7 @@ final class Backlog {
     }
 
     /** Removes an address, and returns its datagrams that have not expired. */
-    List<Bytes> take(Address to, long nowNanos) {
+    List<Datagram> take(Address to, long nowNanos) {
         Waiting entry = waiting.remove(to);
         if (entry == null) {
             return List.of();
@@ -77,7 +79,6 @@ final class Backlog {
         size -= 1 + entry.datagrams.size();
         return entry.datagrams.stream()
                 .filter(datagram -> !isExpired(datagram.nanos, nowNanos))
-                .map(Datagram::bytes)
                 .toList();
     }
 

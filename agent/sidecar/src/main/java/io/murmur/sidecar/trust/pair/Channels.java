@@ -118,7 +118,7 @@ public final class Channels {
         Paths paths = kernel.paths();
         Route route = paths == null ? null : paths.route(to);
         if (route != null) {
-            (route.relayed() ? relayed : direct).send(route.address(), bytes, offset, length);
+            (route.relayed() ? relayed : direct).send(route.relayed() ? to : route.address(), bytes, offset, length);
         }
     }
 

@@ -5,6 +5,8 @@ import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Refused;
 import io.murmur.protocol.path.Frame;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Addressee;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.Capability;
 import io.murmur.protocol.wire.DatagramLayout;
@@ -119,19 +121,31 @@ public final class SecureChannel {
     // --- sending ---------------------------------------------------------------------------------------------------
 
     /** Sends a datagram, or queues it until the peer has a pair key. Overwrites the stamp's room before it. */
-    public void send(Address to, byte[] bytes, int offset, int length) {
+    public void send(Endpoint destination, byte[] bytes, int offset, int length) {
+        Address to = destination.address();
         if (!admission.sends()) {
             return;
         }
         long now = checkedNow();
         snapshots.onSend(now);
+        if (isHeldByAnother(destination)) {
+            table.suspend(to);
+        }
         if (trySend(to, bytes, offset, length, now)) {
             if (!isFrame(bytes, offset) && DatagramPeek.isProbe(bytes, offset, length)) {
                 probes.add(to, Bytes.copyOf(bytes, offset, length), now);
             }
-        } else if (backlog.add(to, Bytes.copyOf(bytes, offset, length), now)) {
+        } else if (backlog.add(destination, Bytes.copyOf(bytes, offset, length), now)) {
             greet(to, now);
         }
+    }
+
+    private boolean isHeldByAnother(Endpoint destination) {
+        if (!(destination instanceof Addressee(long id, Address address))) {
+            return false;
+        }
+        PairTable.Pair pair = table.at(address);
+        return pair != null && pair.key().peer() != id;
     }
 
     /** Returns the time, after starting new sessions if the agent may have been restored from a snapshot. */
@@ -361,8 +375,14 @@ public final class SecureChannel {
         public void established(Address address, long nowNanos) {
             Objects.requireNonNull(table.at(address)).capabilities = envelope.capabilities();
             sendAll(address, probes.resend(address, nowNanos), nowNanos);
-            for (Bytes datagram : backlog.take(address, nowNanos)) {
-                send(address, transmitter.withHeadroom(datagram), Envelope.STAMP_BYTES, datagram.length());
+            for (Backlog.Datagram queued : backlog.take(address, nowNanos)) {
+                if (!isHeldByAnother(queued.to())) {
+                    send(
+                            queued.to(),
+                            transmitter.withHeadroom(queued.bytes()),
+                            Envelope.STAMP_BYTES,
+                            queued.bytes().length());
+                }
             }
         }
 

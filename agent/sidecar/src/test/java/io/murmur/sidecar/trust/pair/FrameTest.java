@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.murmur.protocol.path.Frame;
+import io.murmur.protocol.roster.Addressee;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.trust.security.Keyring;
 import io.murmur.sidecar.trust.security.PairKey;
@@ -54,6 +55,19 @@ class FrameTest {
     void aFrameOfAStrangerGetsNoResponse() {
         assertNull(open(new byte[200]));
         assertEquals(List.of(), wire.settle());
+    }
+
+    @Test
+    void aRelayThatAnswersTheGreetingItselfGetsNothingForAnotherAgent() {
+        for (int attempt = 0; attempt < 2; attempt++) {
+            client.send(new Addressee(42, relay.address), wire.probe(client.owner.id()));
+            wire.settle();
+            wire.pass(Wire.SECOND);
+        }
+        Bytes own = client.send(new Addressee(relay.owner.id(), relay.address), wire.probe(client.owner.id()));
+        wire.settle();
+
+        assertEquals(List.of(own), relay.received);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.murmur.protocol.host.Refused;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
@@ -188,7 +189,7 @@ final class Wire {
             return send(to, Wire.this.probe(owner.id()));
         }
 
-        Bytes send(Address to, Bytes datagram) {
+        Bytes send(Endpoint to, Bytes datagram) {
             byte[] bytes = new byte[MTU];
             datagram.copyTo(bytes, Envelope.STAMP_BYTES);
             channel.send(to, bytes, Envelope.STAMP_BYTES, datagram.length());
