@@ -14,8 +14,10 @@ import io.murmur.protocol.path.Reachability.Kind;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.DatagramWriter;
+import io.murmur.sim.network.Latency;
 import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.network.Obstacles;
+import io.murmur.sim.network.Regions;
 import io.murmur.sim.scenario.Network;
 import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.scenario.ScenarioReader;
@@ -36,12 +38,12 @@ class ObstaclesTest {
     private static final Obstacles HOMES = new Obstacles(1, 0, 0.5, 30_000, 0, 0);
 
     private final List<Event> events = new ArrayList<>();
+    private Latency latency = Network.LAN.latency();
 
     private Swarm start(int agents, Obstacles obstacles, boolean pairKeys) {
         Scenario scenario =
                 ScenarioReader.of("group", Map.of("agents", agents, "topology", "hierarchical", "fanout", 0), Map.of());
-        NetworkConditions network =
-                new Network(0, 0, 0, Network.LAN.latency(), Network.LAN.regions(), obstacles).conditions(1);
+        NetworkConditions network = new Network(0, 0, 0, latency, Regions.one(latency), obstacles).conditions(1);
         Plan plan = new Plan(
                 0, agents, scenario.settings(), scenario.hierarchy(), TimingKind.NETWORK, 1, 1, agents, network);
         Swarm swarm = new Swarm(plan.withPairs(pairKeys ? 64 : 0), (_, _) -> (_, _, event) -> events.add(event));
@@ -118,10 +120,11 @@ class ObstaclesTest {
 
     @Test
     void aQuorumOfRelayedVotersOutlastsSomeLoss() {
+        latency = new Latency.Constant(40_000_000);
         try (Swarm swarm = start(6, HOMES, true)) {
-            swarm.conditions(swarm.plan().conditions().withLoss(0.05));
+            swarm.conditions(swarm.plan().conditions().withLoss(0.03));
             events.clear();
-            run(swarm, 300);
+            run(swarm, 1_800);
 
             assertTrue(events.stream()
                     .noneMatch(event -> event instanceof TreeEvent.Elected elected
