@@ -36,7 +36,7 @@ public final class Population {
 
     private final long seed;
     private final Regions regions;
-    /** Whether members carry their index as their name, because a relayed address does not tell it. */
+    /** Whether members carry their index as their name, because a relayed address does not encode it. */
     private final boolean named;
 
     private final IntToLongFunction ids;

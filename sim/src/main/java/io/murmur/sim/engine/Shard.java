@@ -415,7 +415,7 @@ final class Shard implements ShardPrograms.Shard {
         return interceptors == null ? null : interceptors[current];
     }
 
-    /** Tells the current agent its machine's address and any new seeds, if the network has obstacles. */
+    /** Gives the current agent its machine's address and any new seeds, if the network has obstacles. */
     void checkAddress(@Nullable SeedList seeds) {
         if (paths != null) {
             Paths own = currentAgent().paths(nowNanos);

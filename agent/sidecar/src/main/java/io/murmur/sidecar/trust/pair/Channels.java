@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An agent's two channels. The direct one carries datagrams and frames to the next agent. The relayed one runs inside those
- * frames, from end to end, so a relay can neither read nor alter what it forwards. Confined to the event loop.
+ * frames, from end to end, so a relay has no key for what it forwards. Confined to the event loop.
  */
 public final class Channels {
     private static final int FRAMED_AT = Envelope.STAMP_BYTES + SecureChannel.FRAME_BYTES;
