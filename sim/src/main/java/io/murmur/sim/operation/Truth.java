@@ -25,6 +25,9 @@ final class Truth {
     /** Earlier than any round by more than any bound. */
     static final int LONG_AGO = Integer.MIN_VALUE / 2;
 
+    /** The 5 s for which the other members may not have heard of a new one. */
+    private static final int UNMET_ROUNDS = 25;
+
     private final Swarm swarm;
     private final int boundRounds;
     private final BitSet live = new BitSet();
@@ -37,7 +40,7 @@ final class Truth {
     /** The live agents that a peer has declared dead, and that have not refuted it yet. */
     private final BitSet buried = new BitSet();
 
-    /** The agents that are new, or back from a leave, in the current partition. The other side cannot know of them. */
+    /** The agents that are new, or back from a leave, in a partition or just before. Its other side cannot know of them. */
     private final BitSet unmet = new BitSet();
 
     /** Whether a live agent may be listed as dead, as after any partition or restart. */
@@ -70,6 +73,7 @@ final class Truth {
         var _ = update();
         if (settled) {
             Arrays.fill(upRounds, LONG_AGO);
+            unmet.clear();
         }
     }
 
@@ -117,7 +121,9 @@ final class Truth {
         if (swarm.isPartitioned()) {
             unmet.stream().forEach(index -> doubtedRounds[index] = round);
         } else {
-            unmet.clear();
+            for (int index = unmet.nextSetBit(0); index >= 0; index = unmet.nextSetBit(index + 1)) {
+                unmet.set(index, round - upRounds[index] < UNMET_ROUNDS);
+            }
         }
         if (divided) {
             doubtUnlisted(round);
@@ -181,7 +187,7 @@ final class Truth {
 
     /** Records a question. An agent that is new behind a partition cannot know of the other side. */
     void onAsked(int index) {
-        if (index >= 0 && unmet.get(index)) {
+        if (index >= 0 && unmet.get(index) && swarm.isPartitioned()) {
             Arrays.fill(doubtedRounds, (int) swarm.rounds());
         }
     }

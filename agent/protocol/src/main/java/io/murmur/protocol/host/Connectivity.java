@@ -1,5 +1,7 @@
 package io.murmur.protocol.host;
 
+import org.jspecify.annotations.Nullable;
+import io.murmur.protocol.roster.Address;
 /** What membership and the tree need to know about the paths to this agent. */
 public interface Connectivity {
     /** The host promises that all agents reach each other. */
@@ -13,6 +15,11 @@ public interface Connectivity {
     /** Returns whether other agents cannot reach this one. Their silence then says nothing about them. */
     default boolean isUnreachable() {
         return false;
+    }
+
+    /** Returns this agent's relay, or another agent that its witnesses have named, or null. */
+    default @Nullable Address contact() {
+        return null;
     }
 
     /** Called when another agent suspects this one. */

@@ -108,16 +108,27 @@ public final class SwarmDiscovery {
         return !required && !extension.formsGroups() && (seeds.isEmpty() || attempts >= REMEMBERED_ATTEMPTS);
     }
 
-    /** Every second attempt skips the remembered members, whose addresses may all have changed. */
+    /**
+     * Every second attempt skips the remembered members, whose addresses may all have changed. Every fourth goes to an
+     * agent known from the address check, because the seeds may have stopped since.
+     */
     private void contactSeeds() {
+        Address contact = attempts % 4 == 2 ? local.connectivity().contact() : null;
+        if (contact != null && !seeds.contains(contact)) {
+            requestJoin(contact);
+            return;
+        }
         int candidates = attempts % 2 == 1 && configured > 0 ? configured : seeds.size();
         int first = local.random().nextInt(candidates);
         int count = extension.formsGroups() && local.group() == 0 ? 1 : SEEDS_PER_ATTEMPT;
         for (int i = 0; i < Math.min(count, candidates); i++) {
-            Address seed = seeds.get((first + i) % candidates);
-            if (!extension.requestsJoin(seed)) {
-                sendJoin(seed);
-            }
+            requestJoin(seeds.get((first + i) % candidates));
+        }
+    }
+
+    private void requestJoin(Address address) {
+        if (!extension.requestsJoin(address)) {
+            sendJoin(address);
         }
     }
 

@@ -86,6 +86,11 @@ public final class Paths implements Connectivity {
     }
 
     @Override
+    public @Nullable Address contact() {
+        return isAssumed() ? null : self().isRelayed() ? self().relay() : agents.draw(false, _ -> false);
+    }
+
+    @Override
     public void onSuspected() {
         RelayClient client = own.client();
         if (client != null) {
