@@ -13,7 +13,7 @@ from pathlib import Path
 
 from machines import Machine
 from support import until
-from test_networks import InternetTest
+from test_networks import InternetTest, call, call_all, is_healthy, timed
 
 BODY = b"x" * 1024
 
@@ -68,6 +68,17 @@ class Costs(InternetTest):
                 self.internet.degrade(0.04, 0)
             one, two = (caller.inside.submit(median_millis, callee, calls).result() for callee in (direct, laptop))
             print(f"\n{turn}: direct {one:.2f} ms, relayed {two:.2f} ms: {two / one:.2f} times", end=" ")
+
+    def test_twenty_laptops_change_their_relay(self) -> None:
+        servers = [self.machine(f"server{n}").plug(self.internet, f"10.{n}.0.") for n in range(2)]
+        routers = [self.router(1), self.router(2, "fully-random")]
+        laptops = [self.machine(f"laptop{n}").plug(routers[n % 2], f"192.168.{n}.") for n in range(20)]
+        self.form([*servers, *laptops], in_turn=True)
+        servers.sort(key=lambda server: int(server.get("network")["paths"]["clients"]))
+        servers.pop().agent.kill()
+        timed("callable", lambda: all(call(servers[0], laptop) for laptop in laptops))
+        timed("healthy", lambda: is_healthy(servers + laptops))
+        call_all(laptops)
 
     def test_idle_swarms_side_by_side(self) -> None:
         if "LAUNCHERS" not in os.environ:

@@ -20,8 +20,8 @@ LONG = "NETWORKS_LONG" in os.environ
 CALLS = itertools.count()
 
 
-def timed(what: str, attempt: Callable[[], object]) -> None:
-    began = time.monotonic()
+def timed(what: str, attempt: Callable[[], object], since: float | None = None) -> None:
+    began = since or time.monotonic()
     until(attempt)
     print(f"{what} {time.monotonic() - began:.1f} s; ", end="", flush=True)
 
@@ -49,6 +49,12 @@ def reachability(machines: list[Machine]) -> list[str]:
     return [machine.get("network")["paths"]["reachability"] for machine in machines]
 
 
+def is_settled(machines: list[Machine]) -> bool:
+    """An agent can be healthy before its address is checked. Release 0.4 checks none."""
+    paths = (machine.get("network").get("paths", {}) for machine in machines)
+    return is_healthy(machines) and all(each.get("reachability") != "unchecked" for each in paths)
+
+
 class InternetTest(WorkspaceTest):
     """Builds swarms around one router, which stands for the Internet."""
 
@@ -73,13 +79,16 @@ class InternetTest(WorkspaceTest):
     def router(self, number: int, flags: str = "") -> Machine:
         return self.machine("router").plug(self.internet, f"198.18.{number}.").translate(flags)
 
-    def form(self, machines: list[Machine], *init: str) -> None:
+    def form(self, machines: list[Machine], *init: str, in_turn: bool = False) -> None:
         first, *others = machines
         first.start("init", "--config", "echo.yaml", *init)
         (token,) = until(lambda: re.findall(r"^murmur join (\S+)\n", first.log.read_text(), re.MULTILINE))
-        for machine in others:
+        began = time.monotonic()
+        for count, machine in enumerate(others, 2):
             machine.start("join", token, "--config", "echo.yaml")
-        timed("healthy", lambda: is_healthy(machines))
+            if in_turn:
+                until(partial(is_settled, machines[:count]))
+        timed("healthy", lambda: is_settled(machines), began)
         call_all(machines)
 
 
@@ -133,6 +142,8 @@ class NetworksTest(InternetTest):
         relay.agent.kill()
         machines.remove(relay)
         timed("a dead relay", lambda: call_all(machines))
+        until(lambda: len(first.get("services/echo")["instances"]) == len(machines))
+        self.assertEqual((200, b"any\n"), first.http("POST", "calls?service=echo", b"any\n"))
         until(lambda: is_healthy(machines))
         runs = self.runs.read_text().split()
         self.assertEqual(len(runs), len(set(runs)))
@@ -165,11 +176,20 @@ class NetworksTest(InternetTest):
         self.form(machines)
         self.assertEqual(["direct", "direct", "relayed"], reachability(machines))
 
-    def test_dual_stack_with_one_member_that_has_only_ipv6(self) -> None:
+    def dual_stack(self) -> list[Machine]:
         machines = [self.machine(f"host{n}").plug(self.internet, f"10.{n}.0.", f"fd00:{n}::") for n in range(2)]
-        machines.append(self.machine("six").plug(self.internet, "fd00:6::"))
-        self.form(machines)
+        return [*machines, self.machine("six").plug(self.internet, "fd00:6::")]
+
+    def test_a_member_with_only_ipv6_takes_a_relay_in_a_swarm_that_uses_ipv4(self) -> None:
+        machines = self.dual_stack()
+        self.form(machines, in_turn=True)
         self.assertEqual(["direct", "direct", "relayed"], reachability(machines))
+
+    def test_the_first_agent_changes_to_ipv6_if_the_second_has_nothing_else(self) -> None:
+        first, last, six = self.dual_stack()
+        self.form([first, six, last], in_turn=True)
+        until(lambda: reachability([first, six]) == ["direct"] * 2)
+        self.assertRegex(first.get("version")["address"], r"^\[fd00:")
 
     def test_a_container_on_a_servers_bridge_takes_a_relay_also_after_restarts(self) -> None:
         servers = [self.machine(f"server{n}").plug(self.internet, f"10.{n}.0.") for n in range(2)]
@@ -190,6 +210,10 @@ class NetworksTest(InternetTest):
         server, container = self.machine("server"), self.machine("container")
         self.form([server.plug(self.internet, "10.1.0."), container.plug(host, "172.17.0.")])
         self.assertEqual(["relayed"], reachability([container]))
+
+        # This ends only when the relayed member has renewed its passport.
+        server.murmur("ca", "rotate", "--key", str(next(server.home.rglob("authority.key"))), "--new", "next.key")
+        call_all([server, container])
 
     def test_without_pair_keys_a_laptop_names_the_cause_and_harms_nobody(self) -> None:
         """The server has a second address, and the laptop's network comes up late."""
