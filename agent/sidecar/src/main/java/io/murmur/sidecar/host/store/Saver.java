@@ -218,12 +218,19 @@ final class Saver {
                 }
                 synced = open.version() == version;
             }
-            if (round.phase == Phase.RUNNING && source.isComplete() && rewrites.tryStart(open.createdMillis())) {
+            if (round.phase == Phase.RUNNING
+                    && source.isComplete()
+                    && (rewrites.tryStart(open.createdMillis()) || (due && shouldShrink(open)))) {
                 rewrite(open);
             }
         } catch (IOException | RuntimeException e) {
             fail(round, e);
         }
+    }
+
+    /** MVStore frees space only when it commits, so not after a burst of writes. A rewrite would erase a damaged file early. */
+    private boolean shouldShrink(StoreFile open) {
+        return System.nanoTime() - changedNanos >= SYNC_NANOS && open.isSparse() && Files.notExists(dataDir.damaged());
     }
 
     /**

@@ -40,12 +40,18 @@ final class StoreFile {
 
     private static final int REWRITTEN_BYTES = 500_000;
 
+    /** A larger file with a lower fill rate is worth a rewrite. */
+    private static final long SPARSE_BYTES = 8 << 20;
+
+    private static final int SPARSE_PERCENT = 25;
+
     final MVMap<String, byte[]> facts;
     final MVMap<Long, byte[]> elections;
     final MVMap<String, byte[]> decisions;
     final StoredMembers members;
 
     private final MVStore file;
+    private final long openedBytes;
     private final MVMap<byte[], byte[]> entries;
     private final MVMap<byte[], byte[]> homeEntries;
 
@@ -74,6 +80,7 @@ final class StoreFile {
                 .pageSplitSize(PAGE_BYTES)
                 .open();
         file.setRetentionTime(RETENTION_MILLIS);
+        openedBytes = file.getFileStore().size();
         facts = file.openMap("facts");
         entries = file.openMap("entries");
         homeEntries = file.openMap("home");
@@ -253,6 +260,12 @@ final class StoreFile {
         compacted = compactionsLeft > 0 && file.compact(FILL_PERCENT, REWRITTEN_BYTES);
         compactionsLeft -= compacted ? 1 : 0;
         return compacted;
+    }
+
+    /** Returns whether the file is mostly unused. It must have doubled since it was opened, so a failed rewrite is not repeated. */
+    boolean isSparse() {
+        return file.getFileStore().size() > Math.max(SPARSE_BYTES, 2 * openedBytes)
+                && file.getFillRate() * file.getFileStore().getChunksFillRate() < 100 * SPARSE_PERCENT;
     }
 
     void close() {

@@ -285,6 +285,25 @@ class DiskStoreTest {
     }
 
     @Test
+    void theFileShrinksAfterABurstOfWrites() throws StoreException, IOException {
+        List<State> states = List.of(SavedStates.state(5_000, 1), SavedStates.state(5_000, 2));
+        try (DiskStore store = open()) {
+            for (int i = 0; i < 30; i++) {
+                save(store, states.get(i % 2), 2);
+            }
+            long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+            while (Files.size(file()) > 8 << 20) {
+                assertTrue(System.nanoTime() < deadline, Files.size(file()) + " bytes");
+                store.saved().join();
+            }
+        }
+        try (DiskStore store = open()) {
+            assertEquals(
+                    states.getLast(), SavedStates.EMPTY.apply(store.restored().entries()));
+        }
+    }
+
+    @Test
     void theFileStaysCompactUnderRepeatedWrites() throws StoreException, IOException {
         State state = SavedStates.state(5_000, 1);
         try (DiskStore store = open()) {
