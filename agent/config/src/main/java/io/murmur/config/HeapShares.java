@@ -60,14 +60,24 @@ public record HeapShares(long heapBytes, Limits entries, Limits home, long conte
                         || contentBytes < limits.contents().bytes());
     }
 
-    /** Describes the agent's capacity and how to raise it, for the log. */
-    @Override
-    public String toString() {
+    /** Describes the agent's capacity, for the log. */
+    public String capacity() {
         return String.format(
                 Locale.ROOT,
-                "a heap of %d MiB fits %d MiB of entries and %d MiB of large values; raise it with -Xmx in MURMUR_JAVA_OPTS, and limits.heap if it is set",
+                "a heap of %d MiB fits %d MiB of entries and %d MiB of large values",
                 heapBytes / MEBI,
                 Math.min(entries.memoryBytesMax(), entries.stateBytesMax()) / MEBI,
                 contentBytes / MEBI);
+    }
+
+    /** Describes the capacity, and how to raise it. */
+    @Override
+    public String toString() {
+        return capacity() + "; raise it with -Xmx in " + optionsVariable() + ", and limits.heap if it is set";
+    }
+
+    /** Returns the variable for the JVM's options. The container image has no launcher. */
+    public static String optionsVariable() {
+        return Boolean.getBoolean("murmur.image") ? "JDK_JAVA_OPTIONS" : "MURMUR_JAVA_OPTS";
     }
 }

@@ -1,7 +1,8 @@
 package io.murmur.protocol.host;
 
-import org.jspecify.annotations.Nullable;
 import io.murmur.protocol.roster.Address;
+import org.jspecify.annotations.Nullable;
+
 /** What membership and the tree need to know about the paths to this agent. */
 public interface Connectivity {
     /** The host promises that all agents reach each other. */

@@ -149,7 +149,10 @@ public final class Sidecar implements AutoCloseable {
     private static HeapShares heap(Config config) {
         HeapShares heap = HeapShares.of(config);
         if (heap.isTooSmallFor(config)) {
-            LOG.log(Logger.Level.INFO, "the heap is too small for the configured limits: " + heap);
+            boolean configured = !config.limits().equals(Config.DEFAULT.limits());
+            LOG.log(
+                    Logger.Level.INFO,
+                    configured ? "the heap is too small for the configured limits: " + heap : heap.capacity());
         }
         return heap;
     }

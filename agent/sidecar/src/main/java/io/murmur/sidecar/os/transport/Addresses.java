@@ -1,6 +1,7 @@
 package io.murmur.sidecar.os.transport;
 
 import io.murmur.protocol.roster.Address;
+import io.netty.util.NetUtil;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.net.Inet6Address;
@@ -63,7 +64,11 @@ public final class Addresses {
 
     /** Formats a resolved socket address likewise. */
     public static String text(InetSocketAddress socket) {
-        String text = socket.getAddress().getHostAddress();
+        InetAddress host = socket.getAddress();
+        // Netty abbreviates IPv6 (RFC 5952), but drops the zone.
+        String text = host instanceof Inet6Address && !needsZone(host)
+                ? NetUtil.toAddressString(host)
+                : host.getHostAddress();
         return (text.indexOf(':') < 0 ? text : "[" + text + "]") + ":" + socket.getPort();
     }
 }

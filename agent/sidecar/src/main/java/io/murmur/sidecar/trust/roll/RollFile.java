@@ -1,6 +1,7 @@
 package io.murmur.sidecar.trust.roll;
 
 import io.murmur.bls.BlsPublicKey;
+import io.murmur.config.HeapShares;
 import io.murmur.disk.DraftFile;
 import io.murmur.disk.Readers;
 import io.murmur.protocol.merkle.Hash;
@@ -143,8 +144,8 @@ public final class RollFile {
         if (heapBytes > Runtime.getRuntime().maxMemory()) {
             throw new SwarmFileException(
                     false,
-                    file + " needs a heap of " + Math.ceilDiv(heapBytes, 1 << 20)
-                            + " MiB: set -Xmx in MURMUR_JAVA_OPTS");
+                    file + " needs a heap of " + Math.ceilDiv(heapBytes, 1 << 20) + " MiB: set -Xmx in "
+                            + HeapShares.optionsVariable());
         }
         return header;
     }

@@ -58,8 +58,7 @@ class AdvertisedAddressTest {
     void withoutSeedsAdvertisesTheFirstInterfaceWithAUsableAddress() {
         Link six = new Link("eth1", 3, List.of(ip("2001:db8::8")));
         assertEquals("192.168.1.20:7946", advertised(WILDCARD, List.of(), machine(Map.of(), six, ETH0)));
-        assertEquals(
-                "[2001:db8:0:0:0:0:0:8]:7946", advertised(socket("::", 7946), List.of(), machine(Map.of(), six, ETH0)));
+        assertEquals("[2001:db8::8]:7946", advertised(socket("::", 7946), List.of(), machine(Map.of(), six, ETH0)));
         assertEquals("127.0.0.1:7946", advertised(WILDCARD, List.of(), machine(Map.of())));
     }
 
@@ -72,9 +71,9 @@ class AdvertisedAddressTest {
     @CsvSource({
         "10.2.2.2, 10.2.2.2:7946",
         "10.2.2.2:9000, 10.2.2.2:9000",
-        "2001:db8::5, [2001:db8:0:0:0:0:0:5]:7946",
-        "[2001:db8::5], [2001:db8:0:0:0:0:0:5]:7946",
-        "[2001:db8::5]:9000, [2001:db8:0:0:0:0:0:5]:9000"
+        "2001:db8::5, [2001:db8::5]:7946",
+        "[2001:db8::5], [2001:db8::5]:7946",
+        "[2001:db8::5]:9000, [2001:db8::5]:9000"
     })
     void advertisesAConfiguredAddressWithOrWithoutAPort(String configured, String expected) {
         AdvertisedAddress advertised =
