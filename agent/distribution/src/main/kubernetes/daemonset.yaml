@@ -68,6 +68,6 @@ spec:
         # A new pod is a new member, and gets the entries from the others. To keep its identity across pods, use a host directory
         # owned by user 65532: hostPath: {path: /var/lib/murmur, type: Directory}
         - name: data
-          emptyDir: {}
+          emptyDir: {sizeLimit: 1Gi}
         - name: key
           secret: {secretName: murmur, defaultMode: 0440}

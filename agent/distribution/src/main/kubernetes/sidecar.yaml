@@ -1,4 +1,5 @@
 # Runs an agent in each pod of an application, which reaches it at http://127.0.0.1:7947.
+# The swarm is flat and has no passports; the chart has a sidecar with both.
 # It meets the pod security level "restricted". Create the swarm key first:
 #   (umask 077; head -c 32 /dev/urandom | base64 > swarm.key) && kubectl create secret generic murmur --from-file=swarm.key
 apiVersion: apps/v1
@@ -36,7 +37,7 @@ spec:
             - {name: health, containerPort: 7948}
           # The application starts once the agent has the swarm's entries.
           startupProbe: {httpGet: {path: /v1/health/ready, port: health}, periodSeconds: 1, failureThreshold: 300}
-          livenessProbe: {httpGet: {path: /v1/health/live, port: health}}
+          livenessProbe: {httpGet: {path: /v1/health/live, port: health}, timeoutSeconds: 5}
           resources:
             requests: {cpu: 20m, memory: 96Mi}
             limits: {memory: 256Mi}
@@ -57,7 +58,7 @@ spec:
             capabilities: {drop: [ALL]}
       volumes:
         - name: data   # each pod is a new member, and gets the entries from its peers
-          emptyDir: {}
+          emptyDir: {sizeLimit: 1Gi}
         - name: key
           secret: {secretName: murmur, defaultMode: 0440}
 ---

@@ -15,6 +15,10 @@ config:
   security:
     envelopeMin: 2   # 3 lets no member send in another's name; with issuers it is always 3
 
+# More variables for all agents, such as
+# [{name: OTEL_EXPORTER_OTLP_HEADERS, valueFrom: {secretKeyRef: {name: otlp, key: headers}}}]
+env: []
+
 # Whether agents serve metrics for Prometheus, at the port named "metrics" (9464).
 metrics: false
 
@@ -39,6 +43,11 @@ issuer:
   nodeSelector: {}
   tolerations: []
   affinity: {}   # empty to prefer different nodes and zones
+
+# With issuers, the ConfigMap RELEASE-murmur-sidecar has a patch that adds an agent to the pods of your own workloads.
+# A sidecar has the resources and javaOptions of `agent`, and at most the disk space of an issuer.
+sidecar:
+  config: {}   # it takes `config` too, except for the section `api`
 
 # One agent on every node. Pods reach their node's agent at http://RELEASE-murmur:7947.
 agent:

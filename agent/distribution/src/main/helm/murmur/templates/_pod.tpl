@@ -30,6 +30,22 @@ securityContext:
   capabilities: {drop: [ALL]}
 {{- end }}
 
+{{/* An agent's variables. Takes `root`, `javaOptions`, and `name`: the pod's field that names the agent. */}}
+{{- define "murmur.variables" -}}
+- name: MURMUR_AGENT_NAME
+  valueFrom: {fieldRef: {fieldPath: {{ .name }}}}
+- name: MURMUR_AGENT_ADVERTISE
+  valueFrom: {fieldRef: {fieldPath: status.podIP}}
+# Commands run by `kubectl exec` use the socket, which needs no token.
+- {name: MURMUR_API, value: "unix:/run/murmur/api.sock"}
+{{- with .javaOptions }}
+- {name: JDK_JAVA_OPTIONS, value: {{ quote . }}}
+{{- end }}
+{{- range .root.Values.env }}
+- {{ toJson . }}
+{{- end }}
+{{- end }}
+
 {{/* The pod template of a component. Takes `root` and `component`, which is "agent", "ledger" or "issuer". */}}
 {{- define "murmur.pod" -}}
 {{- $values := .root.Values }}
@@ -71,6 +87,12 @@ spec:
   containers:
     - name: agent
       {{- include "murmur.containerSettings" (dict "root" .root "own" $own) | nindent 6 }}
+      {{- $javaOptions := $own.javaOptions }}
+      {{- if and $ledger (regexMatch "^-Xmx[0-9]+[mMgG]$" $javaOptions) }}
+      # Each command in the pod would print a notice about JDK_JAVA_OPTIONS.
+      command: [java, {{ $javaOptions }}, "@/murmur-ledger"]
+      {{- $javaOptions = "" }}
+      {{- end }}
       {{- if $enrols }}
       args:
         - join   # with a volume that has joined, this only starts the agent
@@ -83,15 +105,8 @@ spec:
       args: [agent, --config, /etc/murmur/config/murmur.yaml]
       {{- end }}
       env:
-        - name: MURMUR_AGENT_NAME
-          valueFrom: {fieldRef: {fieldPath: {{ ternary "metadata.name" "spec.nodeName" $stateful }}}}
-        - name: MURMUR_AGENT_ADVERTISE
-          valueFrom: {fieldRef: {fieldPath: status.podIP}}
-        # Commands run by `kubectl exec` use the socket, which needs no token.
-        - {name: MURMUR_API, value: "unix:/run/murmur/api.sock"}
-        {{- with $own.javaOptions }}
-        - {name: JDK_JAVA_OPTIONS, value: {{ quote . }}}
-        {{- end }}
+        {{- $field := ternary "metadata.name" "spec.nodeName" $stateful }}
+        {{- include "murmur.variables" (dict "root" .root "name" $field "javaOptions" $javaOptions) | nindent 8 }}
       ports:
         - {name: gossip, containerPort: 7946, protocol: UDP}
         {{- if not $issuer }}

@@ -1,4 +1,17 @@
 {{- if or .Values.agent.enabled .Values.ledger.enabled (include "murmur.hasIssuers" .) }}
+# The API server rejects a change of issuer.enabled, for tools that render the chart without `lookup`.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ include "murmur.name" . }}-swarm
+  labels:
+    {{- include "murmur.labels" . | nindent 4 }}
+  annotations:
+    argocd.argoproj.io/sync-wave: "-1"   # before any pod changes
+immutable: true
+data:
+  issuer.enabled: {{ include "murmur.hasIssuers" . | default "false" | quote }}
+---
 # The seeds: this name resolves to every agent.
 apiVersion: v1
 kind: Service
