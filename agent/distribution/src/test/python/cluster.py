@@ -1,185 +1,249 @@
-"""A real API server, and stand-ins for the controllers, the kubelet and the cluster's DNS."""
+"""A real Kubernetes of one node. Its tests run in the node's network, and each has a namespace."""
 
+import ctypes
+import itertools
 import json
+import os
 import re
 import subprocess
+import unittest
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any, ClassVar
 
-from container import Container, Image
+from machines import CLONE_NEWNET
 from support import (
+    MODULE,
     SOURCES,
     Word,
     WorkspaceTest,
-    certificate,
-    on_bridge,
+    built,
+    folder_in,
     program,
     request,
     require_isolation,
     run,
-    stop,
     swarm_key,
     until,
     write,
 )
 
+ROOT = MODULE.parents[1]
 CHART = SOURCES / "helm/murmur"
-API_SERVER = "https://127.0.0.1:16443"
-ADMIN = swarm_key()
+NUMBERS = itertools.count()
+# All pods share the machine's cores while they start.
+PATIENCE = 600
 
 Json = dict[str, Any]
 
 
+@contextmanager
+def network_of(pid: str) -> Iterator[None]:
+    """Moves this thread, and what it starts, to the network namespace of a process."""
+    with open("/proc/thread-self/ns/net") as own, open(f"/proc/{pid}/ns/net") as other:
+        assert ctypes.CDLL(None).setns(other.fileno(), CLONE_NEWNET) == 0
+        try:
+            yield
+        finally:
+            assert ctypes.CDLL(None).setns(own.fileno(), CLONE_NEWNET) == 0
+
+
+def application(name: str, replicas: int) -> Json:
+    """Returns a Deployment that knows nothing of Murmur, and has a user and a group of its own."""
+    limits = {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}}
+    user = {"runAsNonRoot": True, "runAsUser": 1000, "fsGroup": 2000, "seccompProfile": {"type": "RuntimeDefault"}}
+    container = {"name": "app", "image": "localhost/busybox:1", "securityContext": limits}
+    template = {"metadata": {"labels": {"app": name}}, "spec": {"securityContext": user, "containers": [container]}}
+    spec = {"replicas": replicas, "selector": {"matchLabels": {"app": name}}, "template": template}
+    return {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": name}, "spec": spec}
+
+
+def bearer(name: str) -> dict[str, str]:
+    return {"Authorization": "Bearer " + Path(f"{name}.token").read_text().strip()}
+
+
 class Pod:
-    """A pod as the kubelet would run it: a network namespace on the test's bridge, and the agent's container."""
-
-    addresses = (f"10.244.0.{host}" for host in range(2, 255))
-
-    def __init__(self, metadata: Json, spec: Json, container: Container) -> None:
-        self.metadata, self.spec, self.container = metadata, spec, container
+    def __init__(self, document: Json) -> None:
+        metadata, self.spec, status = document["metadata"], document["spec"], document["status"]
         self.name: str = metadata["name"]
-        self.agent: Json = (spec.get("initContainers") or spec["containers"])[0]
-        self.address = next(self.addresses)
-        self.process: subprocess.Popen[bytes] | None = None
+        self.address: str = status.get("podIP", "")
+        (self.agent, *_) = status.get("initContainerStatuses") or status.get("containerStatuses") or [{}]
+        conditions = {each["type"]: each["status"] for each in status.get("conditions", [])}
+        self.ready = conditions.get("Ready") == "True" and "deletionTimestamp" not in metadata
 
-    def configure(self, files: dict[str, dict[str, str]]) -> None:
-        """`files` has the content of each Secret and ConfigMap."""
-        fields = {"metadata.name": self.name, "spec.nodeName": f"node-of-{self.name}", "status.podIP": self.address}
-        for variable in self.agent["env"]:
-            value = variable.get("value") or fields[variable["valueFrom"]["fieldRef"]["fieldPath"]]
-            self.container.env[variable["name"]] = value
-        volumes = {volume["name"]: volume for volume in self.spec["volumes"]}
-        for mount in self.agent["volumeMounts"]:
-            volume = volumes[mount["name"]]
-            source = volume.get("secret") or volume.get("configMap")
-            if not source:
-                self.container.volume(mount["mountPath"])
-                continue
-            content = files[source.get("secretName") or source["name"]]
-            if "items" in source:
-                content = {item["path"]: content[item["key"]] for item in source["items"]}
-            path = Path(mount["mountPath"])
-            if "subPathExpr" in mount:
-                name = re.sub(r"\$\((\w+)\)", lambda variable: self.container.env[variable[1]], mount["subPathExpr"])
-                path, content = path.parent, {path.name: content[name]}
-            self.container.volume(str(path), content, source["defaultMode"])
+    def pid(self) -> str:
+        """Returns the agent's process."""
+        for process in Path("/proc").glob("[0-9]*"):
+            with suppress(OSError):
+                if self.agent["containerID"].split("/")[-1] in (process / "cgroup").read_text():
+                    return process.name
+        raise ProcessLookupError(f"{self.name} is not running")
 
-    def command(self) -> list[Word]:
-        return on_bridge(self.address, *self.container.entry_point(self.agent.get("args")))
+    def file(self, path: str) -> Path:
+        return Path(f"/proc/{self.pid()}/root{path}")
 
-    def delete(self) -> None:
-        if self.process:
-            stop(self.process)
-            self.process = None
+    def http(self, path: str, method: str = "GET", body: str | None = None) -> tuple[int, str]:
+        """Sends a request on the pod's loopback, as an application does. A sidecar needs no token."""
+        with network_of(self.pid()):
+            token = None if "initContainers" in self.spec else bearer("ops")
+            return request(f"http://127.0.0.1:7947/v1/{path}", method, body, token)
 
-    def url(self, port_name: str, path: str) -> str:
-        (port,) = (port["containerPort"] for port in self.agent["ports"] if port["name"] == port_name)
-        return f"http://{self.address}:{port}{path}"
-
-    def passes_probes(self) -> bool:
-        probes = [probe["httpGet"] for name, probe in self.agent.items() if name.endswith("Probe")]
-        return all(request(self.url(probe["port"], probe["path"]))[0] == 200 for probe in probes)
+    def get(self, path: str) -> Any:
+        status, text = self.http(path)
+        assert status == 200, f"{self.name}: {path}: {text}"
+        return json.loads(text)
 
 
 class ClusterTest(WorkspaceTest):
-    image: ClassVar[Image]
-    launcher: ClassVar[Path]
-    secret: ClassVar[dict[str, str]]
-    token: ClassVar[dict[str, str]]
+    node: ClassVar[subprocess.Popen[bytes]]
+    env: ClassVar[dict[str, str]]
+
+    @classmethod
+    def images(cls) -> list[Path]:
+        return [built("murmur-*.oci.tar")]
 
     @classmethod
     def prepare(cls) -> None:
         require_isolation()
-        program("helm")
-        cls.start_api_server()
-        cls.image = Image(cls.work)
-        cls.launcher = cls.image.root / "usr/lib/murmur/bin/murmur"
-        cls.token = {"Authorization": "Bearer " + run(cls.launcher, "token", "apps", "write")}
-        cls.secret = {"swarm.key": swarm_key(), "murmur.tokens": Path("murmur.tokens").read_text()}
-        cls.add_bridge()
-        until(lambda: cls.api("GET", "readyz")[0] == 200)
+        if not re.search(r"^\d+:cpu:", Path("/proc/self/cgroup").read_text(), re.MULTILINE):
+            raise unittest.SkipTest("the Kubernetes node needs cgroup v1, with one hierarchy for each controller")
+        if not os.access("/sys/fs/cgroup/cpu", os.W_OK):
+            raise unittest.SkipTest("the Kubernetes node needs to create cgroups")
+        for name in "helm", "kubelet", "containerd", "runc", "coredns":
+            program(name)
+        cls.env = {
+            "PATH": f"{cls.work}/bin:{os.environ['PATH']}",
+            "HOME": str(cls.work),
+            "KUBECONFIG": f"{cls.work}/kubeconfig",
+            "CNI_PATH": str(folder_in("CNI_PATH")),
+        }
+        command, pipe = [MODULE / "src/test/kubernetes/node", *cls.images()], subprocess.PIPE
+        with open("node.log", "wb") as log:
+            cls.node = cls.enterClassContext(
+                subprocess.Popen(command, 0, env=cls.env, stdin=pipe, stdout=pipe, stderr=log)
+            )
+        run("tar", "-xzf", built("murmur-*.tar.gz"), "--strip-components=1")
+        assert cls.node.stdout and cls.node.stdout.readline(), "the node did not start"
+        cls.enterClassContext(network_of(Path("node.pid").read_text().strip()))
 
-    @classmethod
-    def start_api_server(cls) -> None:
-        etcd, peer = "http://127.0.0.1:12379", "http://127.0.0.1:12380"
-        urls = [f"--listen-client-urls={etcd}", f"--advertise-client-urls={etcd}", f"--listen-peer-urls={peer}"]
-        cls.start("etcd", program("etcd"), "--data-dir=etcd", *urls)
-        certificate("server", "genrsa", "2048")
-        write(Path("tokens.csv"), f"{ADMIN},admin,admin,system:masters\n")
-        options = f"""
-            --etcd-servers={etcd} --bind-address=127.0.0.1 --advertise-address=127.0.0.1 --secure-port=16443
-            --endpoint-reconciler-type=none --service-cluster-ip-range=10.96.0.0/24 --token-auth-file=tokens.csv
-            --tls-cert-file=server.pem --tls-private-key-file=server.key --disable-admission-plugins=ServiceAccount
-            --service-account-issuer=test --service-account-key-file=server.key
-            --service-account-signing-key-file=server.key
-        """
-        server = cls.start("kube-apiserver", program("kube-apiserver"), *options.split())
-        cls.addClassCleanup(server.kill)  # it would drain connections for a minute
+    def setUp(self) -> None:
+        self.namespace = self.new_namespace()
+        self.kubectl("config", "set-context", "--current", "--namespace", self.namespace)
+        (self.work / self.namespace).mkdir()
+        os.chdir(self.work / self.namespace)
 
-    @classmethod
-    def api(cls, method: str, path: str, body: Json | None = None) -> tuple[int, str]:
-        headers = {"Authorization": f"Bearer {ADMIN}", "Content-Type": "application/json"}
-        return request(f"{API_SERVER}/{path}", method, json.dumps(body) if body else None, headers, Path("server.pem"))
+    def tearDown(self) -> None:
+        """Saves what is printed if the test has failed."""
+        for log in self.work.glob("*.log"):
+            log.unlink()
+        for log in self.node_file("/var/log/containers").glob(f"*_{self.namespace}_*"):
+            with suppress(OSError):
+                write(self.work / f"{log.name[:-64]}.log", self.node_file(os.readlink(log)).read_text())
+        write(self.work / "events.log", self.kubectl("events", "--types=Warning"))
+
+    def node_file(self, path: str) -> Path:
+        return Path(f"/proc/{(self.work / 'node.pid').read_text().strip()}/root{path}")
+
+    def restart_kubelet(self) -> None:
+        assert self.node.stdin and self.node.stdout and self.node.stdin.write(b"\n") and self.node.stdout.readline()
+
+    def new_namespace(self) -> str:
+        name = f"test{next(NUMBERS)}"
+        labels = {"pod-security.kubernetes.io/enforce": "restricted"}
+        self.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name, "labels": labels}})
+        self.addCleanup(self.kubectl, "delete", "namespace", name, "--wait=false")
+        return name
+
+    def sh(self, script: str) -> str:
+        return run("sh", "-ec", script, env=self.env)
+
+    def kubectl(self, *words: Word, code: int = 0) -> str:
+        return run("kubectl", *words, env=self.env, code=code)
 
     def helm(self, *words: Word, code: int = 0) -> str:
-        env = {"HELM_KUBEAPISERVER": API_SERVER, "HELM_KUBETOKEN": ADMIN, "HELM_KUBECAFILE": "server.pem"}
-        return run(program("helm"), *words, env=env | {"HOME": str(self.work)}, code=code)
+        return run("helm", *words, env=self.env, code=code)
 
-    def create(self, path: str, body: Json, query: str = "") -> Json:
-        status, text = self.api("POST", f"{path}?fieldValidation=Strict{query}", body)
-        self.assertEqual(201, status, text)
-        return dict(json.loads(text))
+    def apply(self, *objects: Json) -> None:
+        run("kubectl", "apply", "-f", "-", env=self.env, stdin="".join(map(json.dumps, objects)))
 
-    def namespace(self, name: str, level: str) -> None:
-        labels = {"pod-security.kubernetes.io/enforce": level}
-        self.create("api/v1/namespaces", {"metadata": {"name": name, "labels": labels}})
+    def items(self, *words: str) -> list[Json]:
+        return list(json.loads(self.kubectl("get", *words, "-o", "json"))["items"])
 
-    def items(self, path: str) -> list[Json]:
-        return list(json.loads(self.api("GET", path)[1])["items"])
+    def pods(self, *options: str) -> list[Pod]:
+        return list(map(Pod, self.items("pods", *options)))
 
-    def admit(self, namespace: str, workload: Json, count: int) -> list[tuple[Json, Json]]:
-        """Does the work of a controller. Pod security is enforced only for pods. Returns metadata and specs."""
-        template = json.loads(json.dumps(workload["spec"]["template"]))
-        for claim in workload["spec"].get("volumeClaimTemplates", []):
-            template["spec"]["volumes"].append({"name": claim["metadata"]["name"], "emptyDir": {}})
-        pods = []
-        for ordinal in range(count):
-            template["metadata"]["name"] = f"{workload['metadata']['name']}-{ordinal}"
-            pod = self.create(f"api/v1/namespaces/{namespace}/pods", template, "&dryRun=All")
-            pods.append((pod["metadata"], pod["spec"]))
-        return pods
+    def murmur(self, pod: Pod, *words: str) -> str:
+        return self.kubectl("exec", pod.name, "-c", pod.agent["name"], "--", "java", "@/murmur", *words)
 
-    def new_pod(self, metadata: Json, spec: Json) -> Pod:
-        root = self.work / f"pod-{len(list(self.work.glob('pod-*')))}"
-        return Pod(metadata, spec, Container(self.image, root))
+    def forwarded(self, pod: Pod, command: str) -> str:
+        """Runs a command outside the pod's container, as through `kubectl port-forward`."""
+        with network_of(pod.pid()):
+            return self.sh(f"murmur {command} --token-file ops.token")
 
-    def run_pods(self, namespace: str, admitted: list[tuple[Json, Json]]) -> list[Pod]:
-        """Starts the pods at once, and waits for their probes."""
-        pods = [self.new_pod(metadata, spec) for metadata, spec in admitted]
-        self.converge(namespace, pods)
-        return pods
-
-    def converge(self, namespace: str, pods: list[Pod]) -> None:
-        """Does the work of the cluster's DNS and the kubelet: starts the pods that do not run, and waits for all."""
-        hosts = "127.0.0.1 localhost\n"
-        for service in self.items(f"api/v1/namespaces/{namespace}/services"):
-            for pod in pods:
-                selected = service["spec"]["selector"].items() <= pod.metadata["labels"].items()
-                if selected and service["spec"]["clusterIP"] == "None":
-                    hosts += f"{pod.address} {service['metadata']['name']}\n"
-        maps = {
-            item["metadata"]["name"]: item["data"] for item in self.items(f"api/v1/namespaces/{namespace}/configmaps")
+    def add_volume(self, claim: str, storage_class: str = "") -> Path:
+        """Provides an empty disk for a claim."""
+        path = self.work / f"volume{next(NUMBERS)}"
+        (path / "lost+found").mkdir(0o700, parents=True)
+        spec = {
+            "capacity": {"storage": "4Gi"},
+            "accessModes": ["ReadWriteOnce"],
+            "storageClassName": storage_class,
+            "claimRef": {"namespace": self.namespace, "name": claim},
+            "local": {"path": str(path)},
+            "nodeAffinity": {
+                "required": {"nodeSelectorTerms": [{"matchExpressions": [{"key": "pool", "operator": "Exists"}]}]}
+            },
         }
-        for pod in pods:
-            write(pod.container.root / "etc/hosts", hosts, 0o644)
-            write(pod.container.root / "etc/host.conf", "multi on\n", 0o644)
-            if pod.process is None:
-                pod.configure(maps | {"murmur": self.secret})
-                pod.process = self.start(pod.name, *pod.command(), env=pod.container.env)
-                self.addCleanup(pod.delete)
-        until(lambda: all(pod.passes_probes() for pod in pods), 180)
+        self.apply({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": path.name}, "spec": spec})
+        return path
 
-    def assert_serves_with_a_token(self, writer: Pod, reader: Pod, path: str) -> None:
-        self.assertEqual(401, request(writer.url("api", path), "PUT", "hello")[0])
-        until(lambda: request(writer.url("api", path), "PUT", "hello", self.token)[0] == 200)
-        until(lambda: "hello" in request(reader.url("api", path), headers=self.token)[1])
+    def add_volumes(self, component: str, count: int, storage_class: str = "") -> None:
+        for ordinal in range(count):
+            self.add_volume(f"data-murmur-{component}-{ordinal}", storage_class)
+
+    def create_secret_with_a_key(self) -> None:
+        write(Path("swarm.key"), swarm_key())
+        self.sh("umask 077; murmur token ops admin > ops.token")
+        self.kubectl("create", "secret", "generic", "murmur", "--from-file=swarm.key", "--from-file=murmur.tokens")
+
+    def manual(self, heading: str) -> list[str]:
+        """Returns the first block of commands below a heading."""
+        section = (ROOT / "docs/operate/kubernetes.md").read_text().split(f"# {heading}\n")[1]
+        block = re.findall(r"(?:^    .+\n)+", section, re.MULTILINE)[0]
+        return list(block.replace("murmur-VERSION.tgz", str(CHART)).splitlines())
+
+    def install_sidecars(self, replicas: int, values: str = "", others: int = 0) -> list[Pod]:
+        """Follows the manual. Returns the issuers, the chart's other pods, and those of two applications."""
+        self.add_volumes("issuer", 2)
+        write(Path("applications.yaml"), "".join(json.dumps(application(name, replicas)) for name in ("shop", "stock")))
+        for command in self.manual("Install"):
+            self.sh(f"{command} {values}" if "helm " in command else command)
+        return self.swarm(2 + others + 2 * replicas)
+
+    def earlier_chart(self, commit: str) -> Path:
+        self.sh(
+            f"git -C '{ROOT}' archive {commit} agent/distribution agent/telemetry/collector telemetry-schema | tar -x"
+        )
+        return CHART.relative_to(ROOT).absolute()
+
+    def swarm(self, size: int, *options: str) -> list[Pod]:
+        """Waits until there are so many pods, whose agents are ready and count each other. Returns them by name."""
+
+        def formed() -> list[Pod]:
+            pods = self.pods(*options)
+            self.assertEqual([True] * size, [pod.ready for pod in pods], [pod.name for pod in pods])
+            for pod in pods:
+                health = pod.get("health")
+                self.assertEqual((True, size, []), (health["ready"], health["members"], health["troubles"]), pod.name)
+            return pods
+
+        return until(formed, PATIENCE, 2)
+
+    def assert_shares(self, writer: Pod, reader: Pod, path: str) -> None:
+        until(lambda: writer.http(path, "PUT", "hello")[0] == 200)
+        until(lambda: "hello" in reader.http(path)[1])
+
+    def assert_always_live(self) -> None:
+        self.assertNotIn("Liveness probe", self.kubectl("events"))
+        self.assertEqual([], [pod.name for pod in self.pods() if pod.agent["restartCount"]])

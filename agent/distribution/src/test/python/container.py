@@ -1,15 +1,12 @@
 """Runs the image as a container runtime does, without one: its files, user, variables and entry point."""
 
 import json
-import os
 import tarfile
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
 from support import Word, built, run
-
-USER = 65532
 
 # Sets up a container's mounts in a new mount namespace, and runs its command. Takes the root and the command.
 ENTER = """
@@ -55,16 +52,6 @@ class Container:
         (root / "dev").mkdir()
         for device in "null", "random", "urandom":
             (root / "dev" / device).touch()
-
-    def volume(self, path: str, files: Mapping[str, str] | None = None, mode: int = 0o644) -> None:
-        """Lays out a volume as the kubelet does with fsGroup. One with files is read-only."""
-        folder = self.root / path.lstrip("/")
-        folder.mkdir(parents=True, exist_ok=True)
-        os.chown(folder, 0, USER)
-        folder.chmod(0o2770 if files is None else 0o2750)
-        for name, text in (files or {}).items():
-            (folder / name).write_text(text)
-            (folder / name).chmod(mode)
 
     def command(self, *words: str) -> list[Word]:
         """Returns the command line that runs `words` in the container. Run it with `self.env`."""

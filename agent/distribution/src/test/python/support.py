@@ -71,7 +71,7 @@ def run(*words: Word, env: Mapping[str, str] | None = None, stdin: str = "", cod
     return (done.stdout + (done.stderr if code else "")).strip()
 
 
-def until(attempt: Callable[[], T], seconds: float = 90) -> T:
+def until(attempt: Callable[[], T], seconds: float = 90, pause: float = 0.25) -> T:
     """Repeats an attempt until it neither fails nor returns a false value. Empty output counts as success."""
     deadline = time.monotonic() + seconds
     while True:
@@ -82,7 +82,7 @@ def until(attempt: Callable[[], T], seconds: float = 90) -> T:
         except (AssertionError, OSError, http.client.HTTPException):
             if time.monotonic() > deadline:
                 raise
-        time.sleep(0.25)
+        time.sleep(pause)
 
 
 def request(

@@ -1,23 +1,23 @@
-"""The chart and the manifests: a real API server admits them, and their pods work as it stores them."""
+"""The chart and the manifests on a real node. campaign_kubernetes has the long tests."""
 
-import base64
+import http.client
 import json
 import os
 import re
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 from pathlib import Path
 
 import yaml
 
-from cluster import CHART, ClusterTest, Json
-from container import Container
-from support import MODULE, SOURCES, Word, request, run, until, write
-
-PATHS = {"Service": "api/v1", "DaemonSet": "apis/apps/v1", "Deployment": "apis/apps/v1"}
+from cluster import CHART, PATIENCE, ROOT, ClusterTest, Json, Pod, application, bearer, network_of
+from support import SOURCES, Word, WorkspaceTest, program, request, run, swarm_key, until, write
 
 # Every value that is off or empty by default.
 EVERY_VALUE = """
 image: {pullSecrets: [{name: registry}]}
 metrics: true
+env: [{name: MURMUR_AGENT_ZONE, valueFrom: {secretKeyRef: {name: site, key: zone}}}]
 observe: {dashboards: true, collector: true, labels: {team: platform}}
 config:
   limits: {entries: 2000000}
@@ -45,14 +45,14 @@ SWEEP = """
 agent: {enabled: false}
 sweep:
   enabled: true
-  parts: 2
+  parts: 4
   axes: ["faults[0].share=0.1,0.5", program.settings.step=1..2]
   runs: 2
   args: [--agents, 20, --seed, 1000000]
   scenarioText: "faults: [{kind: loss, from: 0, to: 5, share: 0.1}]"
   program: {class: Steps, volume: {configMap: {name: steps}}}
   results: {claim: results}
-  merge: true
+  resources: {requests: {cpu: 200m, memory: 512Mi}}
   javaOptions: -Xmx256m
 """
 
@@ -75,109 +75,179 @@ public class Steps implements Program {
 
 
 class KubernetesTest(ClusterTest):
-    def apply(self, namespace: str, manifest: str) -> Json:
-        """Creates the objects of a manifest, and returns its workload."""
-        stored = [
-            self.create(f"{PATHS[item['kind']]}/namespaces/{namespace}/{item['kind'].lower()}s", item)
-            for item in yaml.safe_load_all((SOURCES / "kubernetes" / manifest).read_text())
-        ]
-        return next(item for item in stored if item["kind"] != "Service")
+    def forbid_pods(self) -> None:
+        self.kubectl("create", "quota", "none", "--hard=pods=0")
 
-    def run_job_pod(self, namespace: str, job: Json, container: Container, index: int, code: int = 0) -> str:
-        """Does the work of the Job controller and the kubelet for one pod. Its container keeps the claim's files."""
-        (_, spec), *_ = self.admit(namespace, job, 1)
-        (own,) = spec["containers"]
-        fields = {"metadata.annotations['batch.kubernetes.io/job-completion-index']": str(index)}
-        env = {
-            variable["name"]: variable.get("value") or fields[variable["valueFrom"]["fieldRef"]["fieldPath"]]
-            for variable in own.get("env", [])
-        }
-        maps = {item["metadata"]["name"]: item for item in self.items(f"api/v1/namespaces/{namespace}/configmaps")}
-        volumes = {volume["name"]: volume for volume in spec["volumes"]}
-        for mount in own["volumeMounts"]:
-            if source := volumes[mount["name"]].get("configMap"):
-                content = maps[source["name"]]
-                container.volume(mount["mountPath"], content.get("data", {}))
-                for name, data in content.get("binaryData", {}).items():
-                    file = write(container.root / mount["mountPath"].lstrip("/") / name, "", 0o644)
-                    file.write_bytes(base64.b64decode(data))
-            else:
-                container.volume(mount["mountPath"])
-        words = [re.sub(r"\$\((\w+)\)", lambda name: env[name[1]], word) for word in own["command"] + own["args"]]
-        return run(*container.command(*words), env=container.env | env, code=code)
+    def assert_calls(self, caller: Pod, callee: Pod) -> None:
+        """The caller is the application's own container."""
+        with (
+            closing(http.client.HTTPConnection("127.0.0.1", 7947, timeout=120)) as worker,
+            ThreadPoolExecutor() as pool,
+        ):
+            with network_of(callee.pid()):
+                worker.request("GET", f"/v1/calls/{callee.name}")
+            stream = worker.getresponse()
+            url = f"http://127.0.0.1:7947/v1/calls?service={callee.name}"
+            command = f"kubectl exec {caller.name} -c app -- wget -qO- --post-data=ping {url}"
+            response = pool.submit(until, lambda: self.sh(command))
+            call = next(json.loads(line[6:]) for line in stream if b'"body"' in line)
+            self.assertEqual(("ping", True), (call["body"], call["proven"]))
+            callee.http(f"call-responses/{call['id']}", "POST", "pong")
+            self.assertEqual("pong", response.result())
 
-    def program_jar(self) -> Path:
-        jdk = Path(run(MODULE.parents[1] / "murmur", "jdk", env=os.environ)) / "bin"
-        source = write(Path("Steps.java"), STEPS)
-        run(jdk / "javac", "-cp", self.launcher.parents[1] / "lib/murmur.jar", source)
-        run(jdk / "jar", "--create", "--file", "steps.jar", "Steps.class")
-        return Path("steps.jar")
+    def test_six_commands_give_two_deployments_sidecars_with_passports(self) -> None:
+        self.assertLessEqual(len(self.manual("Install")), 6)
+        first, second, shop, stock = pods = self.install_sidecars(1)
+        self.assert_shares(shop, stock, "entries/greeting")
+        self.assert_calls(shop, stock)
+        self.assert_calls(stock, shop)
+        self.assertIn("passport", self.murmur(shop, "doctor"))
+        self.assertEqual(2000, shop.spec["securityContext"]["fsGroup"])
+        self.assertIn(shop.http("keys", "POST", swarm_key())[0], (401, 403))
+        self.assertEqual(["config"], os.listdir(shop.file("/etc/murmur")))
+        for ordinal, issuer in enumerate((first, second)):
+            own = Path(f"secret/issuer-{ordinal}.token").read_text()
+            self.assertEqual(own, issuer.file("/etc/murmur/issuer.token").read_text())
+            self.assertEqual(["murmur.tokens"], os.listdir(issuer.file("/etc/murmur/secret/..data")))
+        for pod in pods:
+            self.assertNotRegex(self.kubectl("logs", pod.name, "-c", pod.agent["name"]), "too small|Picked up|ERROR")
 
-    def test_the_daemonset_serves_the_pods_of_its_node(self) -> None:
-        self.namespace("daemonset", "privileged")
-        first, second = self.run_pods(
-            "daemonset", self.admit("daemonset", self.apply("daemonset", "daemonset.yaml"), 2)
+        # The Secret has only the removed key. Volumes keep the entries, and issuers admit pods of any namespace.
+        self.murmur(first, "keys", "rotate")
+        other, patch = self.new_namespace(), self.kubectl("get", "cm/murmur-sidecar", "-o=jsonpath={.data.patch}")
+        self.sh("kubectl delete deployment --all; kubectl delete pods --all")
+        self.sh(self.manual("Sidecars")[0].replace("-n shop", f"-n {other}"))
+        self.apply(application("shop", 1) | {"metadata": {"name": "shop", "namespace": other}})
+        self.kubectl("patch", "-n", other, "deployment/shop", "--patch", patch)
+
+        def read() -> bool:
+            return any("hello" in pod.http("entries/greeting")[1] for pod in self.pods("-n", other) if pod.ready)
+
+        until(read, PATIENCE, 2)
+        self.assert_always_live()
+
+    def test_the_manifests_run_without_helm(self) -> None:
+        self.create_secret_with_a_key()
+        self.kubectl("apply", "-f", SOURCES / "kubernetes/sidecar.yaml")
+        first, _, third = self.swarm(3)
+        self.assert_shares(first, third, "entries/greeting")
+
+        self.kubectl(
+            "label", "--overwrite", "namespace", self.namespace, "pod-security.kubernetes.io/enforce=privileged"
         )
-        self.assertIn((7947, 7947), [(port.get("hostPort"), port["containerPort"]) for port in first.agent["ports"]])
-        self.assert_serves_with_a_token(first, second, "/v1/entries/greeting")
+        self.kubectl("apply", "-f", SOURCES / "kubernetes/daemonset.yaml")
+        (node,) = self.swarm(1, "--selector=app!=shop")
+        self.assertIn(7947, [port.get("hostPort") for port in node.spec["containers"][0]["ports"]])
+        self.assert_needs_a_token(f"http://{node.address}:7947/v1/entries/greeting")
 
-    def test_the_sidecar_runs_at_the_restricted_level(self) -> None:
-        self.namespace("sidecar", "restricted")
-        first, _ = self.run_pods("sidecar", self.admit("sidecar", self.apply("sidecar", "sidecar.yaml"), 2))
-        until(lambda: json.loads(request(first.url("health", "/v1/health"))[1])["members"] == 2)
+    def assert_needs_a_token(self, url: str) -> None:
+        until(lambda: request(url, "PUT", "hello", bearer("ops"))[0] == 200)
+        self.assertEqual(401, request(url)[0])
 
     def test_the_chart_runs_a_swarm_with_a_ledger_at_the_restricted_level(self) -> None:
-        self.namespace("chart", "restricted")
-        values = write(Path("values.yaml"), EVERY_VALUE)
-        self.helm("install", "murmur", CHART, "--namespace", "chart", "--values", values)
-        (agents,) = self.items("apis/apps/v1/namespaces/chart/daemonsets")
-        (ledger,) = self.items("apis/apps/v1/namespaces/chart/statefulsets")
-        admitted = self.admit("chart", agents, 1) + self.admit("chart", ledger, ledger["spec"]["replicas"])
-        node, first, _, third = self.run_pods("chart", admitted)
+        self.create_secret_with_a_key()
+        self.kubectl("create", "secret", "generic", "site", "--from-literal=zone=cellar")
+        self.add_volumes("ledger", 3, "fast")
+        self.helm("install", "murmur", CHART, "--values", write(Path("values.yaml"), EVERY_VALUE))
+        node, first, _, third = sorted(self.swarm(4), key=lambda pod: "ledger" in pod.name)
 
-        self.assert_serves_with_a_token(node, first, "/v1/entries/greeting")
-        self.assert_serves_with_a_token(first, third, "/v1/ledger/order")
-        until(lambda: first.container.murmur("ledger", "status"))
-        self.assertIn("Runtime", first.container.murmur("lock", "job", "--", "java", "--version"))
-        self.assertIn("murmur_", request(node.url("metrics", "/metrics"))[1])
-        until(lambda: "Runtime" in node.container.murmur("query", "java", "--where", "role=node"))
+        services = {each["metadata"]["name"]: each["spec"]["clusterIP"] for each in self.items("services")}
+        self.assert_needs_a_token(f"http://{services['murmur']}:7947/v1/entries/greeting")
+        self.assert_needs_a_token(f"http://{services['murmur-ledger']}:7947/v1/ledger/order")
+        until(lambda: "hello" in third.http("entries/greeting")[1] and "hello" in third.http("ledger/order")[1])
+        locked = self.sh(f"kubectl exec {first.name} -- java @/murmur lock job -- java --version 2>&1")
+        self.assertIn("Runtime", locked)
+        self.assertNotIn("Picked up", locked)
+        self.assertIn("cellar", node.http("members")[1])
+        self.assertIn("murmur_", request(f"http://{node.address}:9464/metrics")[1])
+        until(lambda: "Runtime" in self.murmur(node, "query", "java", "--where", "role=node"))
 
     def test_the_chart_adds_agents_without_restarting_or_changing_the_founders(self) -> None:
-        self.namespace("upgrade", "restricted")
-        release: list[Word] = ["shop", CHART, "--namespace", "upgrade", "--set", "ledger.enabled=true"]
+        self.forbid_pods()
+        release: list[Word] = ["shop", CHART, "--set", "ledger.enabled=true"]
         self.helm("install", *release)
-        (before,) = self.items("apis/apps/v1/namespaces/upgrade/statefulsets")
+        (before,) = self.items("statefulsets")
         self.helm("upgrade", *release, "--set", "ledger.agents=5,agent.hostPort=7947")
-        (after,) = self.items("apis/apps/v1/namespaces/upgrade/statefulsets")
+        (after,) = self.items("statefulsets")
         self.assertEqual(5, after["spec"]["replicas"])
         self.assertEqual(before["spec"]["template"], after["spec"]["template"])
-        self.admit("upgrade", after, 1)
 
     def test_an_upgrade_from_the_chart_of_release_0_3_changes_no_security_setting(self) -> None:
-        chart = CHART.relative_to(MODULE.parents[1])
-        run("git", "-C", MODULE.parents[1], "archive", "--output", self.work / "earlier.tar", f"1bb1b2e:{chart}")
-        Path("earlier").mkdir()
-        run("tar", "-xf", "earlier.tar", "-C", "earlier")
-        self.namespace("earlier", "restricted")
-        options = ["--namespace", "earlier", "--set", "ledger.enabled=true"]
-
         def security() -> list[object]:
-            maps = self.items("api/v1/namespaces/earlier/configmaps")
+            maps = self.items("configmaps", "murmur-agent", "murmur-ledger")
             configs = [yaml.safe_load(item["data"]["murmur.yaml"]) for item in maps]
             found: list[object] = [[config.get(name) for name in ("swarm", "security", "api")] for config in configs]
-            for kind in "daemonsets", "statefulsets":
-                for workload in self.items(f"apis/apps/v1/namespaces/earlier/{kind}"):
-                    spec = workload["spec"]["template"]["spec"]
-                    found += [spec["volumes"], *(spec["containers"][0][name] for name in ("args", "env"))]
+            for workload in self.items("daemonsets,statefulsets"):
+                spec = workload["spec"]["template"]["spec"]
+                (agent,) = spec["containers"]
+                found += [spec["volumes"], agent["args"], [each for each in agent["env"] if "MURMUR" in each["name"]]]
             return found
 
-        self.helm("install", "murmur", "./earlier", *options)
+        self.forbid_pods()
+        self.helm("install", "murmur", self.earlier_chart("1bb1b2e"), "--set=ledger.enabled=true")
         before = security()
         for values in "--reuse-values", "--reset-values":
-            self.helm("upgrade", "murmur", CHART, values, *options)
+            self.helm("upgrade", "murmur", CHART, values, "--set=ledger.enabled=true")
             self.assertEqual(before, security())
-        refusal = self.helm("upgrade", "murmur", CHART, *options, "--set", "issuer.enabled=true", code=1)
+        refusal = self.helm("upgrade", "murmur", CHART, "--set=issuer.enabled=true", code=1)
         self.assertIn("issuer.enabled must stay false", refusal)
+
+    def test_no_tool_drops_the_issuers(self) -> None:
+        self.forbid_pods()
+        self.helm("install", "murmur", CHART, "--set=issuer.enabled=true")
+        release: list[Word] = ["murmur", CHART, "--set=metrics=true"]
+        self.assertIn("issuer.enabled must stay true", self.helm("upgrade", *release, code=1))
+        self.helm("upgrade", *release, "--reuse-values")
+        rendered = write(Path("rendered.yaml"), self.helm("template", *release))
+        self.assertIn("immutable", self.kubectl("apply", "--dry-run=server", "-f", rendered, code=1))
+
+    def program_jar(self) -> Path:
+        jdk = Path(run(ROOT / "murmur", "jdk", env=os.environ)) / "bin"
+        run(jdk / "javac", "-cp", self.work / "lib/murmur.jar", write(Path("Steps.java"), STEPS))
+        run(jdk / "jar", "--create", "--file", "program.jar", "Steps.class")
+        return Path("program.jar")
+
+    def test_a_sweep_in_four_parts_has_the_result_of_a_local_one(self) -> None:
+        jar, results = self.program_jar(), self.add_volume("results")
+        claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+        self.apply(
+            {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "results"}, "spec": claim}
+        )
+        self.kubectl("create", "configmap", "steps", f"--from-file={jar}")
+        self.helm("install", "steps", CHART, "--values", write(Path("sweep.yaml"), SWEEP))
+        values = yaml.safe_load(SWEEP)["sweep"]
+        whole: list[Word] = ["--scenario", write(Path("scenario.yaml"), values["scenarioText"]), "--runs=2"]
+        whole += [*(f"--sweep={axis}" for axis in values["axes"]), *map(str, values["args"])]
+        run("murmur", "sim", *whole, "--program=Steps", "--program-path", jar, "--json=whole.json", env=self.env)
+
+        wait = "wait", "jobs", "--all", "--for=condition=complete", "--timeout=4m"
+        self.kubectl(*wait)
+        self.helm("upgrade", "steps", CHART, "--reuse-values", "--set=sweep.merge=true")
+        self.kubectl(*wait)
+        self.assertEqual(([], 5), (self.items("services"), len(self.pods())))
+        self.assertEqual(Path("whole.json").read_text(), (results / "steps/sweep.json").read_text())
+
+    def test_the_manuals_sweep_can_be_changed_and_is_no_seed_of_the_agents(self) -> None:
+        (example,) = re.findall(r"```yaml\n(.*?)```", (ROOT / "docs/guides/sweeps.md").read_text(), re.S)
+        self.forbid_pods()
+        self.helm("install", "liars", CHART, "--values", write(Path("liars.yaml"), example))
+        self.helm("upgrade", "liars", CHART, "--reuse-values", "--set", "sweep.runs=50,agent.enabled=true")
+        (pod,) = (job["spec"]["template"] for job in self.items("jobs"))
+        self.assertIn("50", pod["spec"]["containers"][0]["args"])
+        selectors = [service["spec"]["selector"] for service in self.items("services")]
+        self.assertEqual([False, False], [each.items() <= pod["metadata"]["labels"].items() for each in selectors])
+
+
+class ChartTest(WorkspaceTest):
+    """Needs no cluster."""
+
+    def helm(self, *words: Word, code: int = 0) -> str:
+        return run(program("helm"), *words, env={"HOME": str(self.work)}, code=code)
+
+    def test_only_issuers_mount_an_issuers_token(self) -> None:
+        pod = self.ledger_object("StatefulSet", "--set=issuer.enabled=true,secretFiles={extra.pem}")["spec"]["template"]
+        (secret,) = (volume["secret"] for volume in pod["spec"]["volumes"] if "secret" in volume)
+        self.assertEqual({"join.token", "murmur.tokens", "extra.pem"}, {item["key"] for item in secret["items"]})
 
     def ledger_object(self, kind: str, *options: str) -> Json:
         rendered = yaml.safe_load_all(self.helm("template", "murmur", CHART, "--set=ledger.enabled=true", *options))
@@ -200,47 +270,6 @@ class KubernetesTest(ClusterTest):
         }.items():
             config = yaml.safe_load(self.ledger_object("ConfigMap", "--set", value)["data"]["murmur.yaml"])
             self.assertEqual(heap, config.get("limits", {}).get("heap"), value)
-
-    def test_the_chart_runs_a_sweep_in_parts_and_merges_them(self) -> None:
-        self.namespace("sweep", "restricted")
-        jar = self.program_jar()
-        files = {"program.jar": base64.b64encode(jar.read_bytes()).decode()}
-        self.create("api/v1/namespaces/sweep/configmaps", {"metadata": {"name": "steps"}, "binaryData": files})
-        self.helm("install", "steps", CHART, "--namespace", "sweep", "--values", write(Path("sweep.yaml"), SWEEP))
-        merge, parts = self.items("apis/batch/v1/namespaces/sweep/jobs")
-        self.assertEqual(("Indexed", 2), (parts["spec"]["completionMode"], parts["spec"]["completions"]))
-        self.assertEqual([], self.items("api/v1/namespaces/sweep/services"))
-
-        container = Container(self.image, self.work / "sweep")
-        self.run_job_pod("sweep", parts, container, 0)
-        self.assertIn("missing: part 2 of 2", self.run_job_pod("sweep", merge, container, 0, code=2))
-        self.run_job_pod("sweep", parts, container, 1)
-        self.assertIn("steps", self.run_job_pod("sweep", merge, container, 0))
-
-        values = yaml.safe_load(SWEEP)["sweep"]
-        whole: list[Word] = ["--scenario", write(Path("scenario.yaml"), values["scenarioText"]), "--runs=2"]
-        whole += [*(f"--sweep={axis}" for axis in values["axes"]), *map(str, values["args"])]
-        run(self.launcher, "sim", *whole, "--program=Steps", "--program-path", jar, "--json=whole.json")
-        self.assertEqual(Path("whole.json").read_text(), (container.root / "results/sweep.json").read_text())
-
-    def test_the_manuals_sweep_can_be_changed_and_is_no_seed_of_the_agents(self) -> None:
-        (example,) = re.findall(r"```yaml\n(.*?)```", (MODULE.parents[1] / "docs/guides/sweeps.md").read_text(), re.S)
-        self.namespace("liars", "restricted")
-        release: list[Word] = ["liars", CHART, "--namespace", "liars"]
-        self.helm("install", *release, "--values", write(Path("liars.yaml"), example))
-        (before,) = self.items("apis/batch/v1/namespaces/liars/jobs")
-        self.helm("upgrade", *release, "--reuse-values", "--set", "sweep.merge=true")
-        _, unchanged = self.items("apis/batch/v1/namespaces/liars/jobs")
-        self.assertEqual(before["metadata"]["uid"], unchanged["metadata"]["uid"])
-
-        self.helm("upgrade", *release, "--reuse-values", "--set", "sweep.merge=false,sweep.runs=50,agent.enabled=true")
-        (after,) = self.items("apis/batch/v1/namespaces/liars/jobs")
-        ((metadata, spec),) = self.admit("liars", after, 1)
-        self.assertIn("50", spec["containers"][0]["args"])
-        services = self.items("api/v1/namespaces/liars/services")
-        self.assertEqual(
-            [False, False], [s["spec"]["selector"].items() <= metadata["labels"].items() for s in services]
-        )
 
     def test_the_chart_passes_lint_and_rejects_invalid_values(self) -> None:
         self.helm("lint", "--strict", CHART, "--set", "ledger.enabled=true,issuer.enabled=true")

@@ -1,0 +1,209 @@
+"""Rollouts, an upgrade and the loss of issuers on a real node: `.ci/run assemble rollouts`. Times are printed."""
+
+import http.client
+import itertools
+import json
+import random
+import subprocess
+import threading
+import time
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from urllib.parse import quote
+
+from cluster import CHART, PATIENCE, ROOT, ClusterTest, Pod, bearer, network_of
+from support import folder_in, program, request, stop, until, write
+
+SIDECARS = "--selector=murmur/sidecar"
+
+
+@contextmanager
+def repeating(action: Callable[[], object], seconds: float) -> Iterator[None]:
+    """Repeats an action beside the test. Its requests may fail, because pods come and go."""
+    done = threading.Event()
+
+    def repeat() -> None:
+        while not done.wait(seconds):
+            with suppress(OSError, http.client.HTTPException):
+                action()
+
+    with ThreadPoolExecutor(1) as pool:
+        result = pool.submit(repeat)
+        try:
+            yield
+        finally:
+            done.set()
+        result.result()
+
+
+@contextmanager
+def timed(what: str) -> Iterator[None]:
+    began = time.monotonic()
+    yield
+    print(f"{what} {time.monotonic() - began:.0f} s; ", end="", flush=True)
+
+
+def keys(pod: Pod, route: str = "entries") -> set[str]:
+    found: set[str] = set()
+    after: str | None = ""
+    while after is not None:
+        page = pod.get(f"{route}?prefix=write&limit=1000" + (f"&after={quote(after)}" if after else ""))
+        found |= {entry["key"] for entry in page["entries" if route == "entries" else "keys"]}
+        after = page.get("next")
+    return found
+
+
+class RolloutsTest(ClusterTest):
+    @classmethod
+    def images(cls) -> list[Path]:
+        return [*super().images(), folder_in("EARLIER_IMAGE")]
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.acknowledged: list[str] = []
+        self.names = (f"write{number}" for number in itertools.count())
+        self.sidecars: list[Pod] = []
+
+    def start_prometheus(self) -> None:
+        config = {
+            "global": {"scrape_interval": "15s", "evaluation_interval": "15s"},
+            "rule_files": [str(CHART / "files/murmur.rules.yaml")],
+            "scrape_configs": [{"job_name": "murmur", "file_sd_configs": [{"files": ["pods.json"]}]}],
+        }
+        write(Path("prometheus.yaml"), json.dumps(config))
+        flags = "--config.file=prometheus.yaml", "--storage.tsdb.path=series", "--web.listen-address=127.0.0.1:9090"
+        self.addCleanup(stop, self.start("prometheus", program("prometheus"), *flags))
+
+    def series(self, selector: str) -> list[dict[str, str]]:
+        _, text = request("http://127.0.0.1:9090/api/v1/query?query=" + quote(f"max_over_time({selector}[2h])"))
+        return [each["metric"] for each in json.loads(text)["data"]["result"]]
+
+    def discover(self) -> None:
+        pods = self.pods()
+        self.sidecars = [pod for pod in pods if pod.ready and "initContainers" in pod.spec]
+        targets = [{"targets": [f"{pod.address}:9464" for pod in pods if pod.address]}]
+        write(Path("pods.new"), json.dumps(targets)).replace("pods.json")
+
+    def put(self) -> None:
+        name, pods = next(self.names), self.sidecars
+        if pods and random.choice(pods).http(f"entries/{name}", "PUT", name)[0] == 200:
+            self.acknowledged.append(name)
+
+    def assert_kept(self, pods: list[Pod], wanted: set[str]) -> None:
+        def kept() -> bool:
+            for pod in pods:
+                self.assertEqual(set(), wanted - keys(pod), pod.name)
+            return True
+
+        self.assertTrue(wanted)
+        until(kept)
+
+    def settle(self, sidecars: int) -> None:
+        until(lambda: self.kubectl("rollout", "status", "deployment", "--timeout=2m"), PATIENCE)
+        self.assert_kept(self.swarm(2 + sidecars), set(self.acknowledged))
+        self.assert_always_live()
+
+    def test_twenty_sidecars_lose_no_write(self) -> None:
+        with timed("installed"):
+            issuer, *_ = self.install_sidecars(10, "--set metrics=true")
+        self.start_prometheus()
+        with repeating(self.discover, 3), repeating(self.put, 0.5):
+            for _ in range(3):
+                with timed("rolling update"):
+                    self.kubectl("rollout", "restart", "deployment")
+                    self.settle(20)
+            for replicas in 1, 10:
+                with timed(f"scaled to {2 * replicas}"):
+                    self.kubectl("scale", "deployment", "--all", f"--replicas={replicas}")
+                    self.settle(2 * replicas)
+            with timed("kubelet restarted"):
+                self.restart_kubelet()
+                until(lambda: self.murmur(issuer, "health"))
+                self.settle(20)
+            self.assertGreater(len(self.series("murmur_membership_size")), 20)
+            with self.subTest("no alert"):
+                self.assertEqual([], self.series('ALERTS{alertstate="firing"}'))
+            with timed("all deleted"):
+                held = keys(issuer)
+                self.kubectl("delete", "pods", "--all")
+                self.assert_kept(self.swarm(22), held)
+        self.assert_always_live()
+        print(f"{len(self.acknowledged)} writes; ", end="")
+
+    def test_an_upgrade_from_the_last_release_loses_no_write_and_doubles_no_lock(self) -> None:
+        self.add_volumes("issuer", 2)
+        self.add_volumes("ledger", 3)
+        self.sh("\n".join(self.manual("Install")[:3]))
+        earlier = self.earlier_chart((ROOT / ".ci/last-release").read_text().strip())
+        self.helm("install", "murmur", earlier, "--set", "issuer.enabled=true,ledger.enabled=true")
+        before = self.swarm(6)
+        self.assert_shares(before[0], before[1], "entries/greeting")
+        url = "http://" + self.kubectl("get", "service", "murmur-ledger", "-o", "jsonpath={.spec.clusterIP}") + ":7947"
+
+        def commit() -> None:
+            name = next(self.names)
+            if request(f"{url}/v1/ledger/{name}", "PUT", name, bearer("ops"))[0] == 200:
+                self.acknowledged.append(name)
+
+        def hold() -> None:
+            held = "exec 9>held; flock -n 9 && echo alone || echo overlap; until [ -e upgraded ]; do sleep 1; done"
+            command = ["murmur", "lock", "--api", url, "--token-file=ops.token", "job", "--", "sh", "-c", held]
+            with open("holders", "ab") as holders:
+                subprocess.run(command, env=self.env, stdout=holders, stderr=subprocess.DEVNULL, timeout=2 * PATIENCE)
+
+        with repeating(commit, 0.5), repeating(hold, 2), repeating(hold, 2):
+            try:
+                until(lambda: self.acknowledged and len(Path("holders").read_text()))
+                with timed("upgraded"):
+                    self.helm("upgrade", "murmur", CHART, "--reuse-values")
+                    until(lambda: self.kubectl("rollout", "status", "statefulset,daemonset", "--timeout=2m"), PATIENCE)
+                    after = self.swarm(6)
+            finally:
+                Path("upgraded").touch()
+        self.assertFalse({pod.agent["image"] for pod in before} & {pod.agent["image"] for pod in after})
+        self.assertTrue(all("hello" in pod.http("entries/greeting")[1] for pod in after))
+        ledger = next(pod for pod in after if "ledger" in pod.name)
+        self.assertEqual(set(), set(self.acknowledged) - keys(ledger, "ledger"))
+        holders = Path("holders").read_text().split()
+        self.assertEqual({"alone"}, set(holders))
+        print(f"{len(self.acknowledged)} writes, {len(holders)} holders; ", end="")
+
+    def lose_volume(self, issuer: Pod) -> None:
+        self.add_volume(f"data-{issuer.name}")
+        self.kubectl("delete", f"pvc/data-{issuer.name}", f"pod/{issuer.name}")
+
+    def test_one_issuer_loses_its_volume_and_the_other_is_revoked(self) -> None:
+        self.add_volumes("ledger", 1)
+        values = "--set ledger.enabled=true,ledger.agents=1,ledger.replicas=1"
+        first, second, ledger, shop, _ = self.install_sidecars(1, values, others=1)
+        self.assert_shares(shop, second, "entries/greeting")
+        self.assert_shares(ledger, ledger, "ledger/order")
+        self.forwarded(first, "delegate --key=authority.key")
+        self.murmur(first, "keys", "rotate")  # the Secret now has only the removed key
+        with timed("a lost volume"):
+            self.lose_volume(first)
+            first, *_ = self.swarm(5)
+
+        with timed("a revoked issuer"), network_of(first.pid()):
+            self.add_volume("data-murmur-issuer-1")
+            (token,) = first.get("join-tokens")["tokens"]
+            for command in self.manual("A stolen issuer"):
+                self.sh(command.replace(" ID ", f" {token['id']} "))
+            _, second, ledger, shop, _ = self.swarm(5)
+        self.assertIn("hello", shop.http("entries/greeting")[1])
+        until(lambda: "hello" in ledger.http("ledger/order")[1])
+        self.assertIn("murmur-issuer-1", self.murmur(first, "delegate", "--list"))
+
+    def test_new_pods_join_with_a_new_token_after_the_authority_is_replaced(self) -> None:
+        first, second, *_ = self.install_sidecars(1)
+        self.forwarded(first, "ca rotate --key=authority.key --new=next.key")
+        self.sh("\n".join(self.manual("A new authority")))
+        self.kubectl("delete", "pod", first.name)
+        self.swarm(4)
+        self.lose_volume(second)
+        _, second, *_ = self.swarm(4)
+        self.forwarded(second, "delegate --member=self --key=next.key")
+        self.kubectl("delete", "pods", SIDECARS)
+        self.swarm(4)
