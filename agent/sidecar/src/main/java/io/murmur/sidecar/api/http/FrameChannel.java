@@ -6,7 +6,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.codec.http.HttpServerCodec;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -16,10 +15,11 @@ import java.util.function.Consumer;
 public final class FrameChannel {
     public static final String PROTOCOL = "murmur-calls/1";
 
-    private static final int FRAME_BYTES_MAX = (1 << 20) + (1 << 16);
-
     /** A client that leaves more than this unread is disconnected. */
     private static final long UNREAD_BYTES_MAX = 32 << 20;
+
+    /** Apart from that of request bodies, so that stalled frames block no write. */
+    private static final BodyBudget BUDGET = BodyBudget.forHeap(FrameDecoder.FRAME_BYTES_MAX);
 
     private final Channel channel;
     private final Queue<Frame> queue = new ConcurrentLinkedQueue<>();
@@ -33,11 +33,7 @@ public final class FrameChannel {
     /** Replaces the HTTP codec, once the response is written. Frames go to the receiver on the event loop. */
     public void start(Consumer<Frame> receiver) {
         channel.flush();
-        channel.pipeline()
-                .replace(
-                        HttpServerCodec.class,
-                        "frames",
-                        new LengthFieldBasedFrameDecoder(FRAME_BYTES_MAX, 0, Integer.BYTES, 0, Integer.BYTES));
+        channel.pipeline().replace(HttpServerCodec.class, "frames", new FrameDecoder(BUDGET));
         channel.pipeline().addAfter("frames", null, new SimpleChannelInboundHandler<ByteBuf>() {
             @Override
             protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {

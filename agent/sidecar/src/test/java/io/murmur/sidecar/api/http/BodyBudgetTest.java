@@ -14,6 +14,8 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class BodyBudgetTest {
@@ -40,6 +42,29 @@ class BodyBudgetTest {
         assertFalse(bodies.tryReserve(101));
         assertEquals(false, first.finishAndReleaseAll());
         assertTrue(bodies.tryReserve(1_000));
+    }
+
+    @Test
+    void aLargeFrameWaitsForMemoryWhichAStalledOneLoses() {
+        BodyBudget budget = new BodyBudget(100_000);
+        EmbeddedChannel stalled = new EmbeddedChannel(new FrameDecoder(budget));
+        EmbeddedChannel waiting = new EmbeddedChannel(new FrameDecoder(budget));
+        stalled.writeInbound(Unpooled.copyInt(100_000));
+        waiting.writeInbound(Unpooled.copyInt(100_000));
+        assertTrue(stalled.config().isAutoRead());
+        assertFalse(waiting.config().isAutoRead());
+
+        for (EmbeddedChannel channel : List.of(stalled, waiting)) {
+            channel.advanceTimeBy(2, TimeUnit.MINUTES);
+            channel.runPendingTasks();
+        }
+        assertFalse(stalled.isOpen());
+        assertTrue(waiting.config().isAutoRead());
+        assertFalse(budget.tryReserve(1));
+
+        assertTrue(waiting.writeInbound(Unpooled.wrappedBuffer(new byte[100_000])));
+        assertTrue(budget.tryReserve(100_000));
+        assertTrue(waiting.finishAndReleaseAll());
     }
 
     private EmbeddedChannel connection() {
