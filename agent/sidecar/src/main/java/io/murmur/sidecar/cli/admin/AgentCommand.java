@@ -47,17 +47,18 @@ import picocli.CommandLine.Spec;
         })
 public final class AgentCommand implements Callable<Integer> {
     /** The configuration key that each option overrides. */
-    public static final Map<String, String> SETTINGS = Map.of(
-            "--name", "agent.name",
-            "--zone", "agent.zone",
-            "--bind", "agent.bind",
-            "--advertise", "agent.advertise",
-            "--api", "api.bind",
-            "--data-dir", "store.dataDir",
-            "--topology", "swarm.topology",
-            "--log", "log.format",
-            "--join", "agent.join",
-            "--tag", "agent.tags");
+    public static final Map<String, String> SETTINGS = Map.ofEntries(
+            Map.entry("--name", "agent.name"),
+            Map.entry("--zone", "agent.zone"),
+            Map.entry("--bind", "agent.bind"),
+            Map.entry("--advertise", "agent.advertise"),
+            Map.entry("--api", "api.bind"),
+            Map.entry("--data-dir", "store.dataDir"),
+            Map.entry("--topology", "swarm.topology"),
+            Map.entry("--log", "log.format"),
+            Map.entry("--join", "agent.join"),
+            Map.entry("--tag", "agent.tags"),
+            Map.entry("--join-token-file", "security.joinTokenFile"));
 
     /** The options that take a value. */
     public static final Set<String> OPTIONS_WITH_VALUE = Stream.concat(
@@ -115,6 +116,12 @@ public final class AgentCommand implements Callable<Integer> {
             arity = "1..*",
             description = "The gossip addresses of agents through which to join the swarm (agent.join).")
     private List<String> join = new ArrayList<>();
+
+    @Option(
+            names = "--join-token-file",
+            paramLabel = "FILE",
+            description = "The file with a join token, read whenever the agent must enrol (security.joinTokenFile).")
+    private @Nullable String joinTokenFile;
 
     @Option(
             names = "--tag",
@@ -205,6 +212,7 @@ public final class AgentCommand implements Callable<Integer> {
         set(options, "--data-dir", dataDir);
         set(options, "--topology", topology);
         set(options, "--log", log);
+        set(options, "--join-token-file", joinTokenFile);
         set(options, "--tag", tags.isEmpty() ? null : Tags.join(tags));
         set(options, "--join", join.isEmpty() ? null : String.join(",", join));
         return options;

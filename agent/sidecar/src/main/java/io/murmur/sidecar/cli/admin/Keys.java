@@ -7,6 +7,7 @@ import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.trust.security.KeyFile;
 import io.murmur.sidecar.trust.security.Keyring;
+import io.murmur.sidecar.trust.security.SecretFile;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,11 @@ public final class Keys {
             return keyring(swarm, security.keys(), "security.keys");
         }
         if (!security.keyFile().isEmpty()) {
-            return keyring(swarm, lines(Path.of(security.keyFile())), "security.keyFile " + security.keyFile());
+            Path keyFile = Path.of(security.keyFile());
+            if (keyFile.startsWith(config.store().dataDir())) {
+                SecretFile.closeToGroup(keyFile);
+            }
+            return keyring(swarm, lines(keyFile), "security.keyFile " + security.keyFile());
         }
         if (!devKey) {
             throw new Failure(

@@ -4,10 +4,13 @@ import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
+import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -25,23 +28,50 @@ public final class Relaunch {
         arguments = List.of(given);
     }
 
-    /** Continues as another command. Returns if there is no launcher; the caller must then run that command itself. */
-    public static void continueAs(List<String> command) {
-        arguments = List.copyOf(command);
+    /**
+     * Continues as another command. If this returns, the caller must run that command itself.
+     *
+     * @param hasSecret whether the present arguments must disappear, which is worth a second JVM even without a launcher
+     */
+    public static void continueAs(List<String> command, boolean hasSecret) {
         String launcher = System.getProperty(LAUNCHER);
-        if (launcher != null) {
-            execute(List.of(launcher));
+        List<String> program = launcher != null ? List.of(launcher) : hasSecret ? ownJvm() : List.of();
+        arguments = List.copyOf(command);
+        if (!program.isEmpty()) {
+            execute(program);
         }
+    }
+
+    /** Returns this process's command line up to its arguments, with all JVM options. Empty if it is unknown. */
+    private static List<String> ownJvm() {
+        List<String> words;
+        try {
+            // ProcessHandle omits the arguments of a long command line.
+            words = List.of(new String(Files.readAllBytes(Path.of("/proc/self/cmdline")), charset()).split("\0", -1));
+        } catch (IOException e) {
+            return List.of();
+        }
+        int end = words.size() - 1;
+        int first = end - arguments.size();
+        if (arguments.isEmpty() || first < 1 || !words.subList(first, end).equals(arguments)) {
+            return List.of();
+        }
+        return Stream.concat(Stream.of(System.getProperty("java.home") + "/bin/java"), words.subList(1, first).stream())
+                .toList();
+    }
+
+    private static Charset charset() {
+        return Charset.forName(System.getProperty("sun.jnu.encoding"));
     }
 
     /** Executes a program with its first arguments, followed by this process's. */
     static void execute(List<String> program) {
         List<String> words = Stream.concat(program.stream(), arguments.stream()).toList();
-        Charset charset = Charset.forName(System.getProperty("sun.jnu.encoding"));
+
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment argv = arena.allocate(ADDRESS, words.size() + 1L);
             for (int i = 0; i < words.size(); i++) {
-                argv.setAtIndex(ADDRESS, i, arena.allocateFrom(JAVA_BYTE, (words.get(i) + "\0").getBytes(charset)));
+                argv.setAtIndex(ADDRESS, i, arena.allocateFrom(JAVA_BYTE, (words.get(i) + "\0").getBytes(charset())));
             }
             Libc.call("execv", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS), argv.get(ADDRESS, 0), argv);
         }

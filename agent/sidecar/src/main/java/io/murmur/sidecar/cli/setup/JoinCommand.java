@@ -15,7 +15,10 @@ import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.store.DiskStore;
 import io.murmur.sidecar.host.store.StoreException;
 import io.murmur.sidecar.trust.security.OwnerKey;
+import io.murmur.sidecar.trust.security.SecretFile;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +38,7 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {"  murmur join TOKEN", "  murmur join --token-file join.token --ledger"})
 public final class JoinCommand extends SetupCommand {
-    private static final String VARIABLE = "MURMUR_JOIN_TOKEN";
+    private static final String VARIABLE = JoinToken.VARIABLE;
 
     @Parameters(
             paramLabel = "TOKEN",
@@ -47,7 +50,8 @@ public final class JoinCommand extends SetupCommand {
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "The file with the join token or an issuer's token; - for standard input.")
+            description =
+                    "The file with the join token or an issuer's token; - for standard input. The agent reads it again if its issuer is revoked.")
     private @Nullable String file;
 
     @Option(
@@ -96,6 +100,7 @@ public final class JoinCommand extends SetupCommand {
         }
         if (home.hasAgent()) {
             checkExisting(home, !seeds.isEmpty() && !again);
+            SecretFile.closeToGroup(home.authorityKey());
             if (home.followMove()) {
                 say("the directory has moved, so the paths in " + home.config() + " are updated");
             }
@@ -112,11 +117,24 @@ public final class JoinCommand extends SetupCommand {
                         Failure.NEGATIVE,
                         "the token is from another swarm than the agent in " + home.data()
                                 + ", which is left unchanged: choose another --dir, or add --again if its authority was replaced");
-            } else {
+            } else if (hasSecretArgument() || isService() || !isStarting() || "-".equals(file)) {
                 say("the agent is a member already, so the token is not used; --again enrols it again");
             }
         }
         start(home, seeds(), null);
+    }
+
+    @Override
+    @Nullable
+    Path tokenFile() {
+        Path path =
+                file == null || file.equals("-") ? null : InputFile.path(file).toAbsolutePath();
+        return path != null && Files.isRegularFile(path) ? path : null; // a pipe can be read only once
+    }
+
+    @Override
+    boolean hasSecretArgument() {
+        return !words.isEmpty();
     }
 
     private String text() {

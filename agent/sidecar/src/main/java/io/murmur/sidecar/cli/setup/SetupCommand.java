@@ -99,6 +99,16 @@ abstract class SetupCommand implements Callable<Integer> {
     /** Sets the agent up and starts it. */
     abstract void run() throws IOException, ConfigException, InterruptedException;
 
+    /** Returns the file from which the running agent can read a join token, or null. */
+    @Nullable
+    Path tokenFile() {
+        return null;
+    }
+
+    boolean hasSecretArgument() {
+        return false;
+    }
+
     @Override
     public final Integer call() throws InterruptedException {
         AgentCommand.shortenNameCaches();
@@ -296,12 +306,20 @@ abstract class SetupCommand implements Callable<Integer> {
                     "agent.join",
                     new Setting("--join", all.distinct().map(HostPort::toString).collect(Collectors.joining(","))));
         }
+        Path tokenFile = tokenFile();
+        if (tokenFile != null) {
+            Config.Security security =
+                    AgentCommand.configuration(files, options).security();
+            if (!security.enrols() && !security.passport().isEmpty()) {
+                options.put("security.joinTokenFile", new Setting("--join-token-file", tokenFile.toString()));
+            }
+        }
         List<String> words = new ArrayList<>(List.of("agent"));
         files.forEach(file -> words.add("--config=" + file));
         options.values().forEach(option -> words.add(option.source() + "=" + option.text()));
         out().flush();
         if (meanwhile == null) {
-            Relaunch.continueAs(words); // also takes the token off the process's command line
+            Relaunch.continueAs(words, hasSecretArgument());
         } else {
             Thread.ofPlatform().daemon().name("murmur-setup").start(meanwhile);
         }

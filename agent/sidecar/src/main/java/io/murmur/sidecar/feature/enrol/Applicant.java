@@ -260,8 +260,7 @@ final class Applicant {
         Address issuer = seeds.get(Math.floorMod(key.id() + turn, seeds.size()));
         awaited = issuer;
         if (token.deliversKeys()) {
-            SealedBox box = new SealedBox();
-            ask(List.of(issuer), open(box, JoinRequest.of(box.publicKey(), tickMillis, key, name, token)));
+            ask(issuer, token);
         } else {
             environment.send(issuer, EnrolmentRequest.of(nonce, trust.authority(), key, name, token));
         }
@@ -313,6 +312,11 @@ final class Applicant {
         return opened;
     }
 
+    private void ask(Address issuer, JoinToken token) {
+        SealedBox box = new SealedBox();
+        ask(List.of(issuer), open(box, JoinRequest.of(box.publicKey(), tickMillis, key, name, token)));
+    }
+
     private void ask(List<Address> addresses, Exchange open) {
         for (Address address : addresses) {
             if (open.asked.size() < ASKED_MAX && open.asked.add(address)) {
@@ -345,7 +349,7 @@ final class Applicant {
         awaited = null;
         try {
             switch (response) {
-                case EnrolmentResponse.Granted granted -> take(granted.credential());
+                case EnrolmentResponse.Granted granted -> take(granted.credential(), false);
                 case EnrolmentResponse.Denied denied -> refused(issuer, denied.denial().explanation);
             }
         } catch (IOException e) {
@@ -368,7 +372,12 @@ final class Applicant {
                             open.request.renewed() == null
                                     ? Denial.UNKNOWN_TOKEN.explanation
                                     : Denial.OTHER_AUTHORITY.explanation);
-                case JoinResponse.Denied denied -> refused(from, denied.denial().explanation);
+                case JoinResponse.Denied denied -> {
+                    refused(from, denied.denial().explanation);
+                    if (denied.denial() == Denial.REVOKED && open.request.renewed() != null) {
+                        askWithToken(from);
+                    }
+                }
                 case JoinResponse.Granted granted -> {
                     // This also rules out an issuer that is revoked, or whose delegation has ended.
                     held.verify(granted.grant().credential());
@@ -377,11 +386,19 @@ final class Applicant {
                     if (environment.adopt(granted.grant())) {
                         exchange = null; // a slower issuer may still have the former keys
                     }
-                    take(granted.grant().credential());
+                    take(granted.grant().credential(), open.request.renewed() == null);
                 }
             }
         } catch (IOException e) {
             fail(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** An agent that also missed a key rotation cannot receive its issuer's revocation until it has the keys. */
+    private void askWithToken(Address issuer) {
+        JoinToken token = tokenIfAny();
+        if (token != null && token.deliversKeys()) {
+            ask(issuer, token);
         }
     }
 
@@ -390,9 +407,10 @@ final class Applicant {
         fail("the issuer at " + Addresses.text(issuer) + " refused: " + explanation);
     }
 
-    private void take(Credential credential) throws IOException {
+    /** With {@code replaces}, the held passport is of no use even if it looks valid here. */
+    private void take(Credential credential, boolean replaces) throws IOException {
         // An operator may have installed a passport in the meantime, or another issuer was faster.
-        if (needsPassport()) {
+        if (needsPassport() || (replaces && held.get() != null)) {
             held.save(credential);
             held.poll(environment.enrols());
             finish();

@@ -36,6 +36,9 @@ public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<
     /** The most seeds that a token carries. */
     public static final int SEEDS_MAX = 4;
 
+    /** Holds the token of {@code murmur join}, which its agent inherits. */
+    public static final String VARIABLE = "MURMUR_JOIN_TOKEN";
+
     static final int FINGERPRINT_BYTES = 16;
 
     private static final String PREFIX = "murmur-join-";
@@ -153,20 +156,23 @@ public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<
     }
 
     /**
-     * Reads the token that the settings specify.
+     * Reads the token that the settings specify, or else that in {@link #VARIABLE}.
      *
      * @throws IOException with a message for operators, which never contains the secret
      */
     static JoinToken configured(Config.Security security) throws IOException {
         String file = security.joinTokenFile();
-        if (file.isEmpty() && security.joinToken().isEmpty()) {
+        boolean inherits = security.joinToken().isEmpty();
+        String text = inherits ? System.getenv().getOrDefault(VARIABLE, "") : security.joinToken();
+        if (file.isEmpty() && text.isEmpty()) {
             throw new IOException(
                     "the agent has neither a join token nor a valid delegation: stop it and run `murmur join --again TOKEN`, or set security.joinTokenFile");
         }
         try {
-            return parse(file.isEmpty() ? security.joinToken() : read(Path.of(file)));
+            return parse(file.isEmpty() ? text : read(Path.of(file)));
         } catch (JoinException e) {
-            throw new IOException((file.isEmpty() ? "security.joinToken" : file) + ": " + e.getMessage(), e);
+            throw new IOException(
+                    (!file.isEmpty() ? file : inherits ? VARIABLE : "security.joinToken") + ": " + e.getMessage(), e);
         }
     }
 

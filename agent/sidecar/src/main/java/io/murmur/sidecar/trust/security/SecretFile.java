@@ -2,6 +2,7 @@ package io.murmur.sidecar.trust.security;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -33,6 +34,18 @@ public final class SecretFile {
                 ? ""
                 : file + " is open to others (" + PosixFilePermissions.toString(permissions)
                         + "); fix it with: chmod 600 " + quoted(file);
+    }
+
+    /** Undoes Kubernetes' {@code fsGroup}, which lets a volume's group read and write, for a file that Murmur wrote. */
+    public static void closeToGroup(Path file) {
+        try {
+            if (PosixFilePermissions.toString(Files.getPosixFilePermissions(file, LinkOption.NOFOLLOW_LINKS))
+                    .equals("rw-rw----")) {
+                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+            }
+        } catch (IOException | UnsupportedOperationException e) {
+            // whoever reads the file reports what is wrong with it
+        }
     }
 
     /** In a chroot the JDK cannot find a file's file system. The permissions are then checked as usual. */
