@@ -120,11 +120,12 @@ public final class Synchronisation {
     }
 
     /** Returns whether the agent's state recently matched a peer's. */
-    boolean isInSync() {
+    public boolean isInSync() {
         return local.nowNanos() - agreedNanos <= gossip.settings().quietIntervalNanosMax();
     }
 
-    boolean isReturning() {
+    /** Returns whether the agent has yet to match a peer that kept running. */
+    public boolean isReturning() {
         return returning != null || isAbsent();
     }
 

@@ -17,7 +17,10 @@ enum Denial {
     DISK(9, null, "the issuer cannot write to its disk"),
     OTHER_AUTHORITY(10, Refusal.JOIN_TOKEN, "the agent and the issuer have different keys in security.authority"),
     DELETED_TOKEN(11, Refusal.JOIN_TOKEN, "the join token was deleted, or its authority was replaced"),
-    STARTING(12, null, "the issuer has just started, and is waiting to hear which join tokens are spent"),
+    STARTING(
+            12,
+            null,
+            "the issuer has just started, and waits up to 20 s to hear which join tokens are spent or deleted"),
     CLOCK(13, null, "the clocks of the agent and the issuer differ by more than an hour");
 
     /** Its number in a response. */

@@ -106,6 +106,21 @@ public final class IssuerDirectory {
                 .toList();
     }
 
+    /** Returns the ids of a principal's issuers, also if their delegations have ended: others renew their passports. */
+    List<Long> unrevoked(String principal) {
+        return entries.find(node.view(), NAME, _ -> true)
+                .flatMap(entry -> Stream.ofNullable(Listing.of(entry)))
+                .filter(listing -> listing.delegation.principal().equals(principal))
+                .filter(listing -> !trust.revoked().test(listing.delegation.issuer()) && isSigned(listing.delegation))
+                .map(Listing::id)
+                .toList();
+    }
+
+    /** Returns whether all issuers of a principal are live members of this agent's group. */
+    boolean allLive(String principal) {
+        return of(principal).stream().allMatch(listing -> rank(listing.id()) <= 1);
+    }
+
     private int rank(long id) {
         Member member = node.view().roster().find(id);
         if (member == null) {

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Joining {
     private static final long WAIT_MILLIS_MIN = 500;
-    private static final long WAIT_MILLIS_MAX = 5_000;
+    private static final long WAIT_MILLIS_MAX = 1_500;
 
     /** How long refusals must last, because a new token may not have reached an issuer, or another may be slow. */
     private static final Duration REFUSAL_TIMEOUT = Duration.ofSeconds(10);
@@ -203,6 +203,9 @@ public final class Joining {
             }
         }
         silence |= sent && !responded;
+        if (to != null && !responded) {
+            referred.remove(to); // the former address of an issuer would delay every round
+        }
         return null;
     }
 

@@ -44,7 +44,7 @@ final class TokenSharing {
     /** Counts from the first exchange: an issuer without a valid delegation may not have been admitted before. */
     private long startNanos = Long.MAX_VALUE;
 
-    private long firstPeerMillis = Long.MAX_VALUE;
+    private CompletableFuture<Boolean> matched = CompletableFuture.completedFuture(false);
 
     TokenSharing(
             Node node, JoinTokens tokens, IssuerEntries entries, IssuerDirectory directory, LongPredicate revoked) {
@@ -70,6 +70,7 @@ final class TokenSharing {
     /** Merges the reports of the valid issuers, and publishes what this one's entries lack. */
     synchronized void exchange(Delegation own) throws IOException {
         startNanos = Math.min(startNanos, node.nowNanos());
+        boolean heard = waiting && hasHeard(own); // before the view, which must hold what was heard
         View view = node.view();
         long nowMillis = System.currentTimeMillis();
         Map<String, Entry> published = new HashMap<>();
@@ -85,7 +86,7 @@ final class TokenSharing {
                         .toList(),
                 revoked,
                 nowMillis);
-        if (waiting && (hasHeard(view, nowMillis) || node.nowNanos() - startNanos >= WAIT_NANOS)) {
+        if (waiting && (heard || node.nowNanos() - startNanos >= WAIT_NANOS)) {
             waiting = false;
             tokens.confirm();
         }
@@ -93,12 +94,20 @@ final class TokenSharing {
         publish(published, nowMillis);
     }
 
-    /** An agent that starts alone counts as synchronised, so its state must match a peer's after it has one. */
-    private boolean hasHeard(View view, long nowMillis) {
-        if (view.roster().live() > 1) {
-            firstPeerMillis = Math.min(firstPeerMillis, nowMillis);
+    /**
+     * Returns whether the state has matched a peer's. One that has restarted too may be as stale as this issuer. It
+     * counts once all issuers are back, and members that kept running have had the time to reconnect.
+     */
+    private boolean hasHeard(Delegation own) {
+        if (matched.isDone() && !matched.join()) {
+            long healNanos = node.config().membership().healInterval().nanos();
+            boolean anyPeer = node.nowNanos() - startNanos >= healNanos * 3 / 2 && directory.allLive(own.principal());
+            matched = node.execute((agent, _) -> agent.sync().isSynchronised()
+                            && agent.sync().isInSync()
+                            && (anyPeer || !agent.sync().isReturning()))
+                    .exceptionally(_ -> false);
         }
-        return view.synchronised() && view.history().endMillis() >= firstPeerMillis;
+        return matched.getNow(false);
     }
 
     private void publish(Map<String, Entry> published, long nowMillis) {
