@@ -6430,10 +6430,15 @@ paths:
         - name: uses
           in: query
           required: false
-          description: "How many agents the token may enrol: 1 to 100000, or `unlimited`."
+          description: How many agents the token may enrol.
           schema:
-            type: string
-            default: "1"
+            anyOf:
+              - type: integer
+                minimum: 1
+                maximum: 100000
+              - type: string
+                pattern: "^([0-9]+|unlimited)$"
+            default: 1
         - name: ttl
           in: query
           required: false
@@ -6480,6 +6485,26 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/JoinTokens"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-an-issuer`: The agent issues no passports."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/enrolments:
+    get:
+      operationId: getEnrolments
+      summary: "Lists the agents that join tokens have enrolled, also those of deleted tokens."
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Enrolments"
         "404":
           $ref: "#/components/responses/Problem"
           description: "`not-an-issuer`: The agent issues no passports."
@@ -6607,10 +6632,13 @@ components:
           description: "`read`, `write` or `admin`"
         tokens:
           type: boolean
-          description: whether a token granted the role; false if this listener trusts every caller
+          description: whether a token granted the role; false if this listener requires none
         development:
           type: boolean
           description: "`true` under `murmur dev`, where the agent's page may write without a token; absent otherwise"
+        socket:
+          type: string
+          description: the Unix socket whose users have the role `admin`; present only if `api.role` limits the caller
     Added:
       description: The result of an addition.
       type: object
@@ -6670,6 +6698,9 @@ components:
           items:
             type: string
           description: "the names of those, up to 20"
+        openAdmin:
+          type: boolean
+          description: "whether the agent relies on passports, and yet gives the role `admin` to callers without credentials"
     Aggregate:
       description: An aggregate of the live agents.
       type: object
@@ -7361,6 +7392,55 @@ components:
         element:
           type: string
           description: the element
+    Enrolment:
+      description: An agent that has exchanged a join token for a passport. It may never have started.
+      type: object
+      required:
+        - agentId
+        - agentName
+        - address
+        - tokenId
+        - issuerId
+        - atMillis
+        - revoked
+      properties:
+        agentId:
+          type: string
+          description: the agent's id
+        agentName:
+          type: string
+          description: the name that it gave
+        address:
+          type: string
+          description: the source of its request
+        tokenId:
+          type: string
+          description: the id of the join token
+        issuerId:
+          type: string
+          description: the id of the issuer
+        atMillis:
+          type: integer
+          format: int64
+          description: "when it enrolled, in milliseconds since 1970"
+        revoked:
+          type: boolean
+          description: whether it has been revoked
+    Enrolments:
+      description: "The enrolments of the last 400 days, at the issuers of one principal."
+      type: object
+      required:
+        - enrolments
+        - truncated
+      properties:
+        enrolments:
+          type: array
+          items:
+            $ref: "#/components/schemas/Enrolment"
+          description: the oldest first
+        truncated:
+          type: boolean
+          description: "whether an issuer's log is full, so that earlier ones may be missing"
     Entries:
       description: A page of entries.
       type: object

@@ -84,6 +84,7 @@ public record Config(
                     "",
                     "",
                     "0660",
+                    "admin",
                     "",
                     "",
                     "",
@@ -333,6 +334,7 @@ public record Config(
      * @param health a host:port that serves only the health routes; empty for none
      * @param socket the path of a Unix socket that also serves the API; empty for none
      * @param socketMode the permissions of that socket, in octal
+     * @param role the role of every caller at {@code bind}, unless {@code tokens} is set
      * @param tokens the file of tokens that requests to {@code bind} must present; empty to require none
      * @param certificate the file with the TLS certificate for {@code bind}; empty for plain HTTP
      * @param privateKey the file with the certificate's private key
@@ -353,6 +355,7 @@ public record Config(
             String health,
             String socket,
             String socketMode,
+            String role,
             String tokens,
             String certificate,
             String privateKey,
@@ -375,6 +378,7 @@ public record Config(
             Check.that(socketMode.matches("0?[0-7]{3}"), "socketMode must be three octal digits, such as 0660");
             Check.that(
                     certificate.isEmpty() == privateKey.isEmpty(), "certificate and privateKey must be set together");
+            Check.that(role.matches("read|write|admin"), "role must be read, write or admin");
             Check.that(auditSize.bytes() >= 1_024, "auditSize must be at least 1KiB");
             Check.that(auditFiles >= 1, "auditFiles must be at least 1");
         }

@@ -5,6 +5,7 @@ import io.murmur.config.ProcessText;
 import io.murmur.sidecar.api.http.JsonException;
 import io.murmur.sidecar.cli.admin.AgentCommand;
 import io.murmur.sidecar.cli.admin.DoctorCommand;
+import io.murmur.sidecar.cli.admin.ExpelCommand;
 import io.murmur.sidecar.cli.admin.HealthCommand;
 import io.murmur.sidecar.cli.admin.KeysCommand;
 import io.murmur.sidecar.cli.admin.ReloadCommand;
@@ -153,6 +154,7 @@ public final class Murmur implements Runnable {
             EvidenceCommand.class,
             AttestationCommand.class,
             RevokeCommand.class,
+            ExpelCommand.class,
             InviteCommand.class,
             DelegateCommand.class,
             RequestCommand.class,

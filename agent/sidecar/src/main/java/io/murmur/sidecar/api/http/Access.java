@@ -2,6 +2,7 @@ package io.murmur.sidecar.api.http;
 
 import io.murmur.config.Config;
 import io.murmur.sidecar.os.health.Troubles;
+import io.murmur.sidecar.trust.access.AccessRole;
 import io.murmur.sidecar.trust.access.AuditLog;
 import io.murmur.sidecar.trust.access.Caller;
 import io.murmur.sidecar.trust.access.ServerCertificate;
@@ -12,20 +13,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * The authentication, TLS and auditing of one listener.
  *
- * @param authenticator null if every caller is trusted
+ * @param everyone the caller of every request if there is no authenticator
+ * @param authenticator null if no token is required
  * @param certificate null for plain HTTP
  * @param auditLog null if auditing is off
  */
 record Access(
+        Caller everyone,
         @Nullable TokenAuthenticator authenticator,
         @Nullable ServerCertificate certificate,
         @Nullable AuditLog auditLog)
         implements AutoCloseable {
-    static final Access OPEN = new Access(null, null, null);
+    static final Access OPEN = new Access(Caller.TRUSTED, null, null, null);
 
     /** @throws IllegalArgumentException if a configured file is invalid */
     static Access of(Config.Api api, Troubles troubles) {
         return new Access(
+                new Caller("", AccessRole.parse(api.role())),
                 api.tokens().isEmpty() ? null : new TokenAuthenticator(api.tokens(), troubles),
                 api.certificate().isEmpty()
                         ? null
@@ -37,12 +41,12 @@ record Access(
 
     /** Returns the settings for the Unix socket, where file permissions control access. */
     Access forUnixSocket() {
-        return new Access(null, null, auditLog);
+        return new Access(Caller.TRUSTED, null, null, auditLog);
     }
 
     /** Authenticates a request. The caller is anonymous if a token is required and none is valid. */
     Caller caller(HttpHeaders headers) {
-        return authenticator == null ? Caller.TRUSTED : authenticator.caller(headers);
+        return authenticator == null ? everyone : authenticator.caller(headers);
     }
 
     /** Reloads changed files. Returns whether the tokens were reloaded. */

@@ -30,6 +30,7 @@ public final class ApiRequest {
     private final HttpHeaders headers;
     private final byte[] body;
     private final @Nullable Route route;
+    private boolean privileged;
 
     /** Asks the connection to watch for a disconnect. */
     Supplier<CompletableFuture<Void>> disconnect = CompletableFuture::new;
@@ -103,16 +104,32 @@ public final class ApiRequest {
 
     /** Throws a 401 or 403 problem unless the caller has this role. */
     void requireRole(AccessRole needed) throws ApiException {
-        if (caller.role().includes(needed)) {
-            return;
+        privileged = needed.includes(AccessRole.WRITE);
+        if (!caller.role().includes(needed)) {
+            throw new ApiException(lacks(needed));
         }
-        throw new ApiException(
-                caller.role() == AccessRole.ANONYMOUS
-                        ? TokenAuthenticator.unauthorised(header(HttpHeaderNames.AUTHORIZATION))
-                        : Problem.of(
-                                ProblemKind.ROLE,
-                                "the request requires the role " + needed.label() + ", and " + caller.name() + " has "
-                                        + caller.role().label()));
+        if (privileged && (method.equals("GET") || method.equals("HEAD"))) {
+            RequestGuard.checkPrivilegedGet(headers, caller.equals(Caller.DEVELOPER));
+        }
+    }
+
+    private Problem lacks(AccessRole needed) {
+        if (caller.role() == AccessRole.ANONYMOUS) {
+            return TokenAuthenticator.unauthorised(header(HttpHeaderNames.AUTHORIZATION));
+        }
+        String held = caller.role().label();
+        return Problem.of(
+                ProblemKind.ROLE,
+                "the request requires the role " + needed.label() + ", and "
+                        + (caller.name().isEmpty()
+                                ? "api.role is " + held
+                                        + ": use api.socket, as the agent's user or root on its machine, or set api.tokens"
+                                : caller.name() + " has " + held));
+    }
+
+    /** Returns whether the request has reached a route that needs more than the role read. */
+    boolean isPrivileged() {
+        return privileged;
     }
 
     String method() {

@@ -42,14 +42,14 @@ record AuditRecord(
     private static final Set<String> MUTATING = Set.of("PUT", "POST", "DELETE");
 
     /**
-     * Logs a request that may have changed state. Unauthenticated requests are skipped: they change nothing, and could
+     * Logs a request that does more than read. Unauthenticated requests are skipped: they change nothing, and could
      * flood the log.
      *
      * @param log null if auditing is off
      */
     static void add(@Nullable AuditLog log, Channel connection, ApiRequest request, ApiResponse response) {
         if (log != null
-                && MUTATING.contains(request.method())
+                && (request.isPrivileged() || MUTATING.contains(request.method()))
                 && request.caller().role() != AccessRole.ANONYMOUS) {
             log.add(Json.text(of(connection, request, response)));
         }

@@ -113,6 +113,14 @@ public record Parameter(
         }
     }
 
+    /** An integer in a range, or one word. */
+    public record RangeOrWord(Range range, String word) implements Values {
+        @Override
+        public String toString() {
+            return range + ", or " + word;
+        }
+    }
+
     /** A duration such as {@code 500ms}, from {@code min} to {@code max} inclusive. */
     record DurationRange(Duration min, Duration max) implements Values {
         @Override

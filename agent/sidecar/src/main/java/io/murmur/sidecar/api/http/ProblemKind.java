@@ -16,7 +16,7 @@ public enum ProblemKind {
     ROLE(
             403,
             "Insufficient role",
-            "The token's role is lower than [the request requires](../operate/access.md#tokens)."),
+            "The caller's role is lower than [the request requires](../operate/access.md#tokens)."),
     HOST(403, "Host name not allowed", "`Host` is not an IP address, `localhost` or one of `api.hosts`."),
     KEY_OWNER(403, "The key belongs to another agent", "The key has writers, and this agent is not one of them."),
     RESERVED(

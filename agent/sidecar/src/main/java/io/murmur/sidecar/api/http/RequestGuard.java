@@ -115,8 +115,11 @@ final class RequestGuard {
     }
 
     private static boolean fromBrowser(HttpHeaders headers) {
-        return headers.contains(HttpHeaderNames.ACCEPT_LANGUAGE)
-                || headers.get(HttpHeaderNames.USER_AGENT, "").startsWith("Mozilla/");
+        return headers.contains(HttpHeaderNames.ACCEPT_LANGUAGE) || hasBrowsersAgent(headers);
+    }
+
+    private static boolean hasBrowsersAgent(HttpHeaders headers) {
+        return headers.get(HttpHeaderNames.USER_AGENT, "").startsWith("Mozilla/");
     }
 
     /** Normalises a host name, which is case-insensitive and may have a trailing dot. */
@@ -143,6 +146,22 @@ final class RequestGuard {
         }
         if (origin != null && !reads && !development && !headers.contains(HttpHeaderNames.AUTHORIZATION)) {
             throw new ApiException(Problem.of(ProblemKind.ORIGIN, "a page needs a token to write"));
+        }
+    }
+
+    /**
+     * Requires a token from a browser, for a GET that does more than read. Any page can embed such a request. It has no
+     * {@code Origin}, and browsers add {@code Sec-Fetch-Site} only for addresses that they consider secure.
+     */
+    static void checkPrivilegedGet(HttpHeaders headers, boolean development) throws ApiException {
+        // Node's fetch accepts any language. A page can do so too, but cannot change its User-Agent for another site.
+        boolean browser = headers.contains(SITE)
+                || hasBrowsersAgent(headers)
+                || !headers.get(HttpHeaderNames.ACCEPT_LANGUAGE, "*").equals("*");
+        boolean allowed = TokenAuthenticator.isBearer(headers.get(HttpHeaderNames.AUTHORIZATION))
+                || (development && headers.get(SITE, "").equals("same-origin"));
+        if (browser && !allowed) {
+            throw new ApiException(Problem.of(ProblemKind.ORIGIN, "a browser needs a token for this request"));
         }
     }
 

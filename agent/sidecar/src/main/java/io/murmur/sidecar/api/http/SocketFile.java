@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.net.ConnectException;
 import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -39,7 +38,7 @@ final class SocketFile {
      *
      * @throws IOException if the file exists and is in use, or is not a socket
      */
-    UnixDomainSocketAddress prepare() throws IOException {
+    SocketPath prepare() throws IOException {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             requireStale();
         }
@@ -48,7 +47,7 @@ final class SocketFile {
         Files.deleteIfExists(directory);
         Files.createDirectory(
                 directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        return UnixDomainSocketAddress.of(hidden);
+        return new SocketPath(hidden);
     }
 
     /** Throws unless the file is a stale socket. */
@@ -57,9 +56,10 @@ final class SocketFile {
                 .isOther()) {
             throw new IOException(file + " exists and is not a socket");
         }
-        try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
+        try (SocketPath path = new SocketPath(file);
+                SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             channel.configureBlocking(false); // a listener with a full backlog is alive too
-            var _ = channel.connect(UnixDomainSocketAddress.of(file));
+            var _ = channel.connect(path.address());
         } catch (ConnectException e) {
             return; // stale
         }

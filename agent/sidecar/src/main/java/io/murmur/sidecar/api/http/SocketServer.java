@@ -24,8 +24,8 @@ final class SocketServer implements AutoCloseable {
     static SocketServer start(Path path, Set<PosixFilePermission> permissions, ServerContext context)
             throws InterruptedException {
         SocketFile file = new SocketFile(path);
-        try {
-            Listener listener = new Listener("api.socket", file.prepare(), context);
+        try (SocketPath hidden = file.prepare()) {
+            Listener listener = new Listener("api.socket", hidden.address(), context);
             SocketServer server = new SocketServer(file, new ApiServer(context, listener));
             try {
                 file.publish(permissions);

@@ -73,7 +73,7 @@ final class TokenAuthenticator {
         return problem.equals(UNKNOWN) ? "Bearer error=\"invalid_token\"" : "Bearer";
     }
 
-    private static boolean isBearer(@Nullable String authorization) {
+    static boolean isBearer(@Nullable String authorization) {
         return authorization != null && authorization.regionMatches(true, 0, SCHEME, 0, SCHEME.length());
     }
 }

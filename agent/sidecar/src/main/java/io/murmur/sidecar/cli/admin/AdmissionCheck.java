@@ -50,4 +50,13 @@ record AdmissionCheck(boolean pairKeys, @Nullable AdmissionDocument admission) {
                                 : admission.unproven() + " of the " + members + " have presented no valid one: "
                                         + Display.line(String.join(", ", admission.names()))));
     }
+
+    /** Returns a line if callers without credentials can administer the agent, or else null. */
+    @Nullable
+    String exposure() {
+        return admission != null && Boolean.TRUE.equals(admission.openAdmin())
+                ? "access: every program that reaches the API is admin, and at an issuer can admit members and obtain the"
+                        + " swarm key. Set `api.role: write` and an api.socket that is closed to other users, or api.tokens"
+                : null;
+    }
 }

@@ -36,7 +36,8 @@ public final class DoctorCommand extends ApiCommand {
             boolean well,
             List<String> findings,
             @Nullable SwarmDocument swarm,
-            @Nullable String protection) {}
+            @Nullable String protection,
+            @Nullable String exposure) {}
 
     @Override
     public Integer call() {
@@ -62,12 +63,17 @@ public final class DoctorCommand extends ApiCommand {
             findings.addAll(new MachineCheck(file, running).findings());
         }
         AdmissionCheck admission = swarm == null ? null : AdmissionCheck.of(agent(), swarm.health());
+        String exposure = admission == null ? null : admission.exposure();
+        if (exposure != null) {
+            notes.add(exposure);
+        }
         if (json()) {
             out().println(Json.text(new Diagnosis(
                     findings.isEmpty(),
                     findings,
                     swarm == null ? null : swarm.swarm(),
-                    admission == null ? null : admission.protection())));
+                    admission == null ? null : admission.protection(),
+                    exposure)));
         } else {
             findings.forEach(out()::println);
             if (swarm != null && admission != null) {

@@ -5,10 +5,15 @@ import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.cli.base.ApiTransport.Request;
 import io.murmur.sidecar.cli.base.ApiTransport.Response;
+import io.murmur.sidecar.feature.admin.HealthDocuments.VersionDocument;
+import io.murmur.sidecar.feature.admin.OperationDocuments.AccessDocument;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.SocketTimeoutException;
+import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +35,9 @@ public final class Client {
     private static final Duration FETCH_TIMEOUT = Duration.ofSeconds(40);
 
     private static final Duration DOWNLOAD_TIMEOUT = Duration.ofMinutes(10);
+
+    private static final String ACCESS = "/v1/access";
+    private static final String VERSION = "/v1/version";
 
     private final ApiTransport transport;
     private final String base;
@@ -190,7 +198,17 @@ public final class Client {
             all.put("Authorization", "Bearer " + token);
         }
         try {
-            return transport.send(new Request(method, path, body == null ? null : Bytes.of(body), all, timeout));
+            Response response =
+                    transport.send(new Request(method, path, body == null ? null : Bytes.of(body), all, timeout));
+            if (response.status() != 403) {
+                return response;
+            }
+            Failure refusal = failure(response.status(), read(response));
+            Client owner = refusal.is("role") && !path.equals(ACCESS) && !path.equals(VERSION) ? throughSocket() : null;
+            if (owner == null) {
+                throw refusal;
+            }
+            return owner.send(method, path, body, headers, timeout);
         } catch (IOException e) {
             throw failure(e);
         } catch (IllegalArgumentException e) {
@@ -198,6 +216,33 @@ public final class Client {
                     Failure.MISUSE,
                     "invalid API address " + base + ", expected http://host:port, https://host:port or unix:FILE");
         }
+    }
+
+    /** Returns a client for the same agent's Unix socket, or null if this user cannot reach it. */
+    private @Nullable Client throughSocket() {
+        try {
+            String socket =
+                    isLocal() ? Json.read(get(ACCESS), AccessDocument.class).socket() : null;
+            Client owner = socket == null ? null : new Client(SocketTransport.SCHEME + socket, "", "");
+            // Behind a forwarded port, the same path may belong to another agent.
+            return owner != null && owner.agentId().equals(agentId()) ? owner : null;
+        } catch (Failure | IOException | IllegalArgumentException e) {
+            return null; // the refusal says what is needed
+        }
+    }
+
+    /** Another machine must not direct requests to this one's sockets. */
+    private boolean isLocal() throws IOException {
+        String name = URI.create(base).getHost();
+        if (name == null) {
+            return false;
+        }
+        InetAddress host = InetAddress.getAllByName(name)[0];
+        return host.isLoopbackAddress() || host.isAnyLocalAddress() || NetworkInterface.getByInetAddress(host) != null;
+    }
+
+    private String agentId() {
+        return Json.read(get(VERSION), VersionDocument.class).agent();
     }
 
     private byte[] read(Response response) {

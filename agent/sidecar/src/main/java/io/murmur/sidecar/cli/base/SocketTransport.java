@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.base;
 
+import io.murmur.sidecar.api.http.SocketPath;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -12,7 +13,6 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import java.io.IOException;
-import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.file.AccessDeniedException;
@@ -36,7 +36,10 @@ public final class SocketTransport implements ApiTransport {
         if (Files.exists(file) && !Files.isWritable(file)) {
             throw new AccessDeniedException(file.toString());
         }
-        SocketChannel connection = SocketChannel.open(UnixDomainSocketAddress.of(file));
+        SocketChannel connection;
+        try (SocketPath path = new SocketPath(file)) {
+            connection = SocketChannel.open(path.address());
+        }
         if (!request.timeout().isZero()) {
             var _ = new CompletableFuture<Void>()
                     .completeOnTimeout(null, request.timeout().toMillis(), TimeUnit.MILLISECONDS)

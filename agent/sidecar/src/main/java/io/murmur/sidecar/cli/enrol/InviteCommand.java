@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.enrol;
 
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
@@ -9,11 +10,15 @@ import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.feature.enrol.JoinException;
 import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments;
+import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.EnrolmentDocument;
+import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.EnrolmentsDocument;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokenDocument;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokensDocument;
 import io.murmur.sidecar.feature.enrol.TokenTerms;
 import java.io.Console;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +37,7 @@ import picocli.CommandLine.Parameters;
             "  (umask 077; murmur invite --uses 500 --ttl 2h > join.token)",
             "  murmur invite list"
         },
-        subcommands = {InviteCommand.ListTokens.class, InviteCommand.Delete.class})
+        subcommands = {InviteCommand.ListTokens.class, InviteCommand.Enrolled.class, InviteCommand.Delete.class})
 public final class InviteCommand extends ApiCommand {
     private static final String PATH = "/v1/join-tokens";
 
@@ -114,16 +119,71 @@ public final class InviteCommand extends ApiCommand {
 
         @Override
         public Integer call() {
-            // A token given by mistake must not reach the agent's audit log as part of the path.
-            if (!id.matches("\\p{XDigit}{16}")) {
-                throw new Failure(Failure.MISUSE, "ID must be 16 hexadecimal digits; see `murmur invite list`");
+            String token = Enrolments.tokenId(id);
+            return missing.run(this, () -> {
+                show(
+                        client().delete(PATH + "/" + token, Map.of()),
+                        JoinTokenDocument.class,
+                        (deleted, out) -> out.println("join token " + deleted.id() + " is deleted"));
+                warnOfAbsent(token);
+            });
+        }
+
+        private void warnOfAbsent(String token) {
+            try {
+                Set<String> live = Enrolments.live(client(), _ -> {});
+                List<EnrolmentDocument> absent = Enrolments.read(client()).enrolments().stream()
+                        .filter(each ->
+                                each.tokenId().equals(token) && !each.revoked() && !live.contains(each.agentId()))
+                        .toList();
+                if (!absent.isEmpty() && !json()) {
+                    warn("it enrolled agents that are absent, and can return until `murmur expel` shuts them out: "
+                            + Enrolments.names(absent));
+                }
+            } catch (Failure e) {
+                // the token is deleted all the same, also at a release that lists no enrolments
             }
-            return missing.run(
-                    this,
-                    () -> show(
-                            client().delete(PATH + "/" + id, Map.of()),
-                            JoinTokenDocument.class,
-                            (deleted, out) -> out.println("join token " + deleted.id() + " is deleted")));
+        }
+    }
+
+    @Command(
+            name = "enrolled",
+            description = "List the agents that join tokens have enrolled, also those that never started.")
+    static final class Enrolled extends ApiCommand {
+        @Parameters(
+                paramLabel = "ID",
+                arity = "0..1",
+                description = "The id of a token, which may be deleted (default: all).")
+        private @Nullable String id;
+
+        @Override
+        public Integer call() {
+            String token = id == null ? null : Enrolments.tokenId(id);
+            EnrolmentsDocument all = Enrolments.read(client());
+            List<EnrolmentDocument> chosen = all.enrolments().stream()
+                    .filter(each -> token == null || each.tokenId().equals(token))
+                    .toList();
+            if (json()) {
+                out().println(Json.text(new EnrolmentsDocument(chosen, all.truncated())));
+                return 0;
+            }
+            Set<String> live = Enrolments.live(client(), this::warnIfPartial);
+            Table table = new Table("NAME", "ID", "STATUS", "FROM", "TOKEN", "ENROLLED");
+            for (EnrolmentDocument each : chosen) {
+                String status = each.revoked() ? "revoked" : live.contains(each.agentId()) ? "live" : "absent";
+                table.row(
+                        Display.line(each.agentName()),
+                        each.agentId(),
+                        status,
+                        each.address(),
+                        each.tokenId(),
+                        Display.time(each.atMillis()));
+            }
+            table.print(out());
+            if (all.truncated()) {
+                warn("an issuer's log is full, so earlier enrolments may be missing");
+            }
+            return 0;
         }
     }
 }

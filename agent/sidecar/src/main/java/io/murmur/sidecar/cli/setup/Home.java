@@ -37,6 +37,7 @@ record Home(Path config, Path data, Path authorityKey) {
 
     private static final String SEEDS = "agent.join";
     private static final String DRAFT = ".murmur-setup-";
+    private static final String SOCKET = "api.sock";
     private static final String SWARM_KEY = "swarm.key";
     private static final String AUTHORITY = "authority.pub";
     private static final String PASSPORT = "agent.passport";
@@ -95,11 +96,22 @@ record Home(Path config, Path data, Path authorityKey) {
 
     /** Returns what a setup starts from: the earlier one's file without the roles of its agent, or else the defaults. */
     ConfigText base() throws IOException, ConfigException {
+        Map<String, String> socket = Map.of("api.socket", data.resolve(SOCKET).toString());
         if (!hasOwnConfig()) {
             return new ConfigText(config.toString(), HEADER)
-                    .with(Map.of("agent.bind", "0.0.0.0:" + SetupCommand.GOSSIP_PORT, "security.deliverKey", "true"));
+                    .with(Map.of(
+                            "agent.bind",
+                            "0.0.0.0:" + SetupCommand.GOSSIP_PORT,
+                            "security.deliverKey",
+                            "true",
+                            "api.role",
+                            "write"))
+                    .with(socket);
         }
         ConfigText saved = saved().with(Map.of("security.delegation", ""));
+        if (Path.of(saved.get("api.socket")).equals(Path.of(saved.get("store.dataDir"), SOCKET))) {
+            saved = saved.with(socket); // the directory may have moved
+        }
         // A sole founder without its data could found a second ledger.
         return saved.get("ledger.founders").equals(saved.get("agent.name"))
                 ? saved.with(Map.of("ledger.founders", ""))

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the members about which the authority signs something. */
-final class Members {
+public final class Members {
     /** Enough to show that a name is ambiguous. */
     private static final int NAMESAKES_MAX = 20;
 
@@ -39,7 +39,7 @@ final class Members {
      * @param coverage receives how much of the swarm was searched
      * @param hint ends the message if there is no such member
      */
-    static long find(Client client, String member, Consumer<@Nullable CoverageDocument> coverage, String hint) {
+    public static long find(Client client, String member, Consumer<@Nullable CoverageDocument> coverage, String hint) {
         OptionalLong given = GatherParameters.id(member);
         String field = given.isPresent() ? "id" : "name";
         MembersDocument found = new MemberPages(client, "&" + field + "=" + Client.escaped(member), Duration.ZERO)

@@ -3,6 +3,7 @@ package io.murmur.sidecar.cli.voting;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.feature.admission.AdmissionDocuments.RevocationDocument;
+import io.murmur.sidecar.trust.authority.Authority;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.voting.epoch.Revocation;
 import java.io.IOException;
@@ -17,7 +18,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "revoke",
-        description = "Publish revocations to the swarm, through any one agent.",
+        description = {
+            "Publish revocations to the swarm, through any one agent.",
+            "The machine keeps its join token and the swarm's key. `murmur expel` ends those too."
+        },
         footerHeading = "%nExamples:%n",
         footer = {"  murmur revoke ada.revocation", "  murmur revoke --member ada --key authority.key"})
 public final class RevokeCommand extends ApiCommand {
@@ -51,9 +55,7 @@ public final class RevokeCommand extends ApiCommand {
         List<byte[]> all =
                 new ArrayList<>(files.stream().map(ApiCommand::content).toList());
         for (String member : members) {
-            Revocation signed =
-                    SigningCommand.authority(key).revoke(id(member), Duration.ofDays(PassportCommands.DAYS_MAX));
-            all.add(SwarmFile.REVOCATION.text(signed).getBytes(StandardCharsets.UTF_8));
+            all.add(sign(SigningCommand.authority(key), id(member)));
         }
         for (byte[] revocation : all) {
             show(
@@ -65,6 +67,12 @@ public final class RevokeCommand extends ApiCommand {
                                     : "")));
         }
         return 0;
+    }
+
+    /** Returns the file that revokes all passports of an agent. */
+    public static byte[] sign(Authority authority, long id) {
+        Revocation signed = authority.revoke(id, Duration.ofDays(PassportCommands.DAYS_MAX));
+        return SwarmFile.REVOCATION.text(signed).getBytes(StandardCharsets.UTF_8);
     }
 
     private long id(String member) {

@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 
 /** The base of the {@code murmur ca} subcommands that need the authority's secret key. */
 public abstract class SigningCommand implements Callable<Integer> {
-    static final String KEY_FILE = "authority.key";
+    public static final String KEY_FILE = "authority.key";
 
     @Spec
     private CommandSpec spec = CommandSpec.create();

@@ -51,7 +51,12 @@ public record AdminRoutes(Node node, Operations operations, String version, Feat
         Route version = Route.get("/v1/version", request -> showVersion())
                 .summary("Returns the agent's identity and version.")
                 .responds(VersionDocument.class);
-        Route access = Route.get("/v1/access", request -> ApiResponse.json(200, AccessDocument.of(request.caller())))
+        Route access = Route.get(
+                        "/v1/access",
+                        request -> ApiResponse.json(
+                                200,
+                                AccessDocument.of(
+                                        request.caller(), node.config().api().socket())))
                 .summary("Returns the caller's role.")
                 .responds(AccessDocument.class);
         return Stream.of(reloadAndKeyRoutes(), List.of(version, access), new HealthRoutes(node).routes(true))

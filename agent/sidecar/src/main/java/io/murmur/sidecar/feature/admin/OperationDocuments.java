@@ -6,8 +6,10 @@ import io.murmur.sidecar.feature.admin.SwarmKeys.Holder;
 import io.murmur.sidecar.feature.admin.SwarmKeys.KeySet;
 import io.murmur.sidecar.feature.admin.SwarmKeys.Listing;
 import io.murmur.sidecar.feature.admin.SwarmKeys.Tally;
+import io.murmur.sidecar.trust.access.AccessRole;
 import io.murmur.sidecar.trust.access.Caller;
 import io.murmur.sidecar.trust.security.Keyring;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,16 +22,26 @@ public final class OperationDocuments {
      * What the caller may do.
      *
      * @param role {@code read}, {@code write} or {@code admin}
-     * @param tokens whether a token granted the role; false if this listener trusts every caller
+     * @param tokens whether a token granted the role; false if this listener requires none
      * @param development {@code true} under {@code murmur dev}, where the agent's page may write without a token;
      *     absent otherwise
+     * @param socket the Unix socket whose users have the role {@code admin}; present only if {@code api.role} limits the caller
      */
     public record AccessDocument(
-            String role, boolean tokens, @Nullable Boolean development) {
-        static AccessDocument of(Caller caller) {
+            String role,
+            boolean tokens,
+            @Nullable Boolean development,
+            @Nullable String socket) {
+        static AccessDocument of(Caller caller, String socket) {
+            boolean tokens = !caller.name().isEmpty();
+            boolean refers = !tokens && caller.role() != AccessRole.ADMIN && !socket.isEmpty();
             return caller.equals(Caller.DEVELOPER)
-                    ? new AccessDocument(caller.role().label(), false, true)
-                    : new AccessDocument(caller.role().label(), !caller.equals(Caller.TRUSTED), null);
+                    ? new AccessDocument(caller.role().label(), false, true, null)
+                    : new AccessDocument(
+                            caller.role().label(),
+                            tokens,
+                            null,
+                            refers ? Path.of(socket).toAbsolutePath().toString() : null);
         }
     }
 

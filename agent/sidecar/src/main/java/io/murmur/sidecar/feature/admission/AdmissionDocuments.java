@@ -15,8 +15,15 @@ public final class AdmissionDocuments {
      * @param members the number of live members in its group, including itself
      * @param unproven how many of them have not presented a valid passport to it
      * @param names the names of those, up to 20
+     * @param openAdmin whether the agent relies on passports, and yet gives the role {@code admin} to callers without credentials
      */
-    public record AdmissionDocument(boolean required, boolean checked, int members, int unproven, List<String> names) {}
+    public record AdmissionDocument(
+            boolean required,
+            boolean checked,
+            int members,
+            int unproven,
+            List<String> names,
+            @Nullable Boolean openAdmin) {}
 
     /**
      * A published revocation.

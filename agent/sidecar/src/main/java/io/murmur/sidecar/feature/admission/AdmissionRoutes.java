@@ -34,6 +34,7 @@ import io.murmur.voting.chain.Passports;
 import io.murmur.voting.epoch.Passport;
 import io.murmur.voting.epoch.Revocation;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -86,7 +87,14 @@ public record AdmissionRoutes(
                 security.envelopeMin() == 3 && !security.authority().isEmpty(),
                 roster.live(),
                 names.size(),
-                names.stream().sorted().limit(NAMES_MAX).toList());
+                names.stream().sorted().limit(NAMES_MAX).toList(),
+                (admission.isRequired() || security.deliverKey())
+                        && isOpen(node.config().api()));
+    }
+
+    private static boolean isOpen(Config.Api api) {
+        return (api.enabled() && api.tokens().isEmpty() && AccessRole.parse(api.role()) == AccessRole.ADMIN)
+                || (!api.socket().isEmpty() && api.socketPermissions().contains(PosixFilePermission.OTHERS_WRITE));
     }
 
     private RevocationsDocument list() throws ApiException {

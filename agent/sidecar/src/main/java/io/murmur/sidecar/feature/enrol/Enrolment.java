@@ -100,7 +100,8 @@ public final class Enrolment implements Feature {
         this.node = node;
         this.channel = node.channel();
         issuing = new Issuing(node, trust, entries, id -> revocations.get(id) != null);
-        issuer = new Issuer(key, issuing.delegation(), issuing.tokens(), trust, returnWithin, this::refuse);
+        issuer = new Issuer(
+                key, issuing.delegation(), issuing.tokens(), trust, returnWithin, this::refuse, issuing.log()::add);
         applicant = new Applicant(
                 key,
                 node.self().name(),

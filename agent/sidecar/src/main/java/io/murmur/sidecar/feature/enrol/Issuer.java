@@ -31,6 +31,7 @@ final class Issuer {
     private final Trust trust;
     private final Duration returnWithin;
     private final Consumer<Refusal> refusals;
+    private final Consumer<Enrollee> enrolled;
     private final Map<Denial, Long> loggedMillis = new EnumMap<>(Denial.class);
 
     Issuer(
@@ -39,13 +40,15 @@ final class Issuer {
             JoinTokens tokens,
             Trust trust,
             Duration returnWithin,
-            Consumer<Refusal> refusals) {
+            Consumer<Refusal> refusals,
+            Consumer<Enrollee> enrolled) {
         this.key = key;
         this.delegation = delegation;
         this.tokens = tokens;
         this.trust = trust;
         this.returnWithin = returnWithin;
         this.refusals = refusals;
+        this.enrolled = enrolled;
     }
 
     /** Returns the delegation that is in force, or null. */
@@ -142,6 +145,10 @@ final class Issuer {
         LOG.log(
                 renewed == null || trust.hasLapsed(renewed) ? Logger.Level.INFO : Logger.Level.DEBUG,
                 "issued a passport to " + describe(from, request));
+        if (renewed == null) {
+            enrolled.accept(new Enrollee(
+                    OwnerKey.idOf(request.key()), request.token(), trust.clock().millis(), from, request.name()));
+        }
         List<Bytes> issuers = renewed == null ? List.of() : renewed.issuers();
         return Credential.issue(
                 key,

@@ -18,11 +18,12 @@ public final class IssuerEntries implements Observer {
     static final String LISTING = OwnedName.RESERVED + "issuer";
     static final String TOKEN = OwnedName.RESERVED + "join-token/";
     static final String OFFER = OwnedName.RESERVED + "delegation/";
+    static final String ENROLLED = OwnedName.RESERVED + "enrolled/";
 
     private static final int SWEEP_SECONDS = 60;
 
     private final PublishedIndex<Hash> index = new PublishedIndex<>(
-            name -> name.equals(LISTING) || hasId(name, TOKEN) || hasId(name, OFFER),
+            name -> name.equals(LISTING) || hasId(name, TOKEN) || hasId(name, OFFER) || hasId(name, ENROLLED),
             (_, entry) -> entry.key(),
             (_, _, _) -> {});
 

@@ -3,6 +3,7 @@ package io.murmur.sidecar.feature.enrol;
 import io.murmur.config.Config;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.EnrolmentsDocument;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.Delegation;
@@ -28,6 +29,8 @@ final class Issuing {
     private final IssuerDirectory directory;
     private final JoinTokens tokens;
     private final TokenSharing sharing;
+    private final EnrolmentLog log;
+    private final LongPredicate revoked;
     private boolean failing;
 
     /** Loads the delegation and the tokens. {@code revoked} takes an agent's id. */
@@ -36,6 +39,8 @@ final class Issuing {
         this.node = node;
         this.trust = trust;
         this.entries = entries;
+        this.revoked = revoked;
+        log = new EnrolmentLog(node, entries);
         delegation = new OwnDelegation(
                 DelegationFile.paths(config),
                 !config.security().delegation().isEmpty(),
@@ -65,6 +70,14 @@ final class Issuing {
 
     JoinTokens tokens() {
         return tokens;
+    }
+
+    EnrolmentLog log() {
+        return log;
+    }
+
+    EnrolmentsDocument enrolments(String principal) {
+        return log.list(directory.unrevoked(principal), revoked);
     }
 
     /** Follows the delegation, and shares the tokens. Blocks. Call it once a second, on one thread. */
@@ -100,6 +113,7 @@ final class Issuing {
         if (current == null) {
             return;
         }
+        log.flush();
         try {
             sharing.exchange(current);
             failing = false;

@@ -45,4 +45,32 @@ public final class JoinTokenDocuments {
      * @param tokens the first to expire first. Expired ones stay for 30 days
      */
     public record JoinTokensDocument(List<JoinTokenDocument> tokens) {}
+
+    /**
+     * An agent that has exchanged a join token for a passport. It may never have started.
+     *
+     * @param agentId the agent's id
+     * @param agentName the name that it gave
+     * @param address the source of its request
+     * @param tokenId the id of the join token
+     * @param issuerId the id of the issuer
+     * @param atMillis when it enrolled, in milliseconds since 1970
+     * @param revoked whether it has been revoked
+     */
+    public record EnrolmentDocument(
+            String agentId,
+            String agentName,
+            String address,
+            String tokenId,
+            String issuerId,
+            long atMillis,
+            boolean revoked) {}
+
+    /**
+     * The enrolments of the last 400 days, at the issuers of one principal.
+     *
+     * @param enrolments the oldest first
+     * @param truncated whether an issuer's log is full, so that earlier ones may be missing
+     */
+    public record EnrolmentsDocument(List<EnrolmentDocument> enrolments, boolean truncated) {}
 }

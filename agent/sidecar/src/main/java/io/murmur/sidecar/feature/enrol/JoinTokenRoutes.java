@@ -12,6 +12,7 @@ import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuerDocument;
+import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.EnrolmentsDocument;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokenDocument;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokensDocument;
 import io.murmur.sidecar.host.node.Node;
@@ -42,16 +43,12 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
     private static final int NAMED_MAX = 5;
     private static final String UNLIMITED = "unlimited";
     private static final String NEVER = "never";
+    private static final Parameter.Range LIMITS = new Parameter.Range(1, JoinTokens.USES_MAX);
     private static final Parameter USES = new Parameter(
-            "uses",
-            false,
-            "How many agents the token may enrol: 1 to " + JoinTokens.USES_MAX + ", or `unlimited`.",
-            Parameter.Text.ANY,
-            "1");
+            "uses", false, "How many agents the token may enrol.", new Parameter.RangeOrWord(LIMITS, UNLIMITED), "1");
     private static final Parameter TTL = new Parameter(
             "ttl", false, "How long the token is valid: `1s` to `365d`, or `never` to end.", Parameter.Text.ANY, "1d");
-    private static final Parameter LIMITED_USES =
-            new Parameter("uses", false, "", new Parameter.Range(1, JoinTokens.USES_MAX), "1");
+    private static final Parameter LIMITED_USES = new Parameter("uses", false, "", LIMITS, "1");
     private static final Parameter LIMITED_TTL =
             Parameter.duration("ttl", "", Duration.ofSeconds(1), Duration.ofDays(Delegation.DAYS_MAX), "1d");
     private static final Parameter ADDRESS = Parameter.query(
@@ -78,6 +75,14 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
                         .summary("Lists the join tokens that this issuer redeems, without their secrets.")
                         .responds(JoinTokensDocument.class)
                         .problems(ProblemKind.NOT_AN_ISSUER),
+                Route.get(
+                                "/v1/enrolments",
+                                _ -> ApiResponse.json(
+                                        200, issuer().enrolments(delegation().principal())))
+                        .role(AccessRole.ADMIN)
+                        .summary("Lists the agents that join tokens have enrolled, also those of deleted tokens.")
+                        .responds(EnrolmentsDocument.class)
+                        .problems(ProblemKind.NOT_AN_ISSUER),
                 Route.delete(PATH + "/{id}", this::delete)
                         .role(AccessRole.ADMIN)
                         .summary(
@@ -94,11 +99,7 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
                 : nowMillis + request.duration(LIMITED_TTL).toMillis();
         List<HostPort> addresses = addresses(request);
         Issuing own = issuer();
-        Delegation delegation = own.delegation().current();
-        if (delegation == null) {
-            throw new ApiException(Problem.of(
-                    ProblemKind.NOT_AN_ISSUER, "this agent has no valid delegation; `murmur health` shows why"));
-        }
+        Delegation delegation = delegation();
         OwnerKey secret = OwnerKey.generate(new SecureRandom(), new Hasher());
         JoinToken token = node.config().security().deliverKey()
                 ? JoinToken.of(secret, own.trust().authority(), untilMillis, seeds(addresses, own, delegation))
@@ -182,6 +183,15 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
                     "this agent is not an issuer: security.delegation is not set" + otherIssuers()));
         }
         return issuing;
+    }
+
+    private Delegation delegation() throws ApiException {
+        Delegation delegation = issuer().delegation().current();
+        if (delegation == null) {
+            throw new ApiException(Problem.of(
+                    ProblemKind.NOT_AN_ISSUER, "this agent has no valid delegation; `murmur health` shows why"));
+        }
+        return delegation;
     }
 
     private String otherIssuers() throws ApiException {

@@ -6,7 +6,7 @@ package io.murmur.sidecar.trust.access;
  * @param name the name of its token or local user; empty if unknown
  */
 public record Caller(String name, AccessRole role) {
-    /** Any caller of an API that requires no tokens. */
+    /** Any caller of a listener that restricts nobody. */
     public static final Caller TRUSTED = new Caller("", AccessRole.ADMIN);
 
     /** Any caller of an agent of {@code murmur dev}. No token can have this name. */

@@ -85,7 +85,7 @@ class ContractIT {
         HttpResponse<String> response = api.send(builder);
         boolean isMissing = path.contains("/0")
                 || path.matches(
-                        "/v1/(census.*|questions.*|locks.*|voters.*|epoch.*|post-quantum.*|revocations|authority.*|join-tokens|issuers|delegations|ledger.*|sessions)");
+                        "/v1/(census.*|questions.*|locks.*|voters.*|epoch.*|post-quantum.*|revocations|authority.*|join-tokens|enrolments|issuers|delegations|ledger.*|sessions)");
         boolean hasNoKeyFile = request.equals("POST /v1/keys");
         int status = response.statusCode() == 204 ? 200 : response.statusCode();
         int otherwise = request.matches("POST /v1/(key-permits|calls|call-channels)") ? 400 : 200; // incomplete

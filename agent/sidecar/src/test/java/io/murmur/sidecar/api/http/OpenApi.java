@@ -196,13 +196,22 @@ final class OpenApi {
         Map<String, Object> schema = switch (parameter.values()) {
             case Choice(List<String> options) -> Ordered.map("type", "string", "enum", options);
             case Range(int min, int max) -> Ordered.map("type", "integer", "minimum", min, "maximum", max);
+            // Typed clients pass a number as an integer or as a string.
+            case Parameter.RangeOrWord(Range(int min, int max), String word) ->
+                Ordered.map(
+                        "anyOf",
+                        List.of(
+                                Ordered.map("type", "integer", "minimum", min, "maximum", max),
+                                Ordered.map("type", "string", "pattern", "^([0-9]+|" + word + ")$")));
             case Parameter.Text _, Parameter.DurationRange _ -> Ordered.map("type", "string");
         };
         String defaultValue = parameter.defaultValue();
         if (defaultValue != null) {
             schema.put(
                     "default",
-                    parameter.values() instanceof Range ? (Object) Integer.valueOf(defaultValue) : defaultValue);
+                    parameter.values() instanceof Range || parameter.values() instanceof Parameter.RangeOrWord
+                            ? (Object) Integer.valueOf(defaultValue)
+                            : defaultValue);
         }
         return Ordered.map(
                 "name",

@@ -77,7 +77,7 @@ final class TestIssuer {
         delegationFile = own.resolve("issuer.delegation");
         delegation = new OwnDelegation(delegationFile, key.publicKey(), world.trust, troubles);
         tokens = new JoinTokens(tokenDirectory, key.id(), world.trust::authority);
-        issuer = new Issuer(key, delegation, tokens, world.trust, world.returnWithin, refusals::add);
+        issuer = new Issuer(key, delegation, tokens, world.trust, world.returnWithin, refusals::add, _ -> {});
         delegate("fleet", 365);
     }
 
@@ -99,7 +99,7 @@ final class TestIssuer {
 
     void restart() {
         tokens = new JoinTokens(tokenDirectory, key.id(), world.trust::authority);
-        issuer = new Issuer(key, delegation, tokens, world.trust, world.returnWithin, refusals::add);
+        issuer = new Issuer(key, delegation, tokens, world.trust, world.returnWithin, refusals::add, _ -> {});
     }
 
     /** Creates a token that is valid for a day. */

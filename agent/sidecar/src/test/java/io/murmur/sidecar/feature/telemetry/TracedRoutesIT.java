@@ -96,6 +96,7 @@ class TracedRoutesIT {
             "/v1/health/live",
             "/v1/passport-request",
             "/v1/issuers",
+            "/v1/enrolments",
             "/v1/join-tokens");
 
     /** The routes that only change this agent's memory or files. */

@@ -33,7 +33,7 @@ import java.util.Objects;
 import java.util.Random;
 
 /** Makes a real agent send lies under its own keys, beside its honest traffic. */
-final class LyingAgent {
+public final class LyingAgent {
     private static final long LEASE_NANOS = 1_000_000_000L;
 
     private final Node node;
@@ -41,7 +41,7 @@ final class LyingAgent {
     private final Random random = new Random(1);
     private final Hasher hasher = new Hasher();
 
-    LyingAgent(Node node) throws ReflectiveOperationException {
+    public LyingAgent(Node node) throws ReflectiveOperationException {
         this.node = node;
         this.host = (NettyHost) MethodHandles.privateLookupIn(Node.class, MethodHandles.lookup())
                 .findVarHandle(Node.class, "host", NettyHost.class)
@@ -49,7 +49,7 @@ final class LyingAgent {
     }
 
     /** Sends one lie of each kind to an agent, about a member of that agent's group. */
-    void lieTo(Node victim) {
+    public void lieTo(Node victim) {
         View view = victim.view();
         Member drawn = Objects.requireNonNull(view.roster().draw(random.nextLong()));
         Member accused = drawn.id() == node.self().id() ? victim.self() : drawn;

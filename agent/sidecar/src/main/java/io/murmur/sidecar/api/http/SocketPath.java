@@ -1,0 +1,38 @@
+package io.murmur.sidecar.api.http;
+
+import io.murmur.disk.DurableFiles;
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** An address for a Unix socket at a path of any length. A long one goes through a symbolic link, until it is closed. */
+public final class SocketPath implements AutoCloseable {
+    /** The size of {@code sun_path} is 104 on macOS, and 108 on Linux. */
+    private static final int BYTES_MAX = 102;
+
+    private final Path file;
+    private final @Nullable Path link;
+
+    public SocketPath(Path file) throws IOException {
+        this.file = file;
+        this.link = file.toString().getBytes(StandardCharsets.UTF_8).length <= BYTES_MAX
+                ? null
+                : Files.createSymbolicLink(
+                        Files.createTempDirectory("murmur").resolve("d"), DurableFiles.parent(file.toAbsolutePath()));
+    }
+
+    public UnixDomainSocketAddress address() {
+        return UnixDomainSocketAddress.of(link == null ? file : link.resolve(file.getFileName()));
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (link != null) {
+            Files.delete(link);
+            Files.delete(DurableFiles.parent(link));
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package io.murmur.sidecar.feature.enrol;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.EnrolmentsDocument;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.TestSwarm;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class EnrolmentLogIT {
+    @Test
+    void aPageKeepsItsFormat() {
+        List<Enrollee> page = List.of(new Enrollee(1, 2, 3, new Address(4, 5, 6), "ada"));
+        String hex =
+                "01010000000000000001000000000000000200000000000000030000000000000004000000000000000500060003616461";
+
+        assertEquals(hex, HexFormat.of().formatHex(Enrollee.encode(page).toArray()));
+        assertEquals(page, Enrollee.decode(Bytes.of(HexFormat.of().parseHex(hex))));
+        assertEquals(List.of(), Enrollee.decode(Bytes.of(HexFormat.of().parseHex(hex, 0, 20))));
+    }
+
+    @Test
+    void aFullLogDropsItsOldestPagesAndSaysSo() {
+        try (TestSwarm swarm = new TestSwarm()) {
+            IssuerEntries entries = new IssuerEntries();
+            Node node = swarm.start("{}", entries).node();
+            EnrolmentLog log = new EnrolmentLog(node, entries);
+            List<Long> own = List.of(node.self().id());
+            for (int id = 1; id <= 6_000; id++) {
+                log.add(new Enrollee(id, 1, id, TestIssuer.SOURCE, "agent-" + id));
+            }
+
+            Eventually.until(() -> {
+                log.flush();
+                EnrolmentsDocument listed = log.list(own, _ -> false);
+                return listed.truncated()
+                        && listed.enrolments().getFirst().atMillis() > 1
+                        && listed.enrolments().getLast().atMillis() == 6_000
+                        && entries.find(node.view(), IssuerEntries.ENROLLED, _ -> true)
+                                        .count()
+                                == EnrolmentLog.PAGES_MAX;
+            });
+            assertEquals(List.of(), log.list(List.of(7L), _ -> false).enrolments());
+        }
+    }
+}
