@@ -183,10 +183,8 @@ class SecurityIT {
             swarm.start(name, Map.of("MURMUR_MEMBERSHIP_HEAL_INTERVAL", "500ms"));
         }
 
-        assertTrue(swarm.setUp("eve", "join", swarm.token(), "--timeout=18s")
-                .expectError(1)
-                .contains("deleted"));
-        swarm.setUp("cleo", "join", token).expect(0);
+        swarm.setUp("cleo", "join", token, "--timeout=18s").expect(0);
+        assertTrue(swarm.setUp("eve", "join", swarm.token()).expectError(1).contains("deleted"));
     }
 
     @Test
