@@ -68,6 +68,17 @@ tests:
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 30m, exp_samples: []}
 
+  - name: leaders hand over throughout a rollout, and a whole group leaves
+    interval: 15s
+    input_series:
+      - {series: 'murmur_membership_size{job="murmur", instance="a", murmur_swarm_name="prod", murmur_member_state="alive", murmur_group_id="7c"}', values: "2x120"}
+      - {series: 'murmur_leader_resignations_total{job="murmur", instance="a", murmur_swarm_name="prod", murmur_leader_resignation_reason="handed_over"}', values: "0+1x120"}
+      - {series: 'murmur_leader_resignations_total{job="murmur", instance="a", murmur_swarm_name="prod", murmur_leader_resignation_reason="left"}', values: "0+1x120"}
+      - {series: 'murmur_membership_size{job="murmur", instance="b", murmur_swarm_name="prod", murmur_member_state="alive", murmur_group_id="91"}', values: "18x40 3x3 stale"}
+      - {series: 'murmur_group_leaders{job="murmur", instance="b", murmur_swarm_name="prod", murmur_group_id="91"}', values: "1x40 0x3 stale"}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])', eval_time: 30m, exp_samples: []}
+
   - name: an agent restarts within a minute, and another is replaced
     interval: 15s
     input_series:

@@ -117,14 +117,14 @@ tests:
       - {series: 'murmur_group_leaders{job="murmur", instance="c", murmur_swarm_name="prod", murmur_agent_zone="eu", murmur_agent_name="cleo", murmur_group_id="91"}', values: "1x60"}
       - {series: 'murmur_group_leaders{job="murmur", instance="e", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="eve", murmur_group_id="7c"}', values: "1x11 stale"}
     promql_expr_test:
-      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 3m15s, exp_samples: []}
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 3m45s, exp_samples: []}
       - expr: ALERTS{alertstate="firing"}
-        eval_time: 3m45s
+        eval_time: 4m15s
         exp_samples:
           - {labels: 'ALERTS{alertname="MurmurNoLeader", alertstate="firing", severity="critical", job="murmur", murmur_swarm_name="prod", murmur_group_id="7c"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 7m45s, exp_samples: []}
     alert_rule_test:
-      - eval_time: 3m45s
+      - eval_time: 4m15s
         alertname: MurmurNoLeader
         exp_alerts:
           - exp_labels: {severity: critical, job: murmur, murmur_swarm_name: prod, murmur_group_id: 7c}

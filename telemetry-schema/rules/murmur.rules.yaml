@@ -47,14 +47,14 @@ groups:
           description: "Membership changes spread within seconds, so this agent is missing messages. Compare `./murmur members` on this agent and on another."
       - alert: MurmurNoLeader
         expr: "max by (job, murmur_swarm_name, murmur_group_id) (murmur_group_leaders) == 0 and on (job, murmur_swarm_name, murmur_group_id) max by (job, murmur_swarm_name, murmur_group_id) (murmur_membership_size{murmur_member_state=\"alive\"}) > 1"
-        for: 30s
+        for: 1m
         labels:
           severity: critical
         annotations:
           summary: "Group {{ $labels.murmur_group_id }} of swarm {{ $labels.murmur_swarm_name }} has no leader."
           description: "A majority of its members must be able to reach each other. `./murmur members` on one of them shows the dead members: restart them, or remove them with `./murmur forget NAME`."
       - alert: MurmurLeadersChange
-        expr: "sum by (job, murmur_swarm_name) (increase(murmur_leader_resignations_total[5m])) > 10"
+        expr: "sum by (job, murmur_swarm_name) (increase(murmur_leader_resignations_total{murmur_leader_resignation_reason=~\"lease_ended|higher_term\"}[5m])) > 10"
         for: 5m
         labels:
           severity: warning

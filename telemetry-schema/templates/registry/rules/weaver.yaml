@@ -104,16 +104,17 @@ params:
       description: "Membership changes spread within seconds, so this agent is missing messages. Compare `./murmur members` on this agent and on another."
       more: "The usual causes are a one-way firewall rule and a wrong `agent.advertise`."
 
+    # This outlasts the 45 s for which the Collector keeps the last series of a group whose members have left.
     - alert: MurmurNoLeader
       expr: max by (GROUP) (murmur.group.leaders) == 0 and on (GROUP) max by (GROUP) (murmur.membership.size{murmur.member.state="alive"}) > 1
-      for: 30s
+      for: 1m
       severity: critical
       summary: "Group GROUP has no leader."
       description: "A majority of its members must be able to reach each other. `./murmur members` on one of them shows the dead members: restart them, or remove them with `./murmur forget NAME`."
       more: "Without a leader, the group receives updates from the rest of the swarm only through repairs."
 
     - alert: MurmurLeadersChange
-      expr: sum by (SWARM) (increase(murmur.leader.resignations[5m])) > 10
+      expr: sum by (SWARM) (increase(murmur.leader.resignations{murmur.leader.resignation.reason=~"lease_ended|higher_term"}[5m])) > 10
       for: 5m
       severity: warning
       summary: "Leaders in swarm SWARM keep stepping down."

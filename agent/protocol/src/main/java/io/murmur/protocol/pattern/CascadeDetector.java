@@ -4,11 +4,14 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects members failing in successive waves. Simultaneous failures, such as a power cut, are one wave. They are
- * detected within seconds of each other, so only a pause between deaths starts a new wave.
+ * suspected within seconds of each other, though confirming their deaths can take far longer. So only a pause between
+ * suspicions starts a new wave.
  */
 final class CascadeDetector {
     private static final int DEATHS_MAX = 1_024;
@@ -20,20 +23,29 @@ final class CascadeDetector {
     private static final long PAUSE_MILLIS = 3_000;
     private static final long WINDOW_MILLIS = 120_000;
 
-    /** The time of death of each member that has not returned, in chronological order. */
+    /** When each suspect was first suspected. */
+    private final Map<Long, Long> suspicions = new LinkedHashMap<>();
+
+    /** When each dead member failed. */
     private final Map<Long, Long> deaths = new LinkedHashMap<>();
 
-    void changed(long nowMillis, Member member) {
+    /** @param before null for a member that is new to this agent, which may have died at any time */
+    void changed(long nowMillis, Member member, @Nullable Status before) {
+        long since = Objects.requireNonNullElse(suspicions.remove(member.id()), nowMillis);
+        if (member.status() == Status.SUSPECT && suspicions.size() < DEATHS_MAX) {
+            suspicions.put(member.id(), since);
+        }
         if (member.status() != Status.DEAD) {
             deaths.remove(member.id());
-        } else if (deaths.size() < DEATHS_MAX) {
-            deaths.putIfAbsent(member.id(), nowMillis);
+        } else if (before != null && before.live() && deaths.size() < DEATHS_MAX) {
+            deaths.putIfAbsent(member.id(), since);
         }
     }
 
     /** @param live the number of live members; an agent that sees only itself is partitioned, so it reports nothing */
     void detect(long nowMillis, int live, Consumer<Pattern> found) {
         deaths.values().removeIf(died -> nowMillis - died > WINDOW_MILLIS);
+        suspicions.values().removeIf(since -> nowMillis - since > WINDOW_MILLIS);
         if (live < 2) {
             deaths.clear(); // or they would form a cascade when the first member returns
         }
@@ -43,7 +55,8 @@ final class CascadeDetector {
         int waves = 0;
         long before = Long.MIN_VALUE / 2;
         long last = 0;
-        for (Map.Entry<Long, Long> death : deaths.entrySet()) {
+        for (Map.Entry<Long, Long> death :
+                deaths.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList()) {
             waves += death.getValue() - before > PAUSE_MILLIS ? 1 : 0;
             before = death.getValue();
             last = death.getKey();

@@ -60,7 +60,7 @@ public final class SwarmPatterns {
             case Event.EntryApplied applied ->
                 written(nowMillis, applied.entry(), applied.delayNanos() < LockstepDetector.ARRIVAL_NANOS);
             case Event.EntryWritten written -> written(nowMillis, written.entry(), true);
-            case Event.MemberChanged changed -> changed(nowMillis, changed.member());
+            case Event.MemberChanged changed -> changed(nowMillis, changed);
             default -> {}
         }
         if (nowMillis - checkedMillis >= CHECK_MILLIS) {
@@ -90,8 +90,9 @@ public final class SwarmPatterns {
         }
     }
 
-    private void changed(long nowMillis, Member member) {
-        failures.changed(nowMillis, member);
+    private void changed(long nowMillis, Event.MemberChanged change) {
+        Member member = change.member();
+        failures.changed(nowMillis, member, change.before());
         if (topics != null && !member.status().live()) {
             topics.remove(member.id());
         }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Feeds simulated writes and failures to one agent's detector, in steps of 25 ms. */
 final class PatternRig implements SwarmPatterns.Listener {
@@ -88,8 +89,12 @@ final class PatternRig implements SwarmPatterns.Listener {
     }
 
     private void changed(int agent, Status status) {
+        changed(agent, status, Status.ALIVE);
+    }
+
+    void changed(int agent, Status status, @Nullable Status before) {
         Member member = new Member(id(agent), new Address(0, agent, 7946), 1, status, "a" + agent);
-        patterns.observe(nowMillis, new Event.MemberChanged(member, Status.ALIVE));
+        patterns.observe(nowMillis, new Event.MemberChanged(member, before));
     }
 
     static long id(int agent) {

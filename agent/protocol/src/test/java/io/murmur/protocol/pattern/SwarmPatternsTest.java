@@ -2,6 +2,7 @@ package io.murmur.protocol.pattern;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.protocol.roster.Status;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Tag;
@@ -135,5 +136,18 @@ class SwarmPatternsTest {
             }
             assertEquals(List.of(), calm.started(), "seed " + seed);
         }
+    }
+
+    @Test
+    void deathsThatAreConfirmedOrLearntLateAreNoCascade() {
+        for (int i = 0; i < 8; i++) {
+            rig.changed(i, Status.SUSPECT, Status.ALIVE);
+        }
+        for (int i = 0; i < 8; i++) {
+            rig.changed(i, Status.DEAD, Status.SUSPECT);
+            rig.changed(10 + i, Status.DEAD, null);
+            rig.pass(5_000);
+        }
+        assertEquals(List.of(), rig.kinds());
     }
 }
