@@ -32,6 +32,9 @@ const DASHBOARD_PARAM = withDefault(StringParam, FIRST);
 const PLUGIN_KINDS = { Panel: "TimeSeriesChart", TimeSeriesQuery: "PrometheusTimeSeriesQuery" };
 const PALETTE = "#1f77b4 #ff7f0e #2ca02c #d62728 #9467bd #8c564b #e377c2 #17becf #bcbd22 #7f7f7f".split(" ");
 
+/** Perses leaves no room below the labels of a time axis, so they are moved up. */
+const CHARTS = { color: PALETTE, timeAxis: { axisLabel: { margin: 12, padding: [-4, 0, 4, 0] } } };
+
 /** Two lines then fit into the fixed height of a legend. */
 const COMPACT_LEGENDS = {
   "[role=listitem] .MuiListItemText-root": { margin: 0 },
@@ -114,7 +117,7 @@ function Viewer({ settings, dashboards }) {
             <Tab key={uid} value={uid} label={title.replace("Murmur / ", "")} sx={{ textTransform: "none", px: 1.5 }} />
           ))}
         </Tabs>
-        <Link href={`${settings.prometheus}/alerts`}>Alerts</Link>
+        <Link href={settings.alerts}>Alerts</Link>
         {settings.jaeger && <Link href={settings.jaeger}>Jaeger</Link>}
       </Stack>
       <Page key={shown.uid} resource={resource} />
@@ -137,7 +140,8 @@ async function start(element) {
   const theme = getTheme(matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light");
   // Prometheus is on loopback, so queries must not pause while the machine is offline.
   const options = { networkMode: "always", retry: false, refetchOnWindowFocus: false };
-  const queries = new QueryClient({ defaultOptions: { queries: options } });
+  // Each refresh makes new queries, which would empty the panels until they end.
+  const queries = new QueryClient({ defaultOptions: { queries: { ...options, keepPreviousData: true } } });
   createRoot(element).render(
     <BrowserRouter>
       <QueryParamProvider adapter={ReactRouter6Adapter}>
@@ -145,7 +149,7 @@ async function start(element) {
           <ThemeProvider theme={theme}>
             <CssBaseline />
             <GlobalStyles styles={COMPACT_LEGENDS} />
-            <ChartsProvider chartsTheme={generateChartsTheme(theme, { echartsTheme: { color: PALETTE } })}>
+            <ChartsProvider chartsTheme={generateChartsTheme(theme, { echartsTheme: CHARTS })}>
               <SnackbarProvider>
                 <PluginRegistry pluginLoader={pluginLoader} defaultPluginKinds={PLUGIN_KINDS}>
                   <Viewer settings={settings} dashboards={dashboards} />

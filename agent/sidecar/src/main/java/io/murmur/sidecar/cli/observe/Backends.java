@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +70,7 @@ public final class Backends implements AutoCloseable {
     /** The settings that the viewer reads. */
     private record ViewerDocument(
             String prometheus,
+            String alerts,
             String scrapeInterval,
             @Nullable String jaeger,
             List<String> dashboards) {}
@@ -153,7 +155,13 @@ public final class Backends implements AutoCloseable {
         List<String> dashboards = ViewerBundle.files(site.resolve("dashboards")).stream()
                 .map(file -> site.relativize(file).toString())
                 .toList();
-        ViewerDocument settings = new ViewerDocument(dataSource, VIEWER_STEP, jaeger, dashboards);
+        // Debian's build has only the classic pages, and none unless it is installed.
+        String alerts = Stream.of("/alerts", "/classic/alerts")
+                .map(dataSource::concat)
+                .filter(page -> Loopback.get(page).isPresent())
+                .findFirst()
+                .orElse(dataSource + "/api/v1/alerts");
+        ViewerDocument settings = new ViewerDocument(dataSource, alerts, VIEWER_STEP, jaeger, dashboards);
         Files.writeString(site.resolve("settings.json"), Json.text(settings));
         viewer = SimpleFileServer.createFileServer(
                 new InetSocketAddress(Loopback.HOST, port), site, SimpleFileServer.OutputLevel.NONE);

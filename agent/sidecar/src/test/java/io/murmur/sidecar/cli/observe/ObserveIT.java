@@ -111,6 +111,13 @@ class ObserveIT {
             browser.await("document.body.innerText.includes('No alerts firing')");
             browser.evaluate("window.fetch = () => new Promise(() => window.refreshed = true)");
             browser.await("window.refreshed");
+            assertTrue(
+                    browser.evaluate("document.body.innerText.includes('No alerts firing')")
+                            .asBoolean(),
+                    "panels keep their data during a refresh");
+            String alerts =
+                    browser.evaluate("document.querySelector('nav a').href").asText();
+            assertTrue(Loopback.get(alerts).isPresent(), alerts);
             assertEquals(List.of(), browser.errors());
         }
     }
