@@ -150,11 +150,11 @@ async def test_every_tool_refuses_unknown_arguments(aclient: murmur.AsyncClient,
 async def test_a_task_has_one_holder_and_one_result(swarm: Swarm, aclient: murmur.AsyncClient, name: str) -> None:
     async with spawned(swarm.apis[1], "--allow-writes", "--claim-ttl=600") as first, in_process(aclient) as second:
         token = (await first.call("claim_task", task=name, comment="first"))["token"]
-        holder = {"task": name, "agent": swarm.names[1], "comment": "first"}
+        holder = {"task": name, "agent": swarm.names[1], "comment": "first", "token": token}
         for model in (first, second):
             refused = await model.call("claim_task", task=name)
             assert (refused["claimed"], refused["holder"]) == (False, holder)
-        assert (await second.call("list_claims", prefix=name))["items"] == [{**holder, "token": token}]
+        assert (await second.call("list_claims", prefix=name))["items"] == [holder]
         assert (await second.error("finish_task", task=name, token=token, result="x")).startswith("claim-lost: ")
 
         await first.call("release_task", task=name, token=token)

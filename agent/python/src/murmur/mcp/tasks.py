@@ -30,7 +30,7 @@ class Claim(TypedDict):
     task: str
     agent: str
     comment: str
-    token: NotRequired[int]
+    token: int
 
 
 class Claims(Listing[Claim]): ...
@@ -150,7 +150,7 @@ class TaskTools:
         This server keeps the claim alive until you call `finish_task` or `release_task` with the returned `handle`.
         Always call one of them, and share the handle with nobody.
         If the claim is lost, the next result of any tool says so: then stop working on it.
-        `token` is a fencing token: it is higher than that of every earlier claim.
+        `token` is a fencing token: it is higher than that of every earlier claim. Never use that of another `holder`.
         """
         if len(self._claims) + self._claiming >= CLAIMS_MAX:
             raise MurmurError(f"this server holds {CLAIMS_MAX} claims: finish or release one first", "claims")
@@ -258,8 +258,6 @@ async def _expire(lock: AsyncLock, seconds: float) -> None:
 
 
 def _refused(state: TaskState) -> ClaimOutcome:
-    if "holder" in state:  # a model would take the token for its own
-        del state["holder"]["token"]
     return cast(ClaimOutcome, {"claimed": False, **state})
 
 
