@@ -69,6 +69,18 @@
             </configuration>
           </execution>
           <execution>
+            <id>shaded-libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>ratis-thirdparty-misc</includeArtifactIds>
+              <includes>META-INF/DEPENDENCIES</includes>
+              <outputDirectory>${project.build.directory}/ratis-thirdparty</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
             <id>native-code</id>
             <phase>prepare-package</phase>
             <goals>

@@ -90,7 +90,8 @@ class ReleaseTest(WorkspaceTest):
 
     def test_every_library_of_the_bill_of_materials_has_a_licence(self) -> None:
         components = json.loads(released("*.cdx.json").read_text())["components"]
-        self.assertLessEqual({"openjdk", "libc6", "kryo"}, {component["name"] for component in components})
+        expected = {"openjdk", "libc6", "kryo", "grpc-core", "netty-codec-http2"}
+        self.assertLessEqual(expected, {component["name"] for component in components})
         libraries = {f"{c['group']}:{c['name']}:{c['version']}" for c in components if "group" in c}
         unbundled = ("io.murmur:", "com.google.errorprone:")
         listed = set(re.findall(r"(?m)^[\w.-]+:[\w.-]+:\d\S*$", self.notices))
