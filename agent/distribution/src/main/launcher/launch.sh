@@ -139,7 +139,8 @@ agent_options() {
     # The serial collector is a little smaller, but would stop an agent with a large state for a second, and cost its lease.
     use_collector G1
     options="$options @lean @agent ${ledger:+@ledger} -Xmx$(agent_heap)m"
-    [ "$(uname -s)" != Linux ] || options="$options -XX:TrimNativeHeapInterval=15000"
+    # Only glibc can be trimmed. With another C library, the JVM warns.
+    ! getconf GNU_LIBC_VERSION >/dev/null 2>&1 || options="$options -XX:TrimNativeHeapInterval=15000"
     # This is glibc's default. Unless it is set, glibc raises it under load, and then keeps the memory that the JIT frees.
     export MALLOC_TRIM_THRESHOLD_="${MALLOC_TRIM_THRESHOLD_:-131072}"
 }
@@ -190,9 +191,19 @@ prepare() {
     esac
 }
 
+# The ledger and the simulator's checkpoints set final fields, for which the JDK $1 warns if it is later than 25.
+jdk_options() {
+    [ ! -r "$1/release" ] || while read -r line; do
+        case $line in
+            JAVA_VERSION=?2[6-9]* | JAVA_VERSION=?[3-9][0-9]*) options="$options --enable-final-field-mutation=ALL-UNNAMED" ;;
+        esac
+    done <"$1/release"
+}
+
 # Replaces this process with the JVM of the JDK $1. It gets $options, where @NAME is a file of jvm/, and then the other arguments.
 launch() {
     java=$1/bin/java reversed=''
+    jdk_options "$1"
     shift
     for option in $options; do
         reversed="$option $reversed"

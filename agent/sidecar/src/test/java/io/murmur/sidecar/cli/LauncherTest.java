@@ -238,13 +238,21 @@ class LauncherTest {
     }
 
     @Test
-    void trimsTheNativeHeapOnlyOnLinux(@TempDir Path root) throws Exception {
-        for (String system : List.of("Linux", "Darwin")) {
-            Path uname = Files.writeString(root.resolve("uname"), "#!/bin/sh\necho " + system);
-            assertTrue(uname.toFile().setExecutable(true));
+    void allowsSettingFinalFieldsWhereTheJdkWouldWarn(@TempDir Path root) throws Exception {
+        String option = "--enable-final-field-mutation=ALL-UNNAMED";
+        assertTrue(launched(root, "agent", Map.of()).contains(option));
+        Files.writeString(root.resolve("runtime/release"), "JAVA_VERSION=\"25.0.3\"\n");
+        assertFalse(launched(root, "agent", Map.of()).contains(option));
+    }
+
+    @Test
+    void trimsTheNativeHeapOnlyWithGlibc(@TempDir Path root) throws Exception {
+        for (String system : List.of("glibc", "musl")) {
+            Path getconf = Files.writeString(root.resolve("getconf"), "#!/bin/sh\ntest glibc = " + system);
+            assertTrue(getconf.toFile().setExecutable(true));
             List<String> words = launched(root, "agent", Map.of("PATH", root + ":" + System.getenv("PATH")));
             assertTrue(words.contains(Main.class.getName()), system);
-            assertEquals(system.equals("Linux"), String.join(" ", words).contains("TrimNativeHeap"), system);
+            assertEquals(system.equals("glibc"), String.join(" ", words).contains("TrimNativeHeap"), system);
         }
     }
 
