@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.murmur.config.HandlerSpec;
 import io.murmur.config.HandlerTrigger;
 import io.murmur.protocol.roster.Member;
+import io.murmur.sidecar.os.process.ChildProcess;
 import io.murmur.sidecar.os.transport.Addresses;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -50,9 +51,9 @@ record Occurrence(HandlerTrigger on, String name, Map<String, String> fields, lo
         return handler.on() == on && (handler.name().isEmpty() || handler.name().equals(name));
     }
 
-    /** Replaces the agent's own {@code MURMUR_} variables, which may contain keys and tokens, with the fields. */
+    /** Replaces the agent's secret variables with the fields. */
     void exportTo(Map<String, String> environment) {
-        environment.keySet().removeIf(variable -> variable.startsWith(PREFIX));
+        ChildProcess.removeSecrets(environment);
         environment.put(PREFIX + "ON", on.word());
         fields.forEach((field, value) -> {
             if (!field.equals(PAYLOAD) && value.indexOf('\0') < 0) {

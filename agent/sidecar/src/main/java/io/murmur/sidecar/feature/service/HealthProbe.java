@@ -110,8 +110,7 @@ final class HealthProbe {
     /** Runs the program without a shell, so that no service field can inject a command. */
     private static CheckResult command(ServiceSpec service) throws IOException, InterruptedException {
         Map<String, String> environment = ChildProcess.environment();
-        // the agent's own settings may hold keys and tokens
-        environment.keySet().removeIf(variable -> variable.startsWith("MURMUR_"));
+        ChildProcess.removeSecrets(environment);
         environment.put("MURMUR_SERVICE", service.label());
         environment.put("MURMUR_ADDRESS", service.address());
         environment.put("MURMUR_PORT", Integer.toString(service.port()));

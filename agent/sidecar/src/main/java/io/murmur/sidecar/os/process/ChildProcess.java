@@ -53,6 +53,15 @@ public final class ChildProcess {
         return environment;
     }
 
+    /** Removes the variables that may hold the agent's keys and tokens, or credentials for its telemetry. */
+    public static void removeSecrets(Map<String, String> environment) {
+        environment
+                .entrySet()
+                .removeIf(each -> each.getKey().matches("MURMUR_.*|OTEL_.*_(HEADERS|CLIENT_KEY|CLIENT_CERTIFICATE)")
+                        || (each.getKey().matches("OTEL_.*_ENDPOINT")
+                                && each.getValue().contains("@")));
+    }
+
     /** Starts a command, looked up in {@code PATH}. Synchronized so that no child inherits another's pipes. */
     public static synchronized ChildProcess start(
             List<String> command, Map<String, String> environment, Streams streams) throws IOException {

@@ -12,7 +12,9 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -80,5 +82,20 @@ class ChildProcessTest {
             Processes.await("the group ends", () -> !child.group().isAlive());
             assertFalse(pids.stream().anyMatch(Processes::runs));
         }
+    }
+
+    @Test
+    void credentialsForTelemetryAreSecrets() {
+        Map<String, String> harmless = Map.of("PATH", "/bin", "OTEL_EXPORTER_OTLP_ENDPOINT", "http://127.0.0.1:1");
+        Map<String, String> environment = new HashMap<>(harmless);
+        environment.putAll(Map.of(
+                "MURMUR_TOKEN",
+                "secret",
+                "OTEL_EXPORTER_OTLP_HEADERS",
+                "key=secret",
+                "OTEL_EXPORTER_OTLP_LOGS_ENDPOINT",
+                "http://user:secret@127.0.0.1:1"));
+        ChildProcess.removeSecrets(environment);
+        assertEquals(harmless, environment);
     }
 }
