@@ -56,7 +56,9 @@ public record Config(
                 "services.metrics needs telemetry.prometheus: the endpoint to publish");
         if (telemetry.rollup() != RollupLevel.NONE) {
             Check.that(swarm.topology == Topology.HIERARCHICAL, "telemetry.rollup needs swarm.topology: hierarchical");
-            Destinations.of(telemetry, otel).checkRollup();
+            Check.that(
+                    telemetry.configuration().isEmpty(),
+                    "telemetry.rollup cannot be combined with telemetry.configuration");
         }
     }
 
@@ -458,7 +460,7 @@ public record Config(
 
     /** Returns where telemetry goes. */
     public Destinations destinations() {
-        return Destinations.of(telemetry, otel);
+        return Destinations.of(telemetry, telemetry.variables() ? otel : OtelVariables.NONE);
     }
 
     /** Returns whether the swarm is a tree of groups. */

@@ -20,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -152,18 +151,11 @@ public final class ConfigReader {
     private Config bind(Yaml document) throws ConfigException {
         Config config = new Binder(this::findOverride).read(defaults, document);
         OtelVariables otel = OtelVariables.of(environment);
-        if (otel.valid().isEmpty() && otel.ignored().isEmpty()) {
+        if (!config.telemetry().variables()
+                || (otel.valid().isEmpty() && otel.ignored().isEmpty())) {
             return config;
         }
-        try {
-            config = config.with(otel);
-        } catch (IllegalArgumentException conflict) {
-            throw new ConfigException(List.of(new ConfigProblem(
-                    new Yaml.Mark("the environment", 0, 0),
-                    "",
-                    String.valueOf(Objects.requireNonNullElse(conflict.getCause(), conflict)
-                            .getMessage()))));
-        }
+        config = config.with(otel);
         if (!config.destinations().file().isEmpty()) {
             return config;
         }

@@ -1,9 +1,13 @@
 package io.murmur.config;
 
+import io.murmur.hierarchical.query.rollup.RollupLevel;
+import io.murmur.telemetry.export.Endpoint;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /**
@@ -13,43 +17,78 @@ import java.util.TreeMap;
  * @param prometheus the host:port of the Prometheus endpoint; empty for none
  * @param variables the variables for the SDK, in which each signal's exporter is {@code otlp} or {@code none}; empty
  *     if nothing is exported, or a file configures the SDK
+ * @param used the names of the variables that take effect, sorted
  * @param ignored the reason for each variable that has no effect
  */
-public record Destinations(String file, String prometheus, Map<String, String> variables, Map<String, String> ignored) {
+public record Destinations(
+        String file, String prometheus, Map<String, String> variables, List<String> used, Map<String, String> ignored) {
     private static final String OTLP = "OTEL_EXPORTER_OTLP_";
     private static final String FILE = "OTEL_CONFIG_FILE";
+
+    private static final String DISABLED = "OTEL_SDK_DISABLED";
 
     static Destinations of(TelemetryConfig settings, OtelVariables otel) {
         Map<String, String> variables = new HashMap<>(otel.valid());
         Map<String, String> ignored = new TreeMap<>(otel.ignored());
-        if ("true".equals(variables.get("OTEL_SDK_DISABLED"))) {
-            return new Destinations("", "", Map.of(), ignored);
+        if ("true".equals(variables.remove(DISABLED))) {
+            return new Destinations("", "", Map.of(), List.of(DISABLED), ignored);
         }
-        if (!(settings.endpoint() + settings.prometheus() + settings.configuration()).isEmpty()
-                && variables.remove(FILE) != null) {
-            ignored.put(FILE, "telemetry.endpoint, telemetry.prometheus and telemetry.configuration take precedence");
+        if (!(settings.endpoint() + settings.prometheus() + settings.configuration()).isEmpty()) {
+            ignore(
+                    FILE,
+                    "telemetry.endpoint, telemetry.prometheus and telemetry.configuration take precedence",
+                    variables,
+                    ignored);
+        }
+        if (settings.rollup() != RollupLevel.NONE) {
+            ignore(
+                    FILE + "|.*_(TEMPORALITY_PREFERENCE|HISTOGRAM_AGGREGATION)",
+                    "telemetry.rollup needs cumulative metrics with explicit buckets",
+                    variables,
+                    ignored);
         }
         String file = variables.getOrDefault(FILE, settings.configuration());
         if (!file.isEmpty()) {
             // The file can refer to any variable, in any format.
             ignored.keySet().retainAll(Set.of(FILE));
-            return new Destinations(file, "", Map.of(), ignored);
+            return new Destinations(
+                    file, "", Map.of(), variables.containsKey(FILE) ? List.of(FILE) : List.of(), ignored);
         }
-        if (!settings.endpoint().isEmpty()) {
+        if (settings.endpoint().isEmpty()) {
+            OtelVariables.SIGNALS.forEach(signal -> ignoreGrpcPaths(signal, variables, ignored));
+            OtelVariables.SIGNALS.forEach(signal -> preventFallback(signal, variables, ignored));
+        } else {
             useEndpoint(settings.endpoint(), variables, ignored);
         }
         String prometheus = settings.prometheus().isEmpty() ? prometheus(variables) : settings.prometheus();
-        OtelVariables.SIGNALS.forEach(signal -> ignoreGrpcPaths(signal, variables, ignored));
         OtelVariables.SIGNALS.forEach(signal -> chooseExporter(signal, variables));
+        List<String> used = otel.valid().keySet().stream()
+                .filter(name ->
+                        variables.containsKey(name) && !ignored.containsKey(name) && !otel.isOverridden(name, settings))
+                .sorted()
+                .toList();
         variables.putIfAbsent(OTLP + "PROTOCOL", "http/protobuf"); // the specification's default, but not the SDK's
         // the SDK would decode a plus, which base64 has, as a space
         variables.replaceAll((name, value) -> name.endsWith("_HEADERS") ? value.replace("+", "%2B") : value);
         variables.put("OTEL_METRIC_EXPORT_INTERVAL", settings.interval().nanos() + "ns");
         variables.keySet().removeIf(name -> name.startsWith("OTEL_TRACES_SAMPLER") || name.equals("OTEL_PROPAGATORS"));
-        return new Destinations("", prometheus, Map.copyOf(variables), ignored);
+        return new Destinations("", prometheus, Map.copyOf(variables), used, ignored);
+    }
+
+    private static void ignore(
+            String names, String reason, Map<String, String> variables, Map<String, String> ignored) {
+        variables.keySet().stream().filter(name -> name.matches(names)).forEach(name -> ignored.put(name, reason));
+        variables.keySet().removeIf(name -> name.matches(names));
     }
 
     private static void useEndpoint(String endpoint, Map<String, String> variables, Map<String, String> ignored) {
+        boolean otherReceiver = ignored.keySet().stream().anyMatch(name -> name.matches(".*_(ENDPOINT|CONFIG_FILE)"))
+                || variables.entrySet().stream()
+                        .anyMatch(each -> each.getKey().endsWith("_ENDPOINT")
+                                && !receiver(each.getValue()).equals(receiver(endpoint)));
+        if (otherReceiver) {
+            ignore(".*EXPORTER.*", "it is meant for another receiver than telemetry.endpoint", variables, ignored);
+        }
         Map.copyOf(variables).forEach((name, value) -> {
             if (name.endsWith("_ENDPOINT") || (name.endsWith("_PROTOCOL") && value.equals("grpc"))) {
                 variables.remove(name);
@@ -57,6 +96,18 @@ public record Destinations(String file, String prometheus, Map<String, String> v
             }
         });
         variables.put(OTLP + "ENDPOINT", endpoint.replaceFirst("/+$", ""));
+    }
+
+    private static String receiver(String url) {
+        return Endpoint.withoutCredentials(url).replaceFirst("(/v1/(traces|metrics|logs))?/*$", "");
+    }
+
+    /** Without its invalid endpoint, a signal would take its credentials to the general one, or to localhost. */
+    private static void preventFallback(String signal, Map<String, String> variables, Map<String, String> ignored) {
+        String own = OTLP + signal + "_ENDPOINT";
+        if (ignored.containsKey(own) || (!variables.containsKey(own) && ignored.containsKey(OTLP + "ENDPOINT"))) {
+            variables.merge(exporter(signal), "none", (given, none) -> given.replace("otlp", none));
+        }
     }
 
     /** The SDK would refuse to start. */
@@ -99,17 +150,22 @@ public record Destinations(String file, String prometheus, Map<String, String> v
         return "OTEL_" + signal + "_EXPORTER";
     }
 
-    /** Leaders add up cumulative metrics with explicit buckets. */
-    void checkRollup() {
-        Check.that(file.isEmpty(), "telemetry.rollup cannot be combined with telemetry.configuration or " + FILE);
-        requireDefault(OTLP + "METRICS_TEMPORALITY_PREFERENCE", "cumulative");
-        requireDefault(OTLP + "METRICS_DEFAULT_HISTOGRAM_AGGREGATION", "explicit_bucket_histogram");
-    }
-
-    private void requireDefault(String variable, String value) {
-        Check.that(
-                variables.getOrDefault(variable, value).equalsIgnoreCase(value),
-                "telemetry.rollup needs " + variable + " to be " + value);
+    /** Returns a line that says what is exported, and names the variables in effect. It is empty if none is. */
+    public String effect() {
+        if (used.isEmpty() || !(enabled() || used.stream().anyMatch(name -> name.matches(DISABLED + "|.*_EXPORTER")))) {
+            return "";
+        }
+        StringJoiner exports =
+                new StringJoiner(", ").setEmptyValue(file.isEmpty() ? "nothing" : "as " + file + " says");
+        OtelVariables.SIGNALS.stream().filter(this::usesOtlp).forEach(signal -> {
+            String url = variables.getOrDefault(
+                    OTLP + signal + "_ENDPOINT", variables.getOrDefault(OTLP + "ENDPOINT", "localhost"));
+            exports.add(signal.toLowerCase(Locale.ROOT) + " to " + Endpoint.withoutCredentials(url));
+        });
+        if (!prometheus.isEmpty()) {
+            exports.add("metrics at " + prometheus);
+        }
+        return "telemetry uses " + String.join(", ", used) + ", and exports " + exports;
     }
 
     /** Returns whether anything is exported. */

@@ -56,6 +56,32 @@ public final class OtelVariables implements Config.Section {
                 .orElse("the agent does not support it");
     }
 
+    /** Returns these variables without those whose names match a pattern. */
+    public OtelVariables without(String names) {
+        Map<String, String> kept = new HashMap<>(valid);
+        kept.keySet().removeIf(name -> name.matches(names));
+        return new OtelVariables(kept, ignored);
+    }
+
+    /** Returns whether a variable stands for settings that all have other values. */
+    boolean isOverridden(String name, TelemetryConfig actual) {
+        return switch (name) {
+            case "OTEL_METRIC_EXPORT_INTERVAL" ->
+                !sets("interval", actual.interval().nanos() / 1_000_000 + "ms");
+            case "OTEL_TRACES_SAMPLER", "OTEL_TRACES_SAMPLER_ARG" ->
+                !sets("spanShare", Double.toString(actual.spanShare()))
+                        && !sets("followShare", Double.toString(actual.followShare()));
+            case "OTEL_EXPORTER_PROMETHEUS_HOST", "OTEL_EXPORTER_PROMETHEUS_PORT" ->
+                !actual.prometheus().isEmpty();
+            default -> false;
+        };
+    }
+
+    private boolean sets(String key, String value) {
+        Setting setting = settings().get("telemetry." + key);
+        return setting != null && setting.text().equals(value);
+    }
+
     /** Returns the valid variables. */
     Map<String, String> valid() {
         return valid;
@@ -108,9 +134,11 @@ public final class OtelVariables implements Config.Section {
     /** The values of a variable. */
     private record Format(String pattern, String expected, boolean isWord) {
         private static final Format TEXT = new Format("(?s).*", "text", false);
-        private static final Format COUNT = new Format("[1-9]\\d{0,8}", "a positive integer", false);
+        /** The SDK allocates a queue at once, and a size for an application's heap can exceed the agent's. */
+        private static final Format COUNT = new Format("[1-9]\\d{0,3}|1\\d{4}|20000", "1 to 20000", false);
+
         private static final Format LIMIT = new Format("\\d{1,9}", "an integer, 0 or more", false);
-        private static final Format INTERVAL = new Format(COUNT.pattern, "a positive number of milliseconds", false);
+        private static final Format INTERVAL = new Format("[1-9]\\d{0,8}", "a positive number of milliseconds", false);
         private static final Format TIMEOUT = new Format(LIMIT.pattern, "a number of milliseconds", false);
         private static final Format URL = new Format(
                 TelemetryConfig.URL,

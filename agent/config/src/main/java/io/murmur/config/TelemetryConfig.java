@@ -5,6 +5,7 @@ import io.murmur.protocol.wire.CreationContext;
 import io.murmur.telemetry.export.Endpoint;
 import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.trace.FollowSettings;
+import io.murmur.telemetry.trace.TraceAdmission;
 
 /**
  * Telemetry export and sampling.
@@ -20,6 +21,8 @@ import io.murmur.telemetry.trace.FollowSettings;
  * @param followsPerSecond the maximum number of traces continued per second
  * @param followHops the maximum number of hops over which agents continue the trace of a local write
  * @param rollup whose leader exports the agent's metrics
+ * @param followCeiling the limit on other agents' traces, as a multiple of {@code followsPerSecond}
+ * @param variables whether the {@code OTEL_*} variables apply
  */
 public record TelemetryConfig(
         String endpoint,
@@ -31,7 +34,9 @@ public record TelemetryConfig(
         double followShare,
         double followsPerSecond,
         int followHops,
-        RollupLevel rollup)
+        RollupLevel rollup,
+        int followCeiling,
+        boolean variables)
         implements Config.Section {
     static final String PORT = "(\\d{1,4}|[1-5]\\d{4}|6[0-4]\\d{3}|65[0-4]\\d\\d|655[0-2]\\d|6553[0-5])";
     /** An at sign in the path is most likely the end of a password with a slash, which would then be shown. */
@@ -46,6 +51,7 @@ public record TelemetryConfig(
         Check.that(spanShare >= 0 && spanShare <= 1, "spanShare must be 0 to 1");
         Check.that(followShare >= 0 && followShare <= 1, "followShare must be 0 to 1");
         Check.that(followsPerSecond >= 0 && followsPerSecond <= 1e6, "followsPerSecond must be 0 to 1000000");
+        Check.that(followCeiling >= 1 && followCeiling <= 1000, "followCeiling must be 1 to 1000");
         Check.that(
                 followHops >= 1 && followHops <= CreationContext.BUDGET_MAX,
                 "followHops must be 1 to " + CreationContext.BUDGET_MAX);
@@ -78,7 +84,9 @@ public record TelemetryConfig(
                 followShare,
                 followsPerSecond,
                 followHops,
-                RollupLevel.NONE);
+                RollupLevel.NONE,
+                TraceAdmission.CEILING,
+                true);
     }
 
     /** Omits the endpoint's user and password. */
@@ -90,6 +98,6 @@ public record TelemetryConfig(
 
     /** Returns the settings for continuing incoming traces. */
     public FollowSettings following() {
-        return new FollowSettings(followShare, followsPerSecond, followHops);
+        return new FollowSettings(followShare, followsPerSecond, followHops, followCeiling);
     }
 }

@@ -95,7 +95,9 @@ class OtelVariablesTest {
     @Test
     void aDeclarativeFileReplacesTheOtherVariables() throws Exception {
         Config config = read("", "OTEL_CONFIG_FILE=otel.yaml", ENDPOINT, "OTEL_TRACES_SAMPLER=always_off");
-        assertEquals(new Destinations("otel.yaml", "", Map.of(), Map.of()), config.destinations());
+        assertEquals(
+                new Destinations("otel.yaml", "", Map.of(), List.of("OTEL_CONFIG_FILE"), Map.of()),
+                config.destinations());
         assertEquals(Config.DEFAULT.telemetry(), config.telemetry());
     }
 
@@ -117,6 +119,7 @@ class OtelVariablesTest {
                 "OTEL_METRIC_EXPORT_INTERVAL=0",
                 "OTEL_RESOURCE_ATTRIBUTES=a=1,b",
                 "OTEL_PROPAGATORS=b3",
+                "OTEL_BSP_MAX_QUEUE_SIZE=999999999",
                 "OTEL_SDK_DISABLED=yes"
             })
     void aWrongVariableIsNamedAndIgnoredButNotRepeated(String variable) throws Exception {
@@ -163,5 +166,66 @@ class OtelVariablesTest {
                 config.destinations().ignored().keySet());
         assertEquals(OtelVariables.SIGNALS, exported(read("", ENDPOINT + "/", grpc)));
         assertEquals(OtelVariables.SIGNALS, exported(read("", ENDPOINT + "/otlp")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {ENDPOINT, "OTEL_EXPORTER_OTLP_LOGS_ENDPOINT=collector:4317", "OTEL_CONFIG_FILE=app.yaml"})
+    void theVariablesOfAnotherReceiverDoNotApplyToTheConfiguredOne(String other) throws Exception {
+        Config config = read(
+                "telemetry: {endpoint: 'http://127.0.0.1:2'}",
+                other,
+                "OTEL_EXPORTER_OTLP_HEADERS=key=secret",
+                "OTEL_EXPORTER_OTLP_LOGS_CLIENT_KEY=secret.pem",
+                "OTEL_METRICS_EXPORTER=prometheus");
+        assertFalse(config.destinations().variables().toString().contains("secret"));
+        assertEquals(OtelVariables.SIGNALS, exported(config));
+        assertEquals("", config.destinations().prometheus());
+    }
+
+    @Test
+    void aSignalWithAnInvalidEndpointGoesNowhereElse() throws Exception {
+        assertEquals(
+                List.of("TRACES", "METRICS"), exported(read("", ENDPOINT, "OTEL_EXPORTER_OTLP_LOGS_ENDPOINT=vendor")));
+        assertEquals(List.of(), exported(read("", "OTEL_EXPORTER_OTLP_ENDPOINT=vendor", "OTEL_LOGS_EXPORTER=otlp")));
+    }
+
+    @Test
+    void oneLineNamesTheVariablesInEffect() throws Exception {
+        String yaml = "telemetry: {endpoint: 'http://user:secret@127.0.0.1:1/', interval: 3s}";
+        assertEquals(
+                "telemetry uses OTEL_EXPORTER_OTLP_HEADERS, OTEL_METRICS_EXPORTER, and exports"
+                        + " traces to http://127.0.0.1:1, logs to http://127.0.0.1:1",
+                read(
+                                yaml,
+                                ENDPOINT,
+                                "OTEL_EXPORTER_OTLP_HEADERS=key=secret",
+                                "OTEL_METRICS_EXPORTER=none",
+                                "OTEL_METRIC_EXPORT_INTERVAL=999999999")
+                        .destinations()
+                        .effect());
+        assertEquals(
+                "telemetry uses OTEL_SDK_DISABLED, and exports nothing",
+                read(yaml, "OTEL_SDK_DISABLED=true").destinations().effect());
+        assertEquals("", read(yaml).destinations().effect());
+    }
+
+    @Test
+    void aSettingTurnsAllVariablesOff() throws Exception {
+        String yaml = "telemetry: {variables: false}";
+        assertEquals(read(yaml), read(yaml, ENDPOINT, "OTEL_TRACES_SAMPLER=always_on"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "OTEL_CONFIG_FILE=app.yaml",
+                "OTEL_EXPORTER_OTLP_METRICS_TEMPORALITY_PREFERENCE=delta",
+                "OTEL_EXPORTER_OTLP_METRICS_DEFAULT_HISTOGRAM_AGGREGATION=base2_exponential_bucket_histogram"
+            })
+    void whatLeadersCannotAddUpIsIgnored(String variable) throws Exception {
+        Config config = read("{swarm: {topology: hierarchical}, telemetry: {rollup: unit}}", variable);
+        assertEquals(
+                Set.of(variable.split("=", 2)[0]),
+                config.destinations().ignored().keySet());
     }
 }

@@ -12,9 +12,7 @@ class RollupConfigTest {
     @ParameterizedTest
     @CsvSource({
         "MURMUR_SWARM_TOPOLOGY, flat, swarm.topology",
-        "MURMUR_TELEMETRY_CONFIGURATION, otel.yaml, telemetry.configuration",
-        "OTEL_EXPORTER_OTLP_METRICS_TEMPORALITY_PREFERENCE, delta, TEMPORALITY_PREFERENCE to be cumulative",
-        "OTEL_EXPORTER_OTLP_METRICS_DEFAULT_HISTOGRAM_AGGREGATION, base2_exponential_bucket_histogram, HISTOGRAM_AGGREGATION"
+        "MURMUR_TELEMETRY_CONFIGURATION, otel.yaml, telemetry.configuration"
     })
     void whatLeadersCannotAddUpIsRefused(String variable, String value, String named) {
         String yaml = "{swarm: {topology: hierarchical}, telemetry: {rollup: unit}}";

@@ -6,10 +6,12 @@ import io.murmur.program.driver.Driver;
 import io.murmur.program.driver.ProgramHost;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.call.CallEvent;
+import io.murmur.protocol.call.CallOutcome;
 import io.murmur.protocol.event.Audience;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.state.Writer;
 import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.feature.call.ClaimedCalls;
 import io.murmur.sidecar.feature.service.TagMatcher;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.run.Sidecar;
@@ -40,6 +42,7 @@ final class LoopDriver implements ProgramHost {
     // confined to the event loop
     private @Nullable Agent agent;
     private @Nullable Driver driver;
+    private @Nullable ClaimedCalls calls;
 
     /** Schedules the driver's timers. */
     interface Timers {
@@ -55,6 +58,9 @@ final class LoopDriver implements ProgramHost {
 
     /** Returns whether an event gives the driver work. Runs on the event loop. */
     boolean observe(Event event) {
+        if (calls != null && event instanceof CallEvent call) {
+            calls.observe(call);
+        }
         if (event instanceof CallEvent.Received call && call.service().equals(Driver.SERVICE)) {
             onLoop(Driver::refuseCalls);
         }
@@ -90,7 +96,7 @@ final class LoopDriver implements ProgramHost {
                 agent = running;
                 driver = new Driver(callbacks, running, this, new SecureRandom().nextLong());
                 driver.start(now);
-                sidecar.claimCalls(Driver.SERVICE);
+                calls = sidecar.claimCalls(Driver.SERVICE);
             } else {
                 input.accept(driver, now);
             }
@@ -179,5 +185,15 @@ final class LoopDriver implements ProgramHost {
     @Override
     public boolean mayWrite() {
         return node.durability().rejection() == null;
+    }
+
+    @Override
+    public String calling(long number) {
+        return Objects.requireNonNull(calls).calling(number);
+    }
+
+    @Override
+    public void responded(long call, CallOutcome outcome) {
+        Objects.requireNonNull(calls).responded(call, outcome);
     }
 }

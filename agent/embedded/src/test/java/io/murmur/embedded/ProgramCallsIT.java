@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import io.murmur.program.Call;
 import io.murmur.program.Context;
 import io.murmur.program.Peer;
@@ -14,11 +15,18 @@ import io.murmur.program.Program;
 import io.murmur.program.Response;
 import io.murmur.program.Response.Outcome;
 import io.murmur.program.Scope;
+import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
+import io.opentelemetry.proto.trace.v1.Span;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -138,5 +146,49 @@ class ProgramCallsIT {
         assertEquals(Outcome.UNKNOWN, outcome());
         var _ = call("third");
         assertEquals(Outcome.NOT_SERVED, outcome());
+    }
+
+    @Test
+    void aCallIsOneTraceWithASpanAtEitherEnd() throws Exception {
+        BlockingQueue<Span> spans = new LinkedBlockingQueue<>();
+        HttpServer receiver = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+        receiver.createContext("/", exchange -> {
+            try (exchange) {
+                byte[] body = exchange.getRequestBody().readAllBytes();
+                if (exchange.getRequestURI().getPath().equals("/v1/traces")) {
+                    ExportTraceServiceRequest.parseFrom(body).getResourceSpansList().stream()
+                            .flatMap(agent -> agent.getScopeSpansList().stream())
+                            .flatMap(scope -> scope.getSpansList().stream())
+                            .filter(span -> span.getName().equals("call"))
+                            .forEach(spans::add);
+                }
+                exchange.sendResponseHeaders(200, -1);
+            }
+        });
+        receiver.start();
+        try (Agents traced = new Agents()) {
+            String endpoint = "http://127.0.0.1:" + receiver.getAddress().getPort();
+            EmbeddedAgent caller = traced.start(traced.builder("cleo")
+                    .set("telemetry.endpoint", endpoint)
+                    .set("telemetry.spanShare", "1")
+                    .program(new Recorder()));
+            traced.start(traced.builder("dan")
+                            .set("telemetry.endpoint", endpoint)
+                            .program(new Recorder()))
+                    .run(agent -> agent.serve(1));
+            Peer callee = await(
+                            () -> caller.call(agent -> Optional.ofNullable(agent.randomPeer(Scope.SWARM))),
+                            Optional::isPresent)
+                    .orElseThrow();
+            var _ = caller.call(agent -> agent.call(callee, "ping", HOUR));
+
+            List<Span> both = Stream.of(spans.take(), spans.take())
+                    .sorted(Comparator.comparing(Span::getKind))
+                    .toList();
+            assertEquals(Span.SpanKind.SPAN_KIND_SERVER, both.getFirst().getKind());
+            assertEquals(both.getLast().getSpanId(), both.getFirst().getParentSpanId());
+        } finally {
+            receiver.stop(0);
+        }
     }
 }

@@ -19,7 +19,6 @@ import io.murmur.telemetry.trace.Caller;
 import io.murmur.telemetry.trace.DerivedIds;
 import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;
-import io.murmur.telemetry.trace.TraceAdmission;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanKind;
@@ -106,8 +105,7 @@ class FollowingTest {
     void countsContextsByOutcome() {
         CreationContext low = new CreationContext(1, 1, 1, CreationContext.SAMPLED, 4);
         CreationContext high = new CreationContext(1, Long.MAX_VALUE, 1, CreationContext.SAMPLED, 4);
-        try (Telemetry telemetry =
-                telemetry(SpanPolicy.all(), new FollowSettings(.5, 2.0 / TraceAdmission.CEILING, 4))) {
+        try (Telemetry telemetry = telemetry(SpanPolicy.all(), new FollowSettings(.5, 2, 4, 1))) {
             for (int i = 0; i < 5; i++) {
                 Entry entry = EventSamples.entry(2, 1 + i);
                 telemetry.record(AGENT, NOW, new Event.EntryApplied(entry, 2, 1, 1, low));

@@ -80,6 +80,7 @@ final class RollupDriver {
             Figures export =
                     ((Hierarchy) agent.extension()).rollup().flush(swarm.nowNanos(), operation.by(), own, false, false);
             if (export != null) {
+                ((Hierarchy) agent.extension()).rollup().settle(swarm.nowNanos(), true);
                 exporters.set(index);
                 exported += export.counts().getOrDefault(SERIES, 0L);
             }

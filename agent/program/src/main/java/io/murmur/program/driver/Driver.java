@@ -172,13 +172,13 @@ public final class Driver {
     /** Refuses the calls that the program cannot take. Runs no callback, so it need not wait for a slow one. */
     public void refuseCalls(long nowNanos) {
         if (context.mailbox != null && context.mailbox.hasRefusals()) {
-            context.mailbox.refuse(context.agent.calls(nowNanos));
+            context.mailbox.refuse(context.agent.calls(nowNanos), context.host);
         }
     }
 
     /** Ends the calls that a stopped program was serving, and refuses further ones. */
     public void abandonCalls(long nowNanos) {
-        context.mailbox().abandon(context.agent.calls(nowNanos));
+        context.mailbox().abandon(context.agent.calls(nowNanos), context.host);
     }
 
     /** Handles a timer that this driver scheduled. */

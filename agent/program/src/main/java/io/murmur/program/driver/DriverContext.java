@@ -194,7 +194,7 @@ final class DriverContext implements Context, RandomGenerator {
 
     @Override
     public long call(List<Peer> peers, String request, Duration timeout, boolean idempotent) {
-        return mailbox().call(calls(), peers, request, timeout, idempotent);
+        return mailbox().call(calls(), host, peers, request, timeout, idempotent);
     }
 
     @Override
@@ -212,12 +212,12 @@ final class DriverContext implements Context, RandomGenerator {
 
     @Override
     public boolean respond(Call call, String response) {
-        return mailbox().respond(calls(), call, CallOutcome.OK, response);
+        return mailbox().respond(calls(), host, call, CallOutcome.OK, response);
     }
 
     @Override
     public boolean fail(Call call, String reason) {
-        return mailbox().respond(calls(), call, CallOutcome.FAILED, reason);
+        return mailbox().respond(calls(), host, call, CallOutcome.FAILED, reason);
     }
 
     @Override

@@ -61,7 +61,7 @@ final class Mailbox {
         return calls.send(to.agent(), to.address(), bytes(message));
     }
 
-    long call(Calls calls, List<Peer> peers, String request, Duration timeout, boolean idempotent) {
+    long call(Calls calls, ProgramHost host, List<Peer> peers, String request, Duration timeout, boolean idempotent) {
         if (!timeout.isPositive() || timeout.compareTo(TIMEOUT_MAX) > 0) {
             throw new IllegalArgumentException("a call's timeout must be positive and at most an hour, not " + timeout);
         }
@@ -70,7 +70,8 @@ final class Mailbox {
                 .map(KnownPeer::of)
                 .map(peer -> new Callee(peer.agent(), peer.address()))
                 .toList();
-        CallRequest call = new CallRequest(callees, Driver.SERVICE, bytes(request), timeout.toNanos(), idempotent, "");
+        CallRequest call = new CallRequest(
+                callees, Driver.SERVICE, bytes(request), timeout.toNanos(), idempotent, host.calling(-(lastCall + 1)));
         open++;
         calls.start(- ++lastCall, call);
         return lastCall;
@@ -83,12 +84,13 @@ final class Mailbox {
         concurrency = calls;
     }
 
-    boolean respond(Calls calls, Call call, CallOutcome outcome, String body) {
+    boolean respond(Calls calls, ProgramHost host, Call call, CallOutcome outcome, String body) {
         if (!running.containsKey(call.id())) {
             return false;
         }
         boolean sent = calls.respond(call.id(), outcome, bytes(body));
         running.remove(call.id());
+        host.responded(call.id(), outcome);
         return sent;
     }
 
@@ -131,19 +133,20 @@ final class Mailbox {
         return !refused.isEmpty();
     }
 
-    void refuse(Calls calls) {
+    void refuse(Calls calls, ProgramHost host) {
         while (!refused.isEmpty()) {
-            var _ = concurrency > 0
-                    ? calls.respond(refused.removeLast(), CallOutcome.BUSY, Bytes.NONE)
-                    : calls.respond(refused.removeLast(), CallOutcome.NOT_SERVED, bytes("its program serves no calls"));
+            long call = refused.removeLast();
+            CallOutcome outcome = concurrency > 0 ? CallOutcome.BUSY : CallOutcome.NOT_SERVED;
+            var _ = calls.respond(call, outcome, concurrency > 0 ? Bytes.NONE : bytes("its program serves no calls"));
+            host.responded(call, outcome);
         }
     }
 
     /** Ends the calls of a program that has stopped, and accepts no others. */
-    void abandon(Calls calls) {
+    void abandon(Calls calls, ProgramHost host) {
         concurrency = 0;
         List.copyOf(running.values())
-                .forEach(call -> respond(calls, call, CallOutcome.UNKNOWN, "its program has stopped"));
+                .forEach(call -> respond(calls, host, call, CallOutcome.UNKNOWN, "its program has stopped"));
     }
 
     int size() {

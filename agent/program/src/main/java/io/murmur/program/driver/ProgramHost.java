@@ -1,6 +1,7 @@
 package io.murmur.program.driver;
 
 import io.murmur.hierarchical.query.summary.Reading;
+import io.murmur.protocol.call.CallOutcome;
 import io.murmur.protocol.event.Audience;
 import io.murmur.protocol.state.Writer;
 import org.jspecify.annotations.Nullable;
@@ -46,4 +47,12 @@ public interface ProgramHost {
     default boolean mayWrite() {
         return true;
     }
+
+    /** Reports that a call with this number is about to start. Returns the trace context for its request, or "". */
+    default String calling(long number) {
+        return "";
+    }
+
+    /** Reports the response to a call that the agent has received. */
+    default void responded(long call, CallOutcome outcome) {}
 }

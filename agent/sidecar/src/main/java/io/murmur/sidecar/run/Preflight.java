@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Checks whether an agent could start on this machine, without starting it. */
 public final class Preflight {
@@ -28,6 +29,11 @@ public final class Preflight {
      * @throws IllegalArgumentException naming the setting and what is wrong with it
      */
     public static void check(Config config) {
+        check(config, _ -> {});
+    }
+
+    /** Also reports the variables that the agent would ignore as unusable. */
+    public static void check(Config config, Consumer<String> warnings) {
         resolve("agent.bind", config.agent().bind());
         if (config.api().enabled()) {
             boolean loopback = resolve("api.bind", config.api().bind()).isLoopbackAddress();
@@ -62,7 +68,7 @@ public final class Preflight {
         }
         var _ = Authorities.read(config.security().authority());
         if (config.destinations().enabled()) {
-            Pipelines.check(config);
+            Pipelines.check(config, warnings);
         }
         config.events()
                 .handlers()

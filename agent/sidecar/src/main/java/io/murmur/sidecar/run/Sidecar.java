@@ -13,6 +13,7 @@ import io.murmur.sidecar.feature.admin.HealthRoutes;
 import io.murmur.sidecar.feature.admin.Operations;
 import io.murmur.sidecar.feature.admission.PassportAdmission;
 import io.murmur.sidecar.feature.aggregate.OwnReadings;
+import io.murmur.sidecar.feature.call.ClaimedCalls;
 import io.murmur.sidecar.feature.dns.DnsServer;
 import io.murmur.sidecar.feature.ledger.LedgerHost;
 import io.murmur.sidecar.feature.service.Catalogue;
@@ -114,8 +115,8 @@ public final class Sidecar implements AutoCloseable {
         Node node = null;
         Sidecar sidecar = null;
         try {
-            if (config.destinations().enabled()) {
-                telemetry = new AgentTelemetry(config, store.owner().id(), version, troubles);
+            telemetry = startTelemetry(config, store.owner().id(), version, troubles);
+            if (telemetry != null) {
                 all.addFirst(telemetry); // an event's span must exist before its handlers look for it
             }
             Traces traces = telemetry == null ? Traces.NONE : telemetry.traces();
@@ -135,6 +136,21 @@ public final class Sidecar implements AutoCloseable {
                 new Resources(features, node == null ? store::close : node::close, telemetry, threads).close();
             }
         }
+    }
+
+    private static @Nullable AgentTelemetry startTelemetry(
+            Config config, long agent, String version, Troubles troubles) {
+        AgentTelemetry telemetry = null;
+        String effect = config.destinations().effect();
+        if (config.destinations().enabled()) {
+            telemetry = AgentTelemetry.create(
+                    config, agent, version, troubles, line -> LOG.log(Logger.Level.WARNING, line));
+            effect = telemetry == null ? "" : telemetry.destinations().effect();
+        }
+        if (!effect.isEmpty()) {
+            LOG.log(Logger.Level.INFO, effect);
+        }
+        return telemetry;
     }
 
     private static Servers serve(Node node, Features features, @Nullable AgentTelemetry telemetry)
@@ -211,9 +227,9 @@ public final class Sidecar implements AutoCloseable {
         return handles.readings();
     }
 
-    /** Leaves the calls of a service to an observer, which must respond to them. */
-    public void claimCalls(String service) {
-        features.workers().claim(service);
+    /** Leaves the calls of a service to an observer, which must respond to them and record them. */
+    public ClaimedCalls claimCalls(String service) {
+        return features.workers().claim(service);
     }
 
     /** Returns the API server, or null if it is disabled. */

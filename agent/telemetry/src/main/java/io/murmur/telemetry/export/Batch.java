@@ -16,6 +16,7 @@ import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -73,11 +74,13 @@ record Batch(Kind kind, int size) {
     static final class Metrics implements MetricExporter {
         private final MetricExporter delegate;
         private final ExportListener listener;
+        private final Consumer<Boolean> accepted;
         private long reported;
 
-        Metrics(MetricExporter delegate, ExportListener listener) {
+        Metrics(MetricExporter delegate, ExportListener listener, Consumer<Boolean> accepted) {
             this.delegate = delegate;
             this.listener = listener;
+            this.accepted = accepted;
         }
 
         @Override
@@ -88,9 +91,11 @@ record Batch(Kind kind, int size) {
             listener.dropped(dropped);
             // The reader waits only for one interval. Exports to a slow receiver would then pile up, and share the data
             // that each collection overwrites. The sender has its own deadline.
-            return new Batch(Kind.METRICS, 0)
+            CompletableResultCode result = new Batch(Kind.METRICS, 0)
                     .export(() -> delegate.export(compatible(metrics)))
                     .join(1, TimeUnit.DAYS);
+            accepted.accept(result.isSuccess());
+            return result;
         }
 
         /** Omits the placeholders of empty histograms unless the real ones are also cumulative, with explicit buckets. */

@@ -8,6 +8,7 @@ import io.opentelemetry.sdk.metrics.export.MetricExporter;
 import io.opentelemetry.sdk.metrics.export.MetricReader;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.StreamSupport;
@@ -23,6 +24,7 @@ public final class Components implements ComponentLoader {
 
     private final Senders senders;
     private final UnaryOperator<MetricReader> readers;
+    private final Consumer<Boolean> accepted;
 
     /**
      * @param listener receives the outcome of each export
@@ -31,17 +33,27 @@ public final class Components implements ComponentLoader {
      */
     public Components(
             ExportListener listener, UnaryOperator<MetricReader> readers, Supplier<@Nullable SSLContext> defaultTls) {
-        this(new Senders(listener, defaultTls, false), readers);
+        this(listener, readers, defaultTls, _ -> {});
     }
 
-    private Components(Senders senders, UnaryOperator<MetricReader> readers) {
+    /** Also reports whether the receiver has accepted each export of metrics, if only in part. */
+    public Components(
+            ExportListener listener,
+            UnaryOperator<MetricReader> readers,
+            Supplier<@Nullable SSLContext> defaultTls,
+            Consumer<Boolean> accepted) {
+        this(new Senders(listener, defaultTls, false), readers, accepted);
+    }
+
+    private Components(Senders senders, UnaryOperator<MetricReader> readers, Consumer<Boolean> accepted) {
         this.senders = senders;
         this.readers = readers;
+        this.accepted = accepted;
     }
 
     /** Returns components for checking a configuration. They send nothing. */
     public static Components dryRun() {
-        return new Components(new Senders(ExportListener.NONE, () -> null, true), UnaryOperator.identity());
+        return new Components(new Senders(ExportListener.NONE, () -> null, true), UnaryOperator.identity(), _ -> {});
     }
 
     public boolean isDryRun() {
@@ -61,7 +73,7 @@ public final class Components implements ComponentLoader {
     }
 
     public MetricExporter wrap(MetricExporter exporter) {
-        return new Batch.Metrics(exporter, senders.listener());
+        return new Batch.Metrics(exporter, senders.listener(), accepted);
     }
 
     /** Loads only the SDK's own services. Those of an application that embeds the agent are meant for its own SDK. */

@@ -10,8 +10,9 @@ import io.murmur.protocol.wire.CreationContext;
  * @param perSecond the rate limit and burst size of the application's reads, and separately of its writes.
  *     {@link TraceAdmission} derives the other limits from it; 0 follows nothing
  * @param hops the hop budget of a trace that starts at this agent, 1 to {@value CreationContext#BUDGET_MAX}
+ * @param ceiling the limit on the contexts from peers, as a multiple of the rate
  */
-public record FollowSettings(double share, double perSecond, int hops) {
+public record FollowSettings(double share, double perSecond, int hops, int ceiling) {
     /** Follows no trace. */
     public static final FollowSettings NONE = new FollowSettings(0, 0, 1);
 
@@ -28,5 +29,9 @@ public record FollowSettings(double share, double perSecond, int hops) {
         if (hops < 1 || hops > CreationContext.BUDGET_MAX) {
             throw new IllegalArgumentException("hop budget " + hops + " is not in 1.." + CreationContext.BUDGET_MAX);
         }
+    }
+
+    public FollowSettings(double share, double perSecond, int hops) {
+        this(share, perSecond, hops, TraceAdmission.CEILING);
     }
 }

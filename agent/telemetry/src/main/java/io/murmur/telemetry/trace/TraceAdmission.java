@@ -13,7 +13,7 @@ import java.util.HexFormat;
  * traces much. Other agents follow up to a ceiling that only forged contexts should reach. Thread-safe.
  */
 public final class TraceAdmission {
-    /** The ceiling on the contexts from peers, as a multiple of the rate. */
+    /** The default ceiling on the contexts from peers, as a multiple of the rate. */
     public static final int CEILING = 50;
 
     /** Agents back off once the swarm's traced entries exceed this multiple of the rate. */
@@ -43,7 +43,7 @@ public final class TraceAdmission {
         this.writes = new TokenBucket(settings.perSecond());
         this.swarm = new TokenBucket(SWARM_RATES * settings.perSecond());
         this.kept = new TokenBucket(KEPT * settings.perSecond());
-        this.peers = new TokenBucket(CEILING * settings.perSecond());
+        this.peers = new TokenBucket(settings.ceiling() * settings.perSecond());
         this.counts = counts;
     }
 

@@ -9,6 +9,9 @@ final class Backlog {
     /** The counts of this many intervals are released in one. */
     private static final double CATCH_UP = 1.25;
 
+    /** A longer backlog is released faster, so that catching up ends. */
+    private static final double INTERVALS_MAX = 360;
+
     private final SortedMap<String, Long> counts = new TreeMap<>();
     private double intervals;
 
@@ -21,7 +24,15 @@ final class Backlog {
 
     void add(Map<String, Long> more, double ofIntervals) {
         more.forEach((series, count) -> counts.merge(series, count, Figures::sum));
-        intervals += ofIntervals;
+        intervals = Math.min(intervals + ofIntervals, INTERVALS_MAX);
+    }
+
+    boolean hasRoom(Map<String, Long> more) {
+        return counts.size()
+                        + more.keySet().stream()
+                                .filter(series -> !counts.containsKey(series))
+                                .count()
+                <= Figures.SERIES_MAX;
     }
 
     /** Removes what one interval may release, or everything. */

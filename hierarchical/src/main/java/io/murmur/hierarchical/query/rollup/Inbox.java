@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
 /** What members have sent to this agent as their leader. Whatever exceeds a bound is dropped, and so refused. */
@@ -30,16 +31,20 @@ final class Inbox {
     private int flushes;
 
     /** A report that has arrived at least in part. */
-    record Report(long id, Address from, int parts, BitSet arrived, SortedMap<String, Long> counts) {}
+    record Report(long id, long sender, Address from, int parts, BitSet arrived, SortedMap<String, Long> counts) {
+        boolean isComplete() {
+            return arrived.cardinality() == parts;
+        }
+    }
 
     private record Latest(long report, int flush, Figures figures) {}
 
-    void receive(RollupMessage.Counts part, Address from) {
+    void receive(RollupMessage.Counts part, long sender, Address from) {
         if (rows + part.rows().size() > ROWS_MAX || (reports.size() == REPORTS_MAX && !holds(part.report()))) {
             return;
         }
         Report report = reports.computeIfAbsent(
-                part.report(), id -> new Report(id, from, part.parts(), new BitSet(), new TreeMap<>()));
+                part.report(), id -> new Report(id, sender, from, part.parts(), new BitSet(), new TreeMap<>()));
         if (part.parts() == report.parts && !report.arrived.get(part.part())) {
             report.arrived.set(part.part());
             report.counts.putAll(part.rows());
@@ -73,7 +78,7 @@ final class Inbox {
      * @param taking whether it can export counts, or pass them on
      * @return the reports that it has taken. The others are refused
      */
-    List<Report> flush(Figures to, boolean taking, LongPredicate followers, Receipts receipts) {
+    List<Report> flush(Figures to, boolean taking, LongPredicate followers, Consumer<Report> refused) {
         gauges.forEach((member, latest) -> {
             if (followers.test(member)) {
                 to.addGauges(latest.figures);
@@ -87,13 +92,11 @@ final class Inbox {
             long added = report.counts.keySet().stream()
                     .filter(series -> !to.counts().containsKey(series))
                     .count();
-            if (taking
-                    && report.arrived.cardinality() == report.parts
-                    && to.counts().size() + added <= Figures.SERIES_MAX) {
+            if (taking && report.isComplete() && to.counts().size() + added <= Figures.SERIES_MAX) {
                 report.counts.forEach((series, count) -> to.counts().merge(series, count, Figures::sum));
                 taken.add(report);
             } else {
-                receipts.send(new RollupMessage.Verdict(report.id, false), List.of(report.from));
+                refused.accept(report);
             }
         }
         reports.clear();

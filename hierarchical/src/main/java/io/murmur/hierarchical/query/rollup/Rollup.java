@@ -8,9 +8,13 @@ import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.Message;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +47,17 @@ public final class Rollup {
     /** The number of consecutive exports, up to one more than {@link #WARM_UP}. */
     private int exports;
 
+    /** The export whose outcome the host has yet to report. */
+    private @Nullable Export pending;
+
+    /** Whether the last export failed. */
+    private boolean failing;
+
+    /** What failed exports have added to the host's totals. Those cannot fall, so later exports add that much less. */
+    private final Map<String, Long> surplus = new TreeMap<>();
+
+    private record Export(Backlog.Batch own, List<Inbox.Report> reports, Map<String, Long> counts) {}
+
     public Rollup(AgentContext local, LocalGroups groups) {
         this.local = local;
         this.groups = groups;
@@ -56,10 +71,10 @@ public final class Rollup {
      * @param own its increments since the previous flush, and its gauges
      * @param alone whether it must export for itself
      * @param last whether it is about to stop
-     * @return what it must export, or null if its leader does
+     * @return what it must export and then {@linkplain #settle settle}, or null if its leader does
      */
     public @Nullable Figures flush(long nowNanos, RollupLevel by, Figures own, boolean alone, boolean last) {
-        local.now(nowNanos);
+        settle(nowNanos, !failing);
         LocalGroup above = followed(by);
         Contact leader = above == null || !above.isLed() ? null : above.leader();
         receipts.flush();
@@ -71,7 +86,7 @@ public final class Rollup {
         silence = exportsAt(by) || (alone && !ignored) ? 0 : Math.min(silence + 1, SILENCE_MAX + 1);
         leaderless = chosen || leader != null ? 0 : Math.min(leaderless + 1, LEADERLESS_MAX + 1);
         boolean exporting = chosen || silence > SILENCE_MAX || leaderless > LEADERLESS_MAX;
-        exports = exporting ? Math.min(exports + 1, WARM_UP + 1) : 0;
+        exports = exporting ? Math.min(exports + (failing ? 0 : 1), WARM_UP + 1) : 0;
         boolean passing = exporting ? exports > WARM_UP || last : leader != null;
 
         Backlog.Batch batch = passing ? backlog.take(last) : Backlog.Batch.empty();
@@ -80,14 +95,17 @@ public final class Rollup {
         all.addGauges(own);
         List<Inbox.Report> taken = List.of();
         if (inbox != null) {
-            taken = inbox.flush(all, passing, this::isLiveFollower, receipts);
+            taken = inbox.flush(all, passing, this::isLiveFollower, this::refuse);
             inbox = inbox.isEmpty() ? null : inbox;
         }
         all.trimPeaks();
 
         if (exporting) {
-            taken.forEach(
-                    report -> receipts.send(new RollupMessage.Verdict(report.id(), true), List.of(report.from())));
+            pending = new Export(batch, taken, new TreeMap<>(all.counts()));
+            all.counts().replaceAll((series, count) -> Math.max(0, count - surplus.getOrDefault(series, 0L)));
+            if (last) { // the agent can no longer send once it knows the outcome
+                settle(nowNanos, !failing);
+            }
             if (leader != null && !chosen) {
                 outbox.send(leader, Backlog.Batch.empty(), new Figures(), List.of());
             }
@@ -100,6 +118,60 @@ public final class Rollup {
                     receipts.send(new RollupMessage.Forwarded(report.id(), id, leader), List.of(report.from())));
         }
         return null;
+    }
+
+    /** Takes the outcome of the last export. Unless the receiver has accepted it, its counts return to their agents. */
+    public void settle(long nowNanos, boolean accepted) {
+        local.now(nowNanos);
+        failing = !accepted;
+        Export export = pending;
+        pending = null;
+        if (export == null) {
+            return;
+        }
+        if (accepted) {
+            export.reports.forEach(report -> judge(report, true));
+            surplus.replaceAll((series, count) -> count - export.counts.getOrDefault(series, 0L));
+            surplus.values().removeIf(count -> count <= 0);
+            return;
+        }
+        backlog.add(export.own.counts(), export.own.intervals());
+        export.reports.forEach(this::refuse);
+        export.counts.forEach((series, count) -> {
+            if (surplus.size() < Figures.SERIES_MAX || surplus.containsKey(series)) {
+                surplus.merge(series, count, Math::max);
+            }
+        });
+    }
+
+    /** Returns counts to their member, or keeps them for one that has left. */
+    private void refuse(Inbox.Report report) {
+        Member sender = local.roster().find(report.sender());
+        boolean kept = sender != null
+                && sender.status() == Status.LEFT
+                && report.isComplete()
+                && backlog.hasRoom(report.counts());
+        if (kept) {
+            backlog.add(report.counts(), 0);
+        } else if (failing) { // or all members would come to export for themselves, to the same receiver
+            local.send(report.from(), held(report.id()));
+        }
+        judge(report, kept);
+    }
+
+    private void judge(Inbox.Report report, boolean exported) {
+        receipts.send(new RollupMessage.Verdict(report.id(), exported), List.of(report.from()));
+    }
+
+    /** Says that this agent has taken a report, in a way that agents of 0.4 understand too. */
+    private Message held(long report) {
+        return new RollupMessage.Forwarded(
+                        report, report, new Contact(local.id(), local.self().address()))
+                .wrap();
+    }
+
+    private boolean isPending(long report) {
+        return pending != null && pending.reports.stream().anyMatch(each -> each.id() == report);
     }
 
     /** Returns the lowest membership that this agent does not lead, unless that is above the exporting level. */
@@ -130,9 +202,11 @@ public final class Rollup {
             case null -> local.observe(new TreeEvent.Rejected(from, TreeEvent.Reason.MALFORMED));
             case RollupMessage.Counts counts -> {
                 // a follower need not be live: one that leaves sends its last counts
-                if (receipts.find(counts.report()) == null && new Roles(local, groups).isFollower(from)) {
+                if (receipts.find(counts.report()) == null
+                        && !isPending(counts.report())
+                        && new Roles(local, groups).isFollower(from)) {
                     inbox = inbox == null ? new Inbox() : inbox;
-                    inbox.receive(counts, reply.to());
+                    inbox.receive(counts, from, reply.to());
                 }
             }
             case RollupMessage.Gauges gauges -> {
@@ -141,7 +215,9 @@ public final class Rollup {
                 }
             }
             case RollupMessage.Inquiry(long report) -> {
-                if (!outbox.isOpen(report) && (inbox == null || !inbox.holds(report))) {
+                if (isPending(report)) {
+                    reply.add(held(report));
+                } else if (!outbox.isOpen(report) && (inbox == null || !inbox.holds(report))) {
                     reply.add(
                             Objects.requireNonNullElse(receipts.find(report), new RollupMessage.Verdict(report, false))
                                     .wrap());

@@ -34,8 +34,12 @@ final class ExportingTree {
     final List<Long> increases = new ArrayList<>();
 
     long counted;
+    boolean receiverDown;
 
     private final RollupLevel by;
+    /** What each exporter has added to its totals since the receiver last saw them. */
+    private final Map<Integer, Long> unseen = new HashMap<>();
+
     private final Map<Integer, Integer> samples = new HashMap<>();
 
     ExportingTree(int size, int groupMax, RollupLevel by, long seed) {
@@ -80,15 +84,21 @@ final class ExportingTree {
             }
             exports.put(agent, export);
             everExported.add(agent);
+            tree.hierarchy(agent).rollup().settle(swarm.nowNanos(), !receiverDown);
+            long increase = unseen.merge(agent, export.counts().getOrDefault("requests", 0L), Long::sum);
+            if (receiverDown) {
+                return;
+            }
+            unseen.remove(agent);
             if (samples.merge(agent, 1, Integer::sum) > 2) { // the first two may be scraped as one
-                increases.add(increases.removeLast() + export.counts().getOrDefault("requests", 0L));
+                increases.add(increases.removeLast() + increase);
             }
         });
     }
 
     /** Stops counting, and returns the total once late counts have arrived. */
     long drain() {
-        for (int interval = 0; interval < 40 && (interval < 6 || total() < counted); interval++) {
+        for (int interval = 0; interval < 120 && (interval < 6 || total() < counted); interval++) {
             run(1, false);
         }
         return total();

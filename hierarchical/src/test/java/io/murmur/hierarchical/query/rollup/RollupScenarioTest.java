@@ -3,6 +3,7 @@ package io.murmur.hierarchical.query.rollup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Swarm;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -143,5 +144,30 @@ class RollupScenarioTest {
         swarm.disabled.add(member);
 
         assertEquals(swarm.counted, swarm.drain());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GROUP, false", "UNIT, false", "UNIT, true"})
+    void countsSurviveAnOutageOfTheReceiver(RollupLevel by, boolean leaderCrashes) {
+        ExportingTree swarm = new ExportingTree(10, 6, by, 3);
+        swarm.run(16, true);
+        swarm.receiverDown = true;
+        swarm.run(10, true);
+        assertEquals(swarm.leaders(by.level + 1), swarm.everExported);
+        if (leaderCrashes) {
+            swarm.swarm.crash(swarm.tree.leading(2).getFirst());
+        } else {
+            int member = swarm.tree
+                    .agents(agent ->
+                            !swarm.leaders(1).contains(agent) && swarm.exports.containsKey(swarm.tree.leader(agent, 0)))
+                    .getFirst();
+            swarm.flush(member, true, true);
+            swarm.swarm.act(member, agent -> agent.leave(swarm.swarm.nowNanos()));
+            swarm.swarm.run(Swarm.SECOND);
+            swarm.disabled.add(member);
+        }
+        swarm.run(4, true);
+        swarm.receiverDown = false;
+        assertEquals(leaderCrashes ? 10 * ExportingTree.COUNT : 0, swarm.counted - swarm.drain(), "the leader's own");
     }
 }

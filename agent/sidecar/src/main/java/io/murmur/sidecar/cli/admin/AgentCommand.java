@@ -222,6 +222,10 @@ public final class AgentCommand implements Callable<Integer> {
             throw new Failure(Failure.MISUSE, "--print-config takes only one --config");
         }
         Path file = files.isEmpty() ? null : files.getFirst();
+        if (file != null && Files.notExists(file)) { // the output may be meant to become that file
+            spec.commandLine().getErr().println("murmur: " + file + " does not exist, so these are the defaults");
+            file = null;
+        }
         Map<String, String> values = new LinkedHashMap<>();
         options.forEach((path, setting) -> values.put(path, setting.text()));
         if (devKey) {
@@ -283,7 +287,7 @@ public final class AgentCommand implements Callable<Integer> {
         ignored.forEach((variable, reason) ->
                 spec.commandLine().getErr().println("murmur: ignoring the variable " + variable + ": " + reason));
         try {
-            Preflight.check(config);
+            Preflight.check(config, warning -> spec.commandLine().getErr().println("murmur: " + warning));
             if (keys) {
                 Keys.of(config, devKey);
             }

@@ -137,7 +137,7 @@ final class CallProgress {
     }
 
     /** @param message the callee's; may be empty */
-    private static Problem problem(CallOutcome outcome, String name, String message) {
+    static Problem problem(CallOutcome outcome, String name, String message) {
         return switch (outcome) {
             case OK -> throw new IllegalArgumentException("not a failure");
             case FAILED -> Problem.of(ProblemKind.CALL_FAILED, "at " + name + ": " + message);

@@ -125,8 +125,9 @@ public final class Workers implements Observer {
     }
 
     /** Leaves the calls of a service to another observer, which must respond to them. */
-    public synchronized void claim(String service) {
+    public synchronized ClaimedCalls claim(String service) {
         claimed.add(service);
+        return new ClaimedCalls(recorder, service);
     }
 
     synchronized @Nullable Attachment find(long id) {

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.feature.telemetry;
 
 import io.murmur.config.Config;
+import io.murmur.config.Destinations;
 import io.murmur.config.TelemetryConfig;
 import io.murmur.hierarchical.query.rollup.RollupLevel;
 import io.murmur.protocol.call.CallEvent;
@@ -39,7 +40,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -55,6 +58,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
     private final long agent;
     private final Troubles troubles;
     private final boolean traces;
+    private final Destinations destinations;
     private final @Nullable RollupExport rollup;
     private final Pipeline pipeline;
     private final Telemetry telemetry;
@@ -63,7 +67,19 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
     private final Runnable closeRuntimeMetrics;
     private final LogBridge log;
 
-    public AgentTelemetry(Config config, long agent, String version, Troubles troubles) {
+    /** Returns null if only unusable variables name a destination. */
+    public static @Nullable AgentTelemetry create(
+            Config config, long agent, String version, Troubles troubles, Consumer<String> warnings) {
+        return Pipelines.withUsableVariables(
+                        config,
+                        warnings,
+                        usable -> usable.destinations().enabled()
+                                ? Optional.of(new AgentTelemetry(usable, agent, version, troubles))
+                                : Optional.<AgentTelemetry>empty())
+                .orElse(null);
+    }
+
+    private AgentTelemetry(Config config, long agent, String version, Troubles troubles) {
         TelemetryConfig settings = config.telemetry();
         this.agent = agent;
         this.troubles = troubles;
@@ -71,8 +87,10 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
         AgentResource resource = new AgentResource(
                 agent, Node.name(config), swarm, config.agent().zone(), version);
         this.rollup = settings.rollup() == RollupLevel.NONE ? null : new RollupExport(config, resource);
-        this.pipeline =
-                Pipelines.start(config, resource, troubles, rollup == null ? UnaryOperator.identity() : rollup::wrap);
+        this.pipeline = rollup == null
+                ? Pipelines.start(config, resource, troubles, UnaryOperator.identity())
+                : Pipelines.start(config, resource, troubles, rollup::wrap, rollup::exported);
+        this.destinations = config.destinations();
         this.traces = config.destinations().traces();
         SpanPolicy policy = traces ? SpanPolicy.share(settings.spanShare()) : SpanPolicy.off();
         FollowSettings following = traces ? settings.following() : FollowSettings.NONE;
@@ -84,6 +102,11 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
         HeapGauges heap = settings.metrics() == MetricSet.BASIC ? new HeapGauges(openTelemetry) : null;
         this.closeRuntimeMetrics = heap == null ? RuntimeTelemetry.create(openTelemetry)::close : heap::close;
         this.log = LogBridge.install(openTelemetry);
+    }
+
+    /** Returns the destinations in use. */
+    public Destinations destinations() {
+        return destinations;
     }
 
     /** Returns what the node needs to trace its inputs. */

@@ -8,6 +8,7 @@ import io.murmur.telemetry.trace.DerivedIds;
 import io.opentelemetry.api.incubator.config.DeclarativeConfigException;
 import io.opentelemetry.api.incubator.config.DeclarativeConfigProperties;
 import io.opentelemetry.common.ComponentLoader;
+import io.opentelemetry.exporter.prometheus.PrometheusHttpServer;
 import io.opentelemetry.sdk.autoconfigure.spi.internal.ComponentProvider;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.common.InternalTelemetryVersion;
@@ -80,11 +81,14 @@ record DeclarativeComponents(Components components) implements ComponentLoader {
         if (config.getStructured(PERIODIC) != null) {
             throw new DeclarativeConfigException("it needs a pull reader");
         }
+        if (components.isDryRun()) {
+            return new IdleReader(); // a check must not bind the port, which a running agent may have
+        }
+        // The SDK yields the file's settings only as a running server.
+        PrometheusHttpServer unguarded = (PrometheusHttpServer) server.create(config);
+        unguarded.close();
         // The full set keeps the endpoint's own names beside the Collector's.
-        // A check must not bind the port, which a running agent may have.
-        return components.isDryRun()
-                ? new IdleReader()
-                : new MappingReader((MetricReader) server.create(config), new CollectorNames(MetricSet.ALL));
+        return new MappingReader(ScrapeServer.start(unguarded.toBuilder()), new CollectorNames(MetricSet.ALL));
     }
 
     private record IdleReader() implements MetricReader {

@@ -3,6 +3,7 @@ package io.murmur.sidecar.feature.telemetry;
 import io.murmur.config.Config;
 import io.murmur.config.Destinations;
 import io.murmur.config.HostPort;
+import io.murmur.config.OtelVariables;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.trust.access.TrustedCertificates;
@@ -24,6 +25,9 @@ import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -54,6 +58,8 @@ public final class Pipelines {
             .map(part -> Logger.getLogger("io.opentelemetry." + part))
             .toList();
 
+    private static final String PORT_VARIABLE = "OTEL_EXPORTER_PROMETHEUS_PORT";
+
     private Pipelines() {}
 
     /**
@@ -63,9 +69,19 @@ public final class Pipelines {
      * @throws IllegalArgumentException naming the setting or variable that is wrong
      */
     static Pipeline start(Config config, AgentResource agent, Troubles troubles, UnaryOperator<MetricReader> readers) {
+        return start(config, agent, troubles, readers, _ -> {});
+    }
+
+    /** Also reports whether the receiver has accepted each export of metrics. */
+    static Pipeline start(
+            Config config,
+            AgentResource agent,
+            Troubles troubles,
+            UnaryOperator<MetricReader> readers,
+            Consumer<Boolean> accepted) {
         ExportHealth health =
                 new ExportHealth(troubles, !config.destinations().file().isEmpty(), System::nanoTime);
-        return build(config, agent, new Components(health, readers, () -> defaultTls(config.destinations())));
+        return build(config, agent, new Components(health, readers, () -> defaultTls(config.destinations()), accepted));
     }
 
     /**
@@ -90,11 +106,35 @@ public final class Pipelines {
     /**
      * Builds the pipeline and discards it. It neither listens nor sends, so an agent can run beside the check.
      *
-     * @throws IllegalArgumentException naming the setting or variable that is wrong
+     * @throws IllegalArgumentException naming the setting that is wrong
      */
-    public static void check(Config config) {
-        build(config, new AgentResource(1, "check", "check", "0"), Components.dryRun())
+    public static void check(Config config, Consumer<String> warnings) {
+        AgentResource agent = new AgentResource(1, "check", "check", "0");
+        withUsableVariables(config, warnings, usable -> build(usable, agent, Components.dryRun()))
                 .close();
+    }
+
+    /**
+     * Builds telemetry, and leaves out variables if that fails. They may be an application's, with files and ports that
+     * only it has, so they must not stop the agent. Credentials go together with their endpoints.
+     */
+    static <T> T withUsableVariables(Config config, Consumer<String> warnings, Function<Config, T> builder) {
+        try {
+            return builder.apply(config);
+        } catch (RuntimeException e) {
+            String reason =
+                    e instanceof IllegalArgumentException ? String.valueOf(e.getMessage()) : SdkErrors.describe(e);
+            boolean port = reason.startsWith(PORT_VARIABLE);
+            OtelVariables fewer = config.otel()
+                    .without(port ? ".*(METRICS_EXPORTER|PROMETHEUS).*" : ".*(EXPORTER|CONFIG_FILE|BSP|BLRP).*");
+            if (fewer.equals(config.otel())) {
+                throw e;
+            }
+            T built = withUsableVariables(config.with(fewer), warnings, builder);
+            warnings.accept(
+                    "ignoring the variable" + (port ? " OTEL_METRICS_EXPORTER: " : "s for exporters: ") + reason);
+            return built;
+        }
     }
 
     private static Pipeline build(Config config, AgentResource agent, Components components) {
@@ -119,7 +159,8 @@ public final class Pipelines {
         try {
             return Pipeline.of(destinations.variables(), agent, readers, set, components);
         } catch (ConfigurationException e) {
-            readers.forEach(MetricReader::shutdown);
+            readers.forEach(reader -> reader.shutdown().join(10, TimeUnit.SECONDS)); // a retry needs the port
+
             throw invalid(suspects(config, destinations.variables(), SdkErrors.describe(e)), e);
         }
     }
@@ -145,16 +186,13 @@ public final class Pipelines {
 
     private static MetricReader prometheus(Config config, HostPort address) {
         try {
-            return PrometheusHttpServer.builder()
+            return ScrapeServer.start(PrometheusHttpServer.builder()
                     .setHost(address.host())
                     .setPort(address.port())
                     .setAllowedResourceAttributesFilter(RESOURCE_LABELS::contains)
-                    .setOtelScopeLabelsEnabled(config.telemetry().metrics() == MetricSet.ALL)
-                    .build();
+                    .setOtelScopeLabelsEnabled(config.telemetry().metrics() == MetricSet.ALL));
         } catch (UncheckedIOException e) {
-            String source = config.telemetry().prometheus().isEmpty()
-                    ? "OTEL_EXPORTER_PROMETHEUS_PORT"
-                    : "telemetry.prometheus";
+            String source = config.telemetry().prometheus().isEmpty() ? PORT_VARIABLE : "telemetry.prometheus";
             throw new IllegalArgumentException(source + ": cannot listen on " + address, e);
         }
     }

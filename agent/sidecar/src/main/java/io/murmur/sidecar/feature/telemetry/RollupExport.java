@@ -22,12 +22,16 @@ final class RollupExport {
     private static final long TIMEOUT_SECONDS = 2;
 
     private final RollupLevel by;
+    /** A scrape has no response, so it counts as accepted. */
+    private final boolean scraped;
+
     private final RolledUpMetrics metrics;
     private volatile @Nullable Node node;
     private volatile @Nullable MappingReader reader;
 
     RollupExport(Config config, AgentResource agent) {
         by = config.telemetry().rollup();
+        scraped = !config.destinations().prometheus().isEmpty();
         metrics = new RolledUpMetrics(
                 this::flush,
                 agent,
@@ -36,9 +40,32 @@ final class RollupExport {
     }
 
     MetricReader wrap(MetricReader delegate) {
-        MappingReader wrapped = new MappingReader(delegate, own -> metrics.collect(own, false));
+        MappingReader wrapped = new MappingReader(delegate, own -> {
+            var collected = metrics.collect(own, false);
+            if (scraped) {
+                settle(true);
+            }
+            return collected;
+        });
         reader = wrapped;
         return wrapped;
+    }
+
+    /** Takes the outcome of an export by OTLP. */
+    void exported(boolean accepted) {
+        if (!scraped) {
+            settle(accepted);
+        }
+    }
+
+    private void settle(boolean accepted) {
+        Node running = node;
+        if (running != null && running.running()) {
+            var _ = running.execute((agent, now) -> {
+                ((Hierarchy) agent.extension()).rollup().settle(now, accepted);
+                return true;
+            });
+        }
     }
 
     void start(Node started) {

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -52,6 +53,7 @@ public final class OtlpReceiver implements AutoCloseable {
     private final Set<Finding> violations = new LinkedHashSet<>();
     private Mode mode = Mode.ACCEPT;
     private int waiting;
+    private final AtomicInteger refusedMetrics = new AtomicInteger();
     private volatile BiConsumer<String, List<Metric>> metricsListener = (_, _) -> {};
 
     /** How the receiver responds. */
@@ -101,6 +103,10 @@ public final class OtlpReceiver implements AutoCloseable {
         metricsListener = listener;
     }
 
+    int refusedMetrics() {
+        return refusedMetrics.get();
+    }
+
     /** Changes the mode, also for requests that are stalled. */
     void setMode(Mode next) {
         lock.lock();
@@ -130,6 +136,8 @@ public final class OtlpReceiver implements AutoCloseable {
             refusal = mode == Mode.TRACES_ONLY ? 404 : 503;
             if (accepts) {
                 store(exchange.getRequestURI().getPath(), body);
+            } else if (exchange.getRequestURI().getPath().equals("/v1/metrics")) {
+                refusedMetrics.incrementAndGet();
             }
             changed.signalAll();
         } finally {

@@ -12,17 +12,23 @@ import io.murmur.sidecar.testing.Ports;
 import io.murmur.telemetry.export.AgentResource;
 import io.murmur.telemetry.export.Pipeline;
 import io.opentelemetry.sdk.metrics.export.MetricReader;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PipelinesTest {
     private static final AgentResource AGENT = new AgentResource(7, "cup", "kitchen", "1");
@@ -66,7 +72,7 @@ class PipelinesTest {
                     .counterBuilder("cups")
                     .build()
                     .add(1);
-            Pipelines.check(config);
+            Pipelines.check(config, Assertions::fail);
             String series = ObservedSwarm.series(URI.create("http://127.0.0.1:" + port + "/metrics"))
                     .toString();
             assertTrue(
@@ -78,7 +84,7 @@ class PipelinesTest {
     @Test
     void theManualsFileIsValid() throws Exception {
         String page = Files.readString(Path.of("../../docs/operate/exporting.md"));
-        Pipelines.check(declared(page.split("```(yaml\nfile_format.*\n)?", -1)[1]));
+        Pipelines.check(declared(page.split("```(yaml\nfile_format.*\n)?", -1)[1]), Assertions::fail);
     }
 
     @Test
@@ -131,9 +137,57 @@ class PipelinesTest {
     }
 
     private static String refusal(Config config) {
-        String message = String.valueOf(assertThrows(IllegalArgumentException.class, () -> Pipelines.check(config))
-                .getMessage());
+        List<String> warnings = new ArrayList<>();
+        Pipelines.check(config, warnings::add);
+        assertEquals(1, warnings.size());
+        String message = warnings.getFirst().replace("ignoring the variables for exporters: ", "");
         assertFalse(message.contains("secret") || message.contains("\n"), message);
         return message;
+    }
+
+    @Test
+    void aWrongSettingIsStillAnError() throws Exception {
+        Config config = ConfigReader.read(
+                "test", "telemetry: {configuration: /no/such/file}", Map.of("OTEL_LOGS_EXPORTER", "none"));
+        assertThrows(IllegalArgumentException.class, () -> Pipelines.check(config, Assertions::fail));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void stalledClientsBlockNoScrapeAndPagesGetNone(boolean file) throws Exception {
+        int port = Ports.free(1).getFirst();
+        Config config = file
+                ? declared(
+                        "meter_provider: {readers: [{pull: {exporter: {prometheus/development: {host: 127.0.0.1, port: %d}}}}]}"
+                                .formatted(port))
+                : ConfigReader.read("test", "telemetry: {prometheus: '127.0.0.1:%d'}".formatted(port), Map.of());
+        List<Socket> stalled = new ArrayList<>();
+        try (Pipeline _ = start(config)) {
+            for (int i = 0; i < ScrapeServer.REQUESTS_MAX + 2; i++) {
+                stalled.add(request(port, ""));
+                assertEquals("HTTP/1.1 200", status(port, "agent.example", "Prometheus/2"));
+            }
+            assertEquals(-1, stalled.getFirst().getInputStream().read());
+            assertEquals("HTTP/1.1 200", status(port, "127.0.0.1:" + port, "Mozilla/5.0"));
+            assertEquals("HTTP/1.1 403", status(port, "page.example", "Mozilla/5.0"));
+        } finally {
+            for (Socket socket : stalled) {
+                socket.close();
+            }
+        }
+    }
+
+    private static Socket request(int port, String headers) throws IOException {
+        Socket socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), port);
+        socket.setSoTimeout(20_000);
+        socket.getOutputStream().write(("GET /metrics HTTP/1.1\r\n" + headers).getBytes(StandardCharsets.UTF_8));
+        return socket;
+    }
+
+    private static String status(int port, String host, String client) throws IOException {
+        try (Socket socket =
+                request(port, "Host: " + host + "\r\nUser-Agent: " + client + "\r\nConnection: close\r\n\r\n")) {
+            return new String(socket.getInputStream().readAllBytes(), 0, 12, StandardCharsets.UTF_8);
+        }
     }
 }

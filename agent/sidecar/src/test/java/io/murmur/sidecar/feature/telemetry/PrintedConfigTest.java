@@ -20,4 +20,11 @@ class PrintedConfigTest {
         assertTrue(printed.err().contains("telemetry.endpoint"), printed.err());
         assertFalse(printed.toString().contains("hunter2"));
     }
+
+    @Test
+    void aMissingFileGivesTheDefaults(@TempDir Path folder) throws Exception {
+        CommandResult printed = CommandResult.of("agent", "--print-config", "--config=" + folder.resolve("new.yaml"));
+        assertTrue(printed.assertSuccess().contains("telemetry:"));
+        assertTrue(printed.err().contains("does not exist"), printed.err());
+    }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.host.node.Observer;
+import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Real leaders export for their members, and the totals survive their crashes. */
+/** Real leaders export for their members, and the totals survive their crashes during an outage. */
 class RollupIT {
     private static final Logger LOG = Logger.getLogger("io.murmur");
 
@@ -91,7 +92,14 @@ class RollupIT {
             Eventually.until(() -> backend.writes() == written);
 
             Sidecar leader = leaders(swarm, 2).getFirst();
+            receiver.setMode(OtlpReceiver.Mode.TRACES_ONLY);
+            Eventually.until(
+                    () -> leader.node().troubles().reason(Trouble.TELEMETRY).contains("no metrics"));
+            write(swarm.agents().stream().filter(agent -> !agent.equals(leader)).toList());
+            int refused = receiver.refusedMetrics();
+            Eventually.until(() -> receiver.refusedMetrics() >= refused + 4); // by then the leader has collected them
             swarm.stop(leader);
+            receiver.setMode(OtlpReceiver.Mode.ACCEPT);
             write(swarm.agents());
             Sidecar leaving = swarm.agents().stream()
                     .filter(agent -> agent.node()

@@ -114,4 +114,24 @@ class VariablesIT {
             assertEquals("", health(agent));
         }
     }
+
+    @Test
+    void anApplicationsFileOrPortDoesNotStopTheAgent() throws Exception {
+        try (OtlpReceiver receiver = new OtlpReceiver();
+                TestSwarm swarm = new TestSwarm()) {
+            assertEquals("", health(start(swarm, Map.of("OTEL_CONFIG_FILE", "/no/such/file"))));
+            start(
+                    swarm,
+                    Map.of(
+                            "MURMUR_TELEMETRY_ENDPOINT",
+                            receiver.endpoint(),
+                            "OTEL_METRICS_EXPORTER",
+                            "prometheus",
+                            "OTEL_EXPORTER_PROMETHEUS_HOST",
+                            "127.0.0.1",
+                            "OTEL_EXPORTER_PROMETHEUS_PORT",
+                            receiver.endpoint().replaceFirst(".*:", "")));
+            receiver.await("the metrics", () -> receiver.hasMetric("murmur.state.size"));
+        }
+    }
 }
