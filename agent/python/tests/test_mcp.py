@@ -200,7 +200,7 @@ async def test_only_the_claimant_can_end_a_claim(aclient: murmur.AsyncClient, na
         other = await model.call("claim_task", task=name + "/other")
         for tool, arguments in [("claim_task", {"task": name}), ("get_task", {"task": name}), ("list_claims", {})]:
             seen = json.dumps(await model.call(tool, **arguments))
-            assert name in seen and claim["handle"] not in seen and ('"token"' in seen) == (tool != "claim_task")
+            assert name in seen and claim["handle"] not in seen and '"token"' in seen
         assert (await model.error("finish_task", task=name, result="x")).startswith("bad-request: ")
         for wrong in ({"handle": other["handle"]}, {"handle": "", "token": claim["token"]}, {"token": 0}):
             assert (await model.error("finish_task", task=name, result="x", **wrong)).startswith("claim-lost: ")
