@@ -26,8 +26,8 @@ final class ScrapeServer {
     static MetricReader start(PrometheusHttpServerBuilder builder) {
         ScrapeServer server = new ScrapeServer();
         return builder.setMemoryMode(MemoryMode.IMMUTABLE_DATA)
-                .setExecutor(Executors.newThreadPerTaskExecutor(
-                        request -> Thread.ofVirtual().name("murmur-scrape").unstarted(() -> server.serve(request))))
+                .setExecutor(Executors.newThreadPerTaskExecutor(request ->
+                        Thread.ofPlatform().daemon().name("murmur-scrape").unstarted(() -> server.serve(request))))
                 .setAuthenticator(new HostCheck())
                 .build();
     }
