@@ -10,6 +10,7 @@ import io.murmur.sidecar.feature.admin.OperationException;
 import io.murmur.sidecar.feature.log.Console;
 import io.murmur.sidecar.feature.log.SwarmLog;
 import io.murmur.sidecar.host.store.StoreException;
+import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.run.Supervisor;
 import io.murmur.sidecar.trust.security.Keyring;
@@ -84,7 +85,7 @@ final class AgentProcess {
     private static String apiAddresses(Sidecar sidecar, Config.Api api) {
         ApiServer served = sidecar.api();
         String scheme = api.certificate().isEmpty() ? "http" : "https";
-        return (served == null ? "" : ", API at " + scheme + ":/" + served.bound())
+        return (served == null ? "" : ", API at " + scheme + "://" + Addresses.text(served.bound()))
                 + (api.socket().isEmpty() ? "" : ", API at unix:" + api.socket());
     }
 
