@@ -190,6 +190,8 @@ class RolloutsTest(ClusterTest):
             self.add_volume("data-murmur-issuer-1")
             (token,) = first.get("join-tokens")["tokens"]
             for command in self.manual("A stolen issuer"):
+                if "NEW_ID" in command:
+                    command = command.replace("NEW_ID", self.pods()[1].get("version")["agent"])
                 self.sh(command.replace(" ID ", f" {token['id']} "))
             _, second, ledger, shop, _ = self.swarm(5)
         self.assertIn("hello", shop.http("entries/greeting")[1])
