@@ -215,6 +215,19 @@ class NetworksTest(InternetTest):
         server.murmur("ca", "rotate", "--key", str(next(server.home.rglob("authority.key"))), "--new", "next.key")
         call_all([server, container])
 
+    def test_two_agents_that_are_cut_off_together_get_the_key_that_they_missed(self) -> None:
+        if not LONG:
+            self.skipTest("takes minutes, so it needs NETWORKS_LONG")
+        machines = [self.machine(f"host{n}").plug(self.internet, f"10.{n // 3}.{n}.") for n in range(5)]
+        self.form(machines)
+        for side in 0, 1:
+            self.internet.rule("forward", f"ip saddr 10.{side}.0.0/16 ip daddr != 10.{side}.0.0/16 drop")
+        until(lambda: machines[0].get("swarm")["dead"] == 2)
+        machines[0].murmur("keys", "rotate", "--grace=1s")
+        machines[0].murmur("put", "later", "value")
+        self.internet.sh("nft flush ruleset")
+        timed("reunited", lambda: until(lambda: all(m.http("GET", "entries/later")[0] == 200 for m in machines), 240))
+
     def test_without_pair_keys_a_laptop_names_the_cause_and_harms_nobody(self) -> None:
         """The server has a second address, and the laptop's network comes up late."""
         server, laptop = self.machine("server").plug(self.internet, "10.1.0."), self.machine("laptop")

@@ -7,6 +7,7 @@ import io.murmur.sidecar.cli.enrol.Enrolments;
 import io.murmur.sidecar.cli.voting.Members;
 import io.murmur.sidecar.cli.voting.RevokeCommand;
 import io.murmur.sidecar.cli.voting.SigningCommand;
+import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuerDocument;
 import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuersDocument;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.EnrolmentDocument;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.EnrolmentsDocument;
@@ -107,7 +108,19 @@ public final class ExpelCommand extends RotatingCommand {
                     "the machine may have a way back, because " + doubt
                             + ": run `murmur ca rotate`, which ends all tokens and absent agents, and then `murmur keys rotate`");
         }
+        for (IssuerDocument issuer : issuers()) {
+            if (!issuer.live()) {
+                throw new Failure(
+                        Failure.NEGATIVE,
+                        "the machine may have a way back, because the issuer " + issuer.id()
+                                + " is not live, and may still redeem its token: revoke that issuer or wait for it, and run this command again");
+            }
+        }
         return 0;
+    }
+
+    private List<IssuerDocument> issuers() {
+        return Json.read(client().get("/v1/issuers"), IssuersDocument.class).issuers();
     }
 
     private String id(String member, List<EnrolmentDocument> enrolled) {
@@ -121,9 +134,7 @@ public final class ExpelCommand extends RotatingCommand {
 
     /** Finds the tokens and the agents that stay, before anything changes. */
     private void plan(List<String> ids, List<EnrolmentDocument> enrolled) {
-        Json.read(client().get("/v1/issuers"), IssuersDocument.class)
-                .issuers()
-                .forEach(issuer -> kept.add(issuer.id()));
+        issuers().forEach(issuer -> kept.add(issuer.id()));
         for (String id : ids) {
             if (kept.contains(id)) {
                 throw new Failure(

@@ -314,7 +314,7 @@ public final class KeyRotation implements Feature {
         synchronized (keys) {
             Keyring next = Keyring.of(node.config().swarm().id(), delivered);
             int primary = next.keyIds().getFirst();
-            if (keys.ring().encoded().contains(delivered.getFirst())
+            if (keys.knows(delivered.getFirst())
                     || entries.plans().stream()
                             .filter(permits::allows)
                             .limit(1)
@@ -327,7 +327,7 @@ public final class KeyRotation implements Feature {
                 // Without the keys the agent is of no use, and it can ask again after a restart.
                 LOG.log(Logger.Level.WARNING, "cannot save the keys that an issuer has delivered: " + e.getMessage());
             }
-            keys.apply(node.config(), next);
+            keys.apply(node.config(), next, true);
             LOG.log(Logger.Level.INFO, "an issuer has delivered the keys {0}", text(next.keyIds()));
             return true;
         }

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.feature.enrol;
 
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Roster;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.trust.authority.Credential;
@@ -55,9 +56,15 @@ record AgentEnvironment(Node node, Issuing issuing, Issuer issuer, Enrolment.Key
 
     @Override
     public boolean isCutOff() {
-        return node.view().roster().live() <= 1
-                || !node.troubles().reason(Trouble.ADMISSION).isEmpty()
-                || !node.troubles().reason(Trouble.KEYRING).isEmpty();
+        Roster roster = node.view().roster();
+        return roster.live() <= 1
+                || has(Trouble.ADMISSION)
+                || has(Trouble.KEYRING)
+                || (has(Trouble.KEY) && (roster.dead() > 0 || has(Trouble.LOST) || has(Trouble.TREE)));
+    }
+
+    private boolean has(Trouble trouble) {
+        return !node.troubles().reason(trouble).isEmpty();
     }
 
     @Override

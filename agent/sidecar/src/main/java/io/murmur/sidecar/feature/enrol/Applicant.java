@@ -72,7 +72,7 @@ final class Applicant {
         /** Returns whether the settings say that the issuers deliver keys. */
         boolean deliversKeys();
 
-        /** Returns whether the agent is alone, is refused, or lacks a key. */
+        /** Returns whether the agent is alone, is refused, lacks a key, or cannot decrypt while members are missing. */
         boolean isCutOff();
 
         /** Takes the keys in a grant, unless the agent has them or later ones. Returns whether it did. */

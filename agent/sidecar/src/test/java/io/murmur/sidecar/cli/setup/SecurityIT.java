@@ -139,6 +139,16 @@ class SecurityIT {
     }
 
     @Test
+    void anAbsentIssuerLeavesAnExpulsionInDoubt() throws Exception {
+        Sidecar ben = secondIssuer();
+        swarm.join("eve", swarm.token());
+        Eventually.until(() -> InitSwarm.soon(ada, "invite", "enrolled").contains("eve"));
+        swarm.leave(ben);
+        Eventually.until(
+                () -> CommandRun.at(ada, "expel", "eve", "--dry-run").err().contains("may still redeem"));
+    }
+
+    @Test
     void aPodThatMissedItsIssuersRevocationAndANewKeyEnrolsWithItsReplacedTokenFile() throws Exception {
         Path file = Files.writeString(folder.resolve("token"), swarm.token());
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
