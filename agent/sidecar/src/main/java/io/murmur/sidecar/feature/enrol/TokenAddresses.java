@@ -71,7 +71,7 @@ public final class TokenAddresses {
                 .filter(address -> !address.isLinkLocalAddress()
                         && address.getAddress().length
                                 != advertised.getAddress().getAddress().length)
-                .map(address -> new HostPort(address.getHostAddress().replaceFirst("%.*", ""), port));
+                .map(address -> HostPort.parse(Addresses.text(new InetSocketAddress(address, port))));
         return Stream.concat(Stream.of(first), other.limit(1)).toList();
     }
 
