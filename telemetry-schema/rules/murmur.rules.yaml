@@ -54,7 +54,7 @@ groups:
           summary: "Group {{ $labels.murmur_group_id }} of swarm {{ $labels.murmur_swarm_name }} has no leader."
           description: "A majority of its members must be able to reach each other. `./murmur members` on one of them shows the dead members: restart them, or remove them with `./murmur forget NAME`."
       - alert: MurmurLeadersChange
-        expr: "sum by (job, murmur_swarm_name) (increase(murmur_leader_resignations_total{murmur_leader_resignation_reason=~\"lease_ended|higher_term\"}[5m])) > 10"
+        expr: "sum by (job, murmur_swarm_name) (increase(murmur_leader_resignations_total{murmur_leader_resignation_reason!~\"handed_over|left\"}[5m])) > 10"
         for: 5m
         labels:
           severity: warning

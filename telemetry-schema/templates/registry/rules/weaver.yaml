@@ -114,7 +114,7 @@ params:
       more: "Without a leader, the group receives updates from the rest of the swarm only through repairs."
 
     - alert: MurmurLeadersChange
-      expr: sum by (SWARM) (increase(murmur.leader.resignations{murmur.leader.resignation.reason=~"lease_ended|higher_term"}[5m])) > 10
+      expr: sum by (SWARM) (increase(murmur.leader.resignations{murmur.leader.resignation.reason!~"handed_over|left"}[5m])) > 10
       for: 5m
       severity: warning
       summary: "Leaders in swarm SWARM keep stepping down."
