@@ -103,7 +103,8 @@ class RolloutsTest(ClusterTest):
     def settle(self, sidecars: int) -> None:
         until(lambda: self.kubectl("rollout", "status", "deployment", "--timeout=2m"), PATIENCE)
         self.assert_kept(self.swarm(2 + sidecars), set(self.acknowledged))
-        self.assert_always_live()
+        with self.subTest("no failed liveness probe"):
+            self.assert_always_live()
 
     def test_twenty_sidecars_lose_no_write(self) -> None:
         with timed("installed"):

@@ -245,5 +245,8 @@ class ClusterTest(WorkspaceTest):
         until(lambda: "hello" in reader.http(path)[1])
 
     def assert_always_live(self) -> None:
-        self.assertNotIn("Liveness probe", self.kubectl("events"))
+        self.assertEqual([], [line for line in self.kubectl("events").splitlines() if "Liveness probe" in line])
+        self.assert_never_restarted()
+
+    def assert_never_restarted(self) -> None:
         self.assertEqual([], [pod.name for pod in self.pods() if pod.agent["restartCount"]])

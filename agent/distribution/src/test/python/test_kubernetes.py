@@ -124,7 +124,7 @@ class KubernetesTest(ClusterTest):
             return any("hello" in pod.http("entries/greeting")[1] for pod in self.pods("-n", other) if pod.ready)
 
         until(read, PATIENCE, 2)
-        self.assert_always_live()
+        self.assert_never_restarted()
 
     def test_the_manifests_run_without_helm(self) -> None:
         self.create_secret_with_a_key()
