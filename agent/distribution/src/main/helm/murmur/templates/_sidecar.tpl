@@ -18,7 +18,7 @@ telemetry:
 {{- end }}
 
 {{/*
-What a sidecar adds to a pod template. It changes no setting of the pod, and needs only join.token from the pod's namespace.
+What a sidecar adds to a pod template. It leaves the security context unchanged, and needs only join.token from the pod's namespace.
 Its token is in a variable, because a file would need the pod's fsGroup.
 */}}
 {{- define "murmur.sidecar" -}}
