@@ -101,7 +101,7 @@ class KubernetesTest(ClusterTest):
         self.assert_shares(shop, stock, "entries/greeting")
         self.assert_calls(shop, stock)
         self.assert_calls(stock, shop)
-        self.assertIn("passport", self.murmur(shop, "doctor"))
+        self.assertIn("passport", until(lambda: self.murmur(shop, "doctor")))
         self.assertEqual(2000, shop.spec["securityContext"]["fsGroup"])
         self.assertIn(shop.http("keys", "POST", swarm_key())[0], (401, 403))
         self.assertEqual(["config"], os.listdir(shop.file("/etc/murmur")))

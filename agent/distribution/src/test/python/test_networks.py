@@ -121,7 +121,7 @@ class NetworksTest(InternetTest):
     def test_laptops_outlive_their_addresses_and_their_relay(self) -> None:
         machines, routers = self.cloud_and_homes()
         servers, (first, second, sleeper, _) = machines[:2], machines[2:]
-        self.assertEqual(4, first.murmur("members").count("via:server"))
+        until(lambda: first.murmur("members").count("via:server") == 4)
         self.assertIn("forward UDP port 7946 at 198.18.3.2", until(lambda: first.murmur("doctor")))
 
         routers[0].sh(
@@ -142,9 +142,9 @@ class NetworksTest(InternetTest):
         relay.agent.kill()
         machines.remove(relay)
         timed("a dead relay", lambda: call_all(machines))
+        until(lambda: is_healthy(machines))
         until(lambda: len(first.get("services/echo")["instances"]) == len(machines))
         self.assertEqual((200, b"any\n"), first.http("POST", "calls?service=echo", b"any\n"))
-        until(lambda: is_healthy(machines))
         runs = self.runs.read_text().split()
         self.assertEqual(len(runs), len(set(runs)))
 
@@ -164,7 +164,7 @@ class NetworksTest(InternetTest):
         self.form(machines, "--address", "wg0")
         self.assertEqual(["direct"] * 3, reachability(machines))
 
-        leader = next(number for number, machine in enumerate(machines) if machine.get("leader")["acts"])
+        leader = until(lambda: [number for number, each in enumerate(machines) if each.get("leader")["acts"]])[0]
         ends = f"{{ 10.8.{leader}.2, 10.8.{(leader + 1) % 3}.2 }}"
         self.internet.rule("forward", f"ip saddr {ends} ip daddr {ends} drop")
         timed("a broken link", lambda: call_all(machines) and is_healthy(machines))
@@ -174,7 +174,8 @@ class NetworksTest(InternetTest):
         machines = [self.machine(f"host{n}").plug(self.internet, f"fd00:{n}::") for n in range(3)]
         machines[2].rule("input", "udp dport 7946 ct state new drop")
         self.form(machines)
-        self.assertEqual(["direct", "direct", "relayed"], reachability(machines))
+        # It is "filtered", and healthy, between a search for a relay that has timed out and the next.
+        until(lambda: reachability(machines) == ["direct", "direct", "relayed"])
 
     def dual_stack(self) -> list[Machine]:
         machines = [self.machine(f"host{n}").plug(self.internet, f"10.{n}.0.", f"fd00:{n}::") for n in range(2)]

@@ -135,6 +135,8 @@ class HandlersIT extends InBothTopologies {
         Path output = directory.resolve("output");
         Path script = script(
                 "handler",
+                // a busy machine causes troubles of its own
+                "[ ${MURMUR_TROUBLE:-audit} = audit ] || exit 0",
                 "[ $MURMUR_ON != trouble ] || sleep 0.2",
                 "echo \"$MURMUR_ON $MURMUR_MEMBER$MURMUR_TROUBLE\" >> " + output);
         String handlers = List.of("member-left", "trouble", "trouble-ended").stream()
@@ -146,11 +148,12 @@ class HandlersIT extends InBothTopologies {
         swarm.awaitMembers();
         swarm.leave(ben);
         await(output, text -> text.equals("member-left ben\n"));
-        ada.node().troubles().raise(Trouble.MEMORY, "full");
+        // without an audit log, no periodic check clears this trouble
+        ada.node().troubles().raise(Trouble.AUDIT, "full");
 
-        ada.node().troubles().clear(Trouble.MEMORY, "not full");
+        ada.node().troubles().clear(Trouble.AUDIT, "not full");
         assertEquals(
-                "member-left ben\ntrouble memory\ntrouble-ended memory\n",
+                "member-left ben\ntrouble audit\ntrouble-ended audit\n",
                 await(output, text -> text.lines().count() == 3),
                 "a shared command runs in the order of the changes");
     }

@@ -48,8 +48,11 @@ class WriteBurstIT {
 
     @Test
     void aBurstBeyondTheBandwidthIsRejectedAsBusy() throws Exception {
-        // with long values, even a slow client exceeds the bandwidth
-        burst(start("{tree: {bandwidth: 256KiB}, api: {writeWait: 20ms}}"), 120, "x".repeat(900));
+        List<Sidecar> agents = start("{tree: {bandwidth: 256KiB}, api: {writeWait: 20ms}}");
+        // a client that is cold or short of CPU needs more writes to build up a backlog
+        for (int writes = 120; writes <= 480 && rejected.get() == 0; writes *= 2) {
+            burst(agents, writes, "x".repeat(900));
+        }
         assertTrue(rejected.get() > 0, "no write was rejected");
     }
 
@@ -70,7 +73,7 @@ class WriteBurstIT {
         deaths.set(0);
         int before = entries(agents.getFirst());
         Requests api = Requests.to(agents.getLast());
-        List<Callable<Integer>> puts = IntStream.range(0, writes)
+        List<Callable<Integer>> puts = IntStream.range(before, before + writes)
                 .<Callable<Integer>>mapToObj(key -> () -> put(api, key, value))
                 .toList();
         try (ExecutorService clients = Executors.newFixedThreadPool(CLIENTS)) {

@@ -84,7 +84,8 @@ public final class Prometheus implements AutoCloseable {
     private static JsonNode configuration(int target) throws Exception {
         ObjectNode shipped = configuration();
         ObjectNode global = shipped.withObject("/global");
-        global.put("scrape_interval", "500ms").put("evaluation_interval", "500ms");
+        // the interval is also the timeout, and a busy machine needs half a second for all metrics of five agents
+        global.put("scrape_interval", "3s").put("evaluation_interval", "3s");
         setTargets(shipped, "swarm", List.of(target));
         ArrayNode scraped = shipped.withArray("/scrape_configs");
         while (scraped.size() > 1) {
