@@ -71,7 +71,7 @@ public final class Rollup {
      * @param own its increments since the previous flush, and its gauges
      * @param alone whether it must export for itself
      * @param last whether it is about to stop
-     * @return what it must export and then {@linkplain #settle settle}, or null if its leader does
+     * @return what it must export and then {@linkplain #settle settle}, or null for nothing
      */
     public @Nullable Figures flush(long nowNanos, RollupLevel by, Figures own, boolean alone, boolean last) {
         settle(nowNanos, !failing);
@@ -85,7 +85,8 @@ public final class Rollup {
         boolean ignored = silence > SILENCE_MAX; // a trouble that ends must not interrupt such an agent's exports
         silence = exportsAt(by) || (alone && !ignored) ? 0 : Math.min(silence + 1, SILENCE_MAX + 1);
         leaderless = chosen || leader != null ? 0 : Math.min(leaderless + 1, LEADERLESS_MAX + 1);
-        boolean exporting = chosen || silence > SILENCE_MAX || leaderless > LEADERLESS_MAX;
+        boolean tooLate = last && leader != null && exports < WARM_UP; // a rate would miss a first sample
+        boolean exporting = !tooLate && (chosen || silence > SILENCE_MAX || leaderless > LEADERLESS_MAX);
         exports = exporting ? Math.min(exports + (failing ? 0 : 1), WARM_UP + 1) : 0;
         boolean passing = exporting ? exports > WARM_UP || last : leader != null;
 
@@ -109,7 +110,7 @@ public final class Rollup {
             if (leader != null && !chosen) {
                 outbox.send(leader, Backlog.Batch.empty(), new Figures(), List.of());
             }
-            return all;
+            return last && failing ? null : all; // its totals hold counts that it has returned to their agents
         }
         if (leader != null) {
             long id = outbox.send(

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Only leaders export, and their exports add up to what all agents have counted. */
 class RollupScenarioTest {
@@ -134,10 +135,28 @@ class RollupScenarioTest {
     }
 
     @Test
-    void aMemberThatLeavesHandsOverItsLastCounts() {
+    void aLeaderThatStopsAsAnOutageEndsRepeatsNoCount() {
+        ExportingTree swarm = new ExportingTree(5, 8, RollupLevel.GROUP, 4);
+        swarm.run(16, true);
+        int leader = swarm.tree.leading(1).getFirst();
+        swarm.receiverDown = true;
+        swarm.run(2, true);
+        swarm.receiverDown = false;
+        swarm.flush(leader, false, true);
+        swarm.swarm.crash(leader);
+
+        assertEquals(2 * ExportingTree.COUNT, swarm.counted - swarm.drain(), "the leader's own");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMemberThatLeavesHandsOverItsLastCounts(boolean troubled) {
         ExportingTree swarm = new ExportingTree(5, 8, RollupLevel.GROUP, 4);
         swarm.run(5, true);
         int member = swarm.tree.leading(0).getFirst();
+        if (troubled) {
+            swarm.troubled.add(member);
+        }
 
         swarm.flush(member, true, true);
         swarm.swarm.act(member, agent -> agent.leave(swarm.swarm.nowNanos()));

@@ -48,6 +48,10 @@ class RollupIT {
         written += agents.size();
     }
 
+    private void awaitWrites() {
+        assertEquals(written, Eventually.read(backend::writes, count -> count >= written));
+    }
+
     private static List<Sidecar> leaders(TestSwarm swarm, int levels) {
         return swarm.agents().stream()
                 .filter(agent -> Objects.requireNonNull(agent.node().view().tree()).memberships().stream()
@@ -89,7 +93,7 @@ class RollupIT {
                     9, "telemetry: {endpoint: '%s', interval: 400ms, rollup: unit}".formatted(receiver.endpoint()));
             Eventually.until(() -> onlyLeadersExport(swarm, 2, recently));
             write(swarm.agents());
-            Eventually.until(() -> backend.writes() == written);
+            awaitWrites();
 
             Sidecar leader = leaders(swarm, 2).getFirst();
             receiver.setMode(OtlpReceiver.Mode.TRACES_ONLY);
@@ -98,9 +102,17 @@ class RollupIT {
             write(swarm.agents().stream().filter(agent -> !agent.equals(leader)).toList());
             int refused = receiver.refusedMetrics();
             Eventually.until(() -> receiver.refusedMetrics() >= refused + 4); // by then the leader has collected them
+            Set<String> crashed = ids(List.of(leader));
+            receiver.onMetrics((agent, metrics) -> {
+                if (!crashed.contains(agent)) { // its SDK outlives it in this JVM, and exports once more
+                    backend.add(agent, metrics);
+                }
+            });
             swarm.stop(leader);
             receiver.setMode(OtlpReceiver.Mode.ACCEPT);
             write(swarm.agents());
+            Eventually.until(() -> onlyLeadersExport(swarm, 2, recently));
+            awaitWrites();
             Sidecar leaving = swarm.agents().stream()
                     .filter(agent -> agent.node()
                                     .view()
@@ -110,11 +122,11 @@ class RollupIT {
                     .filter(agent -> !leaders(swarm, 1).contains(agent))
                     .findAny()
                     .orElseThrow();
-            Eventually.until(() -> backend.writes() == written && onlyLeadersExport(swarm, 2, recently));
+
             write(List.of(leaving));
             swarm.leave(leaving);
 
-            Eventually.until(() -> backend.writes() == written);
+            awaitWrites();
             Eventually.until(() -> names(gauge("murmur.member.dead", recently))
                     .equals(Set.of(leader.node().self().name())));
         }
