@@ -5,13 +5,14 @@ import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.Map;
 import org.bouncycastle.math.ec.rfc7748.X25519;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.jspecify.annotations.Nullable;
 
 /**
  * X25519 with Ed25519 keys, by the birational map between their curves (RFC 7748, section 4.1). An agent's identity
- * thus serves as its key for agreements, and no signature has to bind the two.
+ * thus serves as its key for agreements, and no signature has to bind the two. Confined to one event loop.
  */
 public final class KeyAgreement {
     /** The length of a public key. */
@@ -20,8 +21,14 @@ public final class KeyAgreement {
     private static final int SIGN_BIT = 255;
     private static final BigInteger PRIME = BigInteger.TWO.pow(255).subtract(BigInteger.valueOf(19));
 
+    /** A group and a unit, all greeting at once. */
+    private static final int SECRETS_MAX = 256;
+
     private final Bytes publicKey;
     private final byte[] scalar;
+
+    /** A slow agent is greeted again and again, and that must not make it slower. */
+    private final Map<Bytes, Bytes> secrets = new LruMap<>(SECRETS_MAX);
 
     public KeyAgreement(OwnerKey owner) {
         publicKey = owner.publicKey();
@@ -40,7 +47,18 @@ public final class KeyAgreement {
 
     /** Returns the secret shared with the owner of an Ed25519 key, or null if that is no point or has a low order. */
     byte @Nullable [] secretWith(Bytes peerKey) {
-        byte[] edwards = peerKey.toArray();
+        Bytes known = secrets.get(peerKey);
+        if (known != null) {
+            return known.toArray();
+        }
+        byte[] secret = compute(peerKey.toArray());
+        if (secret != null) {
+            secrets.put(Bytes.of(peerKey.toArray()), Bytes.of(secret.clone()));
+        }
+        return secret;
+    }
+
+    private byte @Nullable [] compute(byte[] edwards) {
         if (edwards.length != PUBLIC_BYTES || !Ed25519.validatePublicKeyPartial(edwards, 0)) {
             return null;
         }
