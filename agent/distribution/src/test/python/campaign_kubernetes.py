@@ -106,6 +106,12 @@ class RolloutsTest(ClusterTest):
         with self.subTest("no failed liveness probe"):
             self.assert_always_live()
 
+    def forget_lost_groups(self, issuer: Pod) -> None:
+        """The manual's step: issuers that were down cannot know that the former sidecars have stopped."""
+        for lost in issuer.get("swarm")["lostGroups"]:
+            self.murmur(issuer, "forget", "--group", lost["group"])
+            print("a lost group forgotten; ", end="")
+
     def test_twenty_sidecars_lose_no_write(self) -> None:
         with timed("installed"):
             issuer, *_ = self.install_sidecars(10, "--set metrics=true")
@@ -129,7 +135,10 @@ class RolloutsTest(ClusterTest):
             with timed("all deleted"):
                 held = keys(issuer)
                 self.kubectl("delete", "pods", "--all")
-                self.assert_kept(self.swarm(22), held)
+                until(lambda: self.kubectl("wait", "pods", "--all", "--for=condition=Ready", "--timeout=2m"), PATIENCE)
+                self.assert_kept(self.pods(), held)
+            self.forget_lost_groups(self.pods()[0])
+            self.assert_kept(self.swarm(22), held)
         self.assert_always_live()
         print(f"{len(self.acknowledged)} writes; ", end="")
 

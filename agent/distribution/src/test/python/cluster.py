@@ -245,7 +245,15 @@ class ClusterTest(WorkspaceTest):
         until(lambda: "hello" in reader.http(path)[1])
 
     def assert_always_live(self) -> None:
-        self.assertEqual([], [line for line in self.kubectl("events").splitlines() if "Liveness probe" in line])
+        """The kubelet of 1.34 keeps probing a sidecar after it has exited, so pods that it is stopping do not count."""
+        stopping, failed = set(), []
+        for event in sorted(self.items("events"), key=lambda each: (each["firstTimestamp"] or "", each["reason"])):
+            pod, message = event["involvedObject"], event["message"]
+            if message.startswith("Stopping container"):
+                stopping.add(pod["uid"])
+            elif "Liveness probe" in message and pod["uid"] not in stopping:
+                failed.append(f"{pod['name']}: {message}")
+        self.assertEqual([], failed)
         self.assert_never_restarted()
 
     def assert_never_restarted(self) -> None:
