@@ -7,7 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
 
-from measure import agents, builds, ledger, newcomers, simulator, telemetry
+from measure import agents, builds, ledger, newcomers, simulator, starts, telemetry
 from measure.builds import Build, Unmeasured
 from measure.fleet import command as fleet
 from measure.options import positive
@@ -56,6 +56,7 @@ def figures(options: argparse.Namespace) -> dict[str, list[Measurement]]:
         "growth": [Measurement(f"growth to {many:,} agents", partial(simulator.growth, agents=many))],
         "flat-input": [quiet("flat", "flat")],
         "tree-input": [quiet("in a tree", "hierarchical")],
+        "starts": [Measurement("an installed agent, until it is ready", starts.starts)],
         "idle": installed("idle: the median agent", agents.idle),
         "overwrites": installed("memory after overwrites", agents.overwrites),
         "writes": installed("writes by HTTP", agents.writes),

@@ -35,7 +35,7 @@ class Agent:
     def addresses(self) -> re.Match[str] | None:
         if self.process.poll() is not None:
             raise Unmeasured(f"an agent exited with {self.process.returncode}\n{self.log.read_text().strip()}")
-        return re.search(r" at (\S+), API at (\S+)\n", self.log.read_text())
+        return re.search(r" at (\S+), API at (\S+?)[,\n]", self.log.read_text())
 
     def get(self, path: str) -> Any:
         return json.loads(request(f"{self.api}/v1/{path}")[1])
@@ -83,11 +83,14 @@ class Machine:
     def start(self, seeds: Sequence[Agent], variables: Mapping[str, str]) -> Agent:
         name = f"agent-{self.started}"
         self.started += 1
+        words = ["agent", f"--config={self.config}", f"--data-dir={self.work / name}", "--bind=127.0.0.1:0"]
+        return self.launch(name, [*words, *(f"--join={seed.address}" for seed in seeds)], variables)
+
+    def launch(self, name: str, words: Sequence[str], variables: Mapping[str, str]) -> Agent:
+        """Runs any command that starts an agent."""
         env = {key: value for key, value in os.environ.items() if not re.match("MURMUR_(?!JAVA_OPTS)|OTEL_", key)}
-        options = [f"--config={self.config}", f"--name={name}", f"--data-dir={self.work / name}"]
-        options += ["--bind=127.0.0.1:0", "--api=127.0.0.1:0", *(f"--join={seed.address}" for seed in seeds)]
         with open(self.work / f"{name}.log", "wb") as log:
-            command: list[Word] = [self.build.launcher, "agent", *options]
+            command: list[Word] = [self.build.launcher, *words, f"--name={name}", "--api=127.0.0.1:0"]
             process = subprocess.Popen(
                 command, env={**env, **variables}, stdin=subprocess.DEVNULL, stdout=log, stderr=log
             )
