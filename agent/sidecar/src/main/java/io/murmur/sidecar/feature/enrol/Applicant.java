@@ -312,8 +312,11 @@ final class Applicant {
         return opened;
     }
 
+    /** Retries for a first passport keep their key, so that the late response of a busy issuer still counts. */
     private void ask(Address issuer, JoinToken token) {
-        SealedBox box = new SealedBox();
+        Exchange last = exchange;
+        SealedBox box =
+                last != null && last.request.renewed() == null && held.get() == null ? last.box : new SealedBox();
         ask(List.of(issuer), open(box, JoinRequest.of(box.publicKey(), tickMillis, key, name, token)));
     }
 
@@ -383,7 +386,7 @@ final class Applicant {
                     held.verify(granted.grant().credential());
                     awaited = null;
                     startAttempts = 0;
-                    if (environment.adopt(granted.grant())) {
+                    if (environment.adopt(granted.grant()) || open.request.renewed() == null) {
                         exchange = null; // a slower issuer may still have the former keys
                     }
                     take(granted.grant().credential(), open.request.renewed() == null);

@@ -22,7 +22,9 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +52,7 @@ public final class Enrolment implements Feature {
     private final Applicant applicant;
     private final Issuer issuer;
     private final SourceLimit limit = new SourceLimit(PER_SOURCE, IN_ALL);
+    private final Set<Requester> waiting = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean tickQueued = new AtomicBoolean();
     private final ThreadPoolExecutor worker = new ThreadPoolExecutor(
             1,
@@ -60,6 +63,8 @@ public final class Enrolment implements Feature {
             Thread.ofPlatform().name("murmur-enrolment").daemon().factory());
     private final Rest rest = new Rest(InstantSource.system());
     private volatile boolean hasNoWork;
+
+    private record Requester(Address address, Bytes recipient) {}
 
     /**
      * The swarm's keys at this agent.
@@ -121,12 +126,19 @@ public final class Enrolment implements Feature {
 
     private boolean onKeyless(@Nullable KeyDelivery delivery, Address from, Bytes datagram) {
         if (delivery != null && JoinRequest.matches(datagram)) {
-            serve(from, () -> {
-                Bytes response = delivery.respond(from, datagram);
-                if (response != null) {
-                    channel.sendKeyless(from, response);
-                }
-            });
+            // The response to a request that still waits also serves for its retry.
+            Requester requester = new Requester(from, JoinRequest.recipientOf(datagram));
+            boolean refused = waiting.add(requester)
+                    && !serve(from, () -> {
+                        waiting.remove(requester);
+                        Bytes response = delivery.respond(from, datagram);
+                        if (response != null) {
+                            channel.sendKeyless(from, response);
+                        }
+                    });
+            if (refused) {
+                waiting.remove(requester);
+            }
             return true;
         }
         return applicant.expects(datagram) && submit(() -> applicant.receive(from, datagram));
@@ -139,15 +151,17 @@ public final class Enrolment implements Feature {
                 .toList();
     }
 
-    private void serve(Address from, Runnable task) {
-        if (!(limit.tryAcquire(from, System.nanoTime()) && submit(task))) {
+    private boolean serve(Address from, Runnable task) {
+        boolean queued = limit.tryAcquire(from, System.nanoTime()) && submit(task);
+        if (!queued) {
             refuse(Refusal.RATE);
         }
+        return queued;
     }
 
     private void onRequest(Address from, Bytes body) {
         if (issuing.delegation().isIssuer()) {
-            serve(from, () -> respond(issuer, from, body));
+            var _ = serve(from, () -> respond(issuer, from, body));
         }
     }
 

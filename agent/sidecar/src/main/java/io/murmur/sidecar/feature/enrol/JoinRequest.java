@@ -63,6 +63,11 @@ record JoinRequest(
                 .signed(Bytes.NONE, agent);
     }
 
+    /** Returns the recipient of a datagram that {@link #matches}, without verifying it. */
+    static Bytes recipientOf(Bytes datagram) {
+        return datagram.part(2, SealedBox.KEY_BYTES);
+    }
+
     private JoinRequest signed(Bytes byToken, OwnerKey agent) {
         return new JoinRequest(
                 recipient, millis, key, name, renewed, fingerprint, token, byToken, agent.sign(subject()));

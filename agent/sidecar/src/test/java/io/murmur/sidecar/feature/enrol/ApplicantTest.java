@@ -455,6 +455,17 @@ class ApplicantTest {
     }
 
     @Test
+    void aGrantThatArrivesAfterARetryEnrolsTheAgentOnce() throws IOException {
+        token = issuers.getFirst().inviteWithKeys(1);
+        while (datagrams.size() < 2) {
+            applicant.tick();
+        }
+        applicant.receive(TestIssuer.SOURCE, datagrams.remove());
+        assertAdmitted();
+        assertFalse(applicant.expects(datagrams.remove()));
+    }
+
+    @Test
     void aLapsedPassportIsReplacedWithATokenUnlessItsReturnIsAllowed() throws IOException {
         run(5);
         world.advanceDays(37);
