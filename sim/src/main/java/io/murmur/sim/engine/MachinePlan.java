@@ -12,6 +12,7 @@ package io.murmur.sim.engine;
  * @param receiveMicros receiving, decrypting and handling a datagram
  * @param sendMicros encrypting and sending a datagram
  * @param verifyMicros verifying and applying an entry
+ * @param greetMicros agreeing on a pair key and checking a passport, at each of the two agents
  */
 public record MachinePlan(
         int agents,
@@ -22,9 +23,10 @@ public record MachinePlan(
         int timerMicros,
         int receiveMicros,
         int sendMicros,
-        int verifyMicros) {
+        int verifyMicros,
+        int greetMicros) {
     /** No machines. The other components are the defaults, which are calibrated on real agents. */
-    public static final MachinePlan NONE = new MachinePlan(0, 2, 4 << 20, 1, 130, 15, 30, 33, 160);
+    public static final MachinePlan NONE = new MachinePlan(0, 2, 4 << 20, 1, 130, 15, 30, 33, 160, 1_000);
 
     public MachinePlan {
         if (slowdown <= 0) {

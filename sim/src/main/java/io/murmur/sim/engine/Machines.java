@@ -110,6 +110,11 @@ final class Machines {
         spentMicros += plan.verifyMicros();
     }
 
+    /** Charges the current input for a new pair key. */
+    void chargeGreeting() {
+        spentMicros += plan.greetMicros();
+    }
+
     private long spentNanos() {
         return (long) (spentMicros * scale);
     }

@@ -385,8 +385,8 @@ final class Shard implements ShardPrograms.Shard {
         if (datagrams != null) {
             datagrams.received(first + local, length);
         }
-        if (pairs != null) {
-            pairs.onReceived(first + local, sender);
+        if (pairs != null && pairs.onReceived(first + local, sender) && machines != null) {
+            machines.chargeGreeting();
         }
         if (paths == null) {
             pass(sender, source.of(sender), sentMillis, bytes, length);
@@ -544,6 +544,9 @@ final class Shard implements ShardPrograms.Shard {
         if (receiver >= 0 && receiver < layout.agents()) {
             PairKeys.Handshake handshake =
                     pairs == null ? null : pairs.greet(current(), receiver, sequence(), timing.conditions());
+            if (handshake != null && handshake.completed() && machines != null) {
+                machines.chargeGreeting();
+            }
             if (handshake == null || counters.handshake(handshake)) {
                 timing.send(
                         this,
@@ -591,6 +594,11 @@ final class Shard implements ShardPrograms.Shard {
     @Override
     public boolean provesSenders() {
         return pairs != null;
+    }
+
+    @Override
+    public boolean needsGreeting(Address peer) {
+        return pairs != null && !peer.isRelayed() && !pairs.has(current(), population.receiver(peer));
     }
 
     @Override

@@ -78,11 +78,13 @@ public final class PairKeys {
         return new Handshake(GREETING_BYTES.size(), bytes, roundTripNanos, true);
     }
 
-    /** Records that a peer's datagram arrived, and therefore its greetings. */
-    public void onReceived(int agent, int peer) {
-        if (!has(agent, peer)) {
+    /** Records that a peer's datagram arrived, and therefore its greetings. Returns whether the key is new. */
+    public boolean onReceived(int agent, int peer) {
+        boolean isNew = !has(agent, peer);
+        if (isNew) {
             add(agent, peer);
         }
+        return isNew;
     }
 
     /** Drops all keys of an agent that restarts. */
@@ -91,7 +93,8 @@ public final class PairKeys {
         restarted.set(agent - first);
     }
 
-    private boolean has(int agent, int peer) {
+    /** Returns whether an agent has a key for a peer. */
+    public boolean has(int agent, int peer) {
         if (haveMet(agent, peer) && !restarted.get(agent - first)) {
             return true;
         }

@@ -33,7 +33,8 @@ final class MachineKeys {
             micros("timerMicros", NONE.timerMicros(), "a timer"),
             micros("receiveMicros", NONE.receiveMicros(), "receiving a datagram"),
             micros("sendMicros", NONE.sendMicros(), "sending a datagram"),
-            micros("verifyMicros", NONE.verifyMicros(), "verifying and applying an entry"));
+            micros("verifyMicros", NONE.verifyMicros(), "verifying and applying an entry"),
+            micros("greetMicros", NONE.greetMicros(), "a greeting at each of its agents"));
 
     private MachineKeys() {}
 

@@ -55,6 +55,7 @@ public final class ScenarioReader {
             "tree-third-crashes",
             "tree-lossy-minute",
             "tree-overload",
+            "tree-newcomers",
             "tree-lossy-5",
             "tree-behind-nat",
             "tree-leaders-crash",

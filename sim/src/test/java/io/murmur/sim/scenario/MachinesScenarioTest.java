@@ -111,6 +111,17 @@ class MachinesScenarioTest {
         assertEquals(0, load.get(27).leaderless());
     }
 
+    /** With a greeting for every random peer, these seeds overload the machine for good. */
+    @ParameterizedTest
+    @ValueSource(longs = {2, 3})
+    void theGreetingsOfNewcomersCauseNoLastingOverload(long seed) {
+        Result result = Simulation.run(
+                ScenarioReader.read("tree-newcomers"), new Options(seed, 1, 0, Options.End.HELD), Progress.NONE);
+
+        assertEquals(List.of(), result.violations());
+        assertTrue(result.greetingsPerAgent() < 70, () -> result.greetingsPerAgent() + " greetings");
+    }
+
     private static double datagrams(List<LoadSample> seconds) {
         return seconds.stream()
                 .mapToDouble(LoadSample::datagramsPerAgent)

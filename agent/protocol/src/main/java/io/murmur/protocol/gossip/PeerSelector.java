@@ -1,6 +1,7 @@
 package io.murmur.protocol.gossip;
 
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.GreetingBudget;
 import io.murmur.protocol.roster.Member;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,7 @@ final class PeerSelector {
             AgentContext local, @Nullable PeerTable table, double uniformShare, @Nullable Member[] into, int count) {
         int chosen = 0;
         for (int attempt = 0; chosen < count && attempt < count + DRAWS_MAX; attempt++) {
-            Member member = preferred(local, table, uniformShare);
+            Member member = GreetingBudget.affordable(local, preferred(local, table, uniformShare));
             if (member != null && !contains(into, chosen, member)) {
                 into[chosen++] = member;
             }

@@ -33,6 +33,9 @@ final class Extras {
 
     Connectivity connectivity = Connectivity.ASSUMED;
 
+    /** The time up to which the {@link GreetingBudget} is spent. */
+    long greetedNanos = Long.MIN_VALUE;
+
     /** Null while no long link is open. */
     private @Nullable LongLinks links;
 

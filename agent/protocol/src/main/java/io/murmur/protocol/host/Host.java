@@ -44,6 +44,11 @@ public interface Host {
         return false;
     }
 
+    /** Returns whether a datagram to an address would have to wait for a new pair key. */
+    default boolean needsGreeting(Address peer) {
+        return false;
+    }
+
     /** Returns whether the agent at an address has announced its capabilities, and this one is not among them. */
     default boolean lacks(Address peer, Capability capability) {
         return false;

@@ -3,6 +3,7 @@ package io.murmur.protocol.membership;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Event.ProbeOutcome;
+import io.murmur.protocol.host.GreetingBudget;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.roster.Address;
@@ -78,7 +79,7 @@ public final class Prober {
         if ((int) firedTurn != turn) {
             return;
         }
-        Member target = skipsInterval() ? null : nextTarget();
+        Member target = skipsInterval() ? null : GreetingBudget.affordable(local, nextTarget());
         if (target != null) {
             start(newProbe(target));
         }
@@ -306,7 +307,7 @@ public final class Prober {
     private void requestRelays(Probe probe) {
         int wanted = relays();
         for (int i = 0; probe.relays.length < wanted && i < DRAWS_PER_RELAY * wanted; i++) {
-            Member relay = local.randomPeer();
+            Member relay = GreetingBudget.affordable(local, local.randomPeer());
             if (relay != null
                     && relay.status() == Status.ALIVE
                     && relay.id() != probe.targetId

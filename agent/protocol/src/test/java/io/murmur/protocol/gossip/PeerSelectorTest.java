@@ -19,7 +19,9 @@ import io.murmur.protocol.state.State;
 import io.murmur.protocol.testing.RecordingHost;
 import io.murmur.protocol.testing.Tools;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -69,6 +71,25 @@ class PeerSelectorTest {
         for (int peer = 0; peer < PEERS; peer++) {
             assertEquals(600, times[peer], 120, "peer " + peer);
         }
+    }
+
+    @Test
+    void aMemberOfAGroupGreetsFewPeersAtOnceAndAllInTheEnd() {
+        AgentContext local = agent(PEERS);
+        local.changeGroup(1, local.roster());
+        Set<Address> paired = new HashSet<>();
+        ((RecordingHost) local.host()).proveSenders().unpaired(address -> !paired.contains(address));
+        @Nullable Member[] into = new Member[3];
+        for (int round = 0; round < 6_000; round++) {
+            local.now(round * 200_000_000L);
+            assertEquals(3, PeerSelector.choose(local, null, 1, into, 3), "the fanout stays");
+            for (Member member : into) {
+                assertNotNull(member);
+                paired.add(member.address());
+            }
+            assertTrue(round > 50 || paired.size() < 16, "too many greetings in 10 s");
+        }
+        assertEquals(PEERS, paired.size());
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,7 @@ public final class RecordingHost implements Host {
     private final List<Event> events = new ArrayList<>();
     private final Map<Hash, Bytes> contents = new HashMap<>();
     private Tracer tracer = Tracer.NONE;
+    private Predicate<Address> unpaired = _ -> false;
     private boolean lent;
     private boolean provesSenders;
     private long id;
@@ -132,6 +134,16 @@ public final class RecordingHost implements Host {
     @Override
     public boolean provesSenders() {
         return provesSenders;
+    }
+
+    /** Makes a datagram to each of these addresses need a greeting. */
+    public void unpaired(Predicate<Address> addresses) {
+        unpaired = addresses;
+    }
+
+    @Override
+    public boolean needsGreeting(Address peer) {
+        return unpaired.test(peer);
     }
 
     @Override

@@ -56,6 +56,10 @@ final class FollowerProgress {
         if (sentNanos != other.sentNanos) {
             return sentNanos > other.sentNanos;
         }
-        return justRelayed == other.justRelayed ? priority > other.priority : other.justRelayed;
+        if (justRelayed != other.justRelayed) {
+            return other.justRelayed;
+        }
+        // slices shift with every new member, and a new relay would have to greet its whole slice
+        return priority != other.priority ? priority > other.priority : relayRound > other.relayRound;
     }
 }

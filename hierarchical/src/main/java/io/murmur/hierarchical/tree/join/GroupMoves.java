@@ -14,6 +14,7 @@ import io.murmur.hierarchical.tree.wire.Ids;
 import io.murmur.hierarchical.tree.wire.TreeCodec;
 import io.murmur.hierarchical.tree.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.GreetingBudget;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.SeedList;
@@ -387,8 +388,11 @@ public final class GroupMoves {
         if (membership == null
                 || !membership.isLed()
                 || local.roster().live() < settings.formation().groupMin()) {
+            // if a large group ends by overload, greeting all its members would prolong that
             local.roster().forEach(member -> {
-                if (member.id() != local.id() && member.status() != Status.LEFT) {
+                if (member.id() != local.id()
+                        && member.status() != Status.LEFT
+                        && !GreetingBudget.covers(local, member)) {
                     announceDeparture(member.address());
                 }
             });

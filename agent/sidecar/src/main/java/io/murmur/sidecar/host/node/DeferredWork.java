@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A FIFO queue of work that is deferred so that probes and elections are handled first. It advances in windows: the
- * datagrams of a window are prepared together, perhaps on another thread, and then handled in order. Confined to the
- * event loop.
+ * datagrams of a window are prepared together, perhaps on another thread, and then handled in order. Greetings have a
+ * queue and a time slice of their own, so that neither kind of backlog holds up the other. Confined to the event loop.
  */
 final class DeferredWork {
     /** About 5 MB of datagrams. Delayed responses slow the senders down long before this is reached. */
@@ -27,6 +27,7 @@ final class DeferredWork {
     private static final int WINDOW_MAX = 64;
 
     private final Queue<Work> queue = new ArrayDeque<>();
+    private final Queue<Runnable> greetings = new ArrayDeque<>();
     private final Function<List<byte[]>, CompletableFuture<?>> prepare;
     private CompletableFuture<?> prepared = CompletableFuture.completedFuture(null);
 
@@ -74,7 +75,12 @@ final class DeferredWork {
         queue.add(new Work(work, datagram));
     }
 
-    /** Runs queued work for one time slice. Returns whether more is ready to run. */
+    /** Returns false if there is no room. */
+    boolean addGreeting(Runnable greeting) {
+        return greetings.size() < CAPACITY && greetings.add(greeting);
+    }
+
+    /** Runs each queue for one time slice. Returns whether more is ready to run. */
     boolean runSlice() {
         long end = nanos.getAsLong() + SLICE_NANOS;
         while (!queue.isEmpty() && nanos.getAsLong() - end < 0 && prepared.isDone()) {
@@ -86,7 +92,17 @@ final class DeferredWork {
             }
         }
         behind = !queue.isEmpty();
-        return behind && prepared.isDone();
+        if (!greetings.isEmpty()) {
+            runGreetings();
+        }
+        return !greetings.isEmpty() || (!queue.isEmpty() && prepared.isDone());
+    }
+
+    private void runGreetings() {
+        long end = nanos.getAsLong() + SLICE_NANOS;
+        do {
+            greetings.remove().run();
+        } while (!greetings.isEmpty() && nanos.getAsLong() - end < 0);
     }
 
     private void openWindow() {
@@ -104,6 +120,7 @@ final class DeferredWork {
 
     void clear() {
         queue.clear();
+        greetings.clear();
         window = 0;
         behind = false;
     }

@@ -3,9 +3,6 @@ package io.murmur.sidecar.host.node;
 import io.murmur.config.Config;
 import io.murmur.config.HeapShares;
 import io.murmur.config.TransportConfig;
-import io.murmur.hierarchical.agent.TreeView;
-import io.murmur.hierarchical.tree.group.TopEvent;
-import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Identity;
 import io.murmur.protocol.gossip.PublicKeyContent;
@@ -73,10 +70,10 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
     private final DatagramPort port;
     private final WriteQueue writes;
     private final EventLoop loop;
-    private final TreeViewCache treeCache = new TreeViewCache();
     private final Protocols protocols;
     private final Traces traces;
     final LeadershipListeners leadership = new LeadershipListeners();
+    private final ViewPublisher views = new ViewPublisher(leadership);
     private final DeferredWork deferred = new DeferredWork(clock, this::verifySeals);
     private final SealWorker seals = new SealWorker();
     private final Continuations continuations;
@@ -88,7 +85,6 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
 
     private boolean writeTimeoutScheduled;
     private @Nullable Agent agent;
-    private volatile @Nullable View view;
 
     /** Binds the socket. Datagrams are ignored until {@link #start}. */
     NettyHost(
@@ -196,7 +192,7 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
     /** Returns the state after the agent's last input, or null before it starts. Thread-safe. */
     @Nullable
     View view() {
-        return view;
+        return views.latest();
     }
 
     /** A call into the kernel. */
@@ -299,6 +295,11 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
         }
     }
 
+    @Override
+    public boolean defer(Runnable greeting) {
+        return deferred.addGreeting(() -> guarded(greeting));
+    }
+
     /** Runs an input that has waited for some time. */
     private void input(long lagNanos, Runnable input) {
         lag.nanos(lagNanos);
@@ -383,17 +384,9 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
 
     private void publishView(Agent running) {
         protocols.publish(running);
-        View previous = view;
-        TreeView tree = treeCache.get(running, clock.getAsLong());
-        if (previous == null || !previous.isCurrent(running, tree)) {
-            View now = View.of(running, tree);
-            view = now;
-            if (tools != null && tools.verifier() instanceof SealVerifier verifier) {
-                verifier.retainShared(now.synchronised() ? 0 : retainedSealsMax);
-            }
-            if (tree != null && previous != null) {
-                leadership.onView(tree, previous.tree());
-            }
+        View now = views.publish(running, clock.getAsLong());
+        if (now != null && tools != null && tools.verifier() instanceof SealVerifier verifier) {
+            verifier.retainShared(now.synchronised() ? 0 : retainedSealsMax);
         }
     }
 
@@ -450,6 +443,11 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
     }
 
     @Override
+    public boolean needsGreeting(Address peer) {
+        return channel.needsGreeting(peer);
+    }
+
+    @Override
     public boolean lacks(Address peer, Capability capability) {
         return channel.lacks(peer, capability);
     }
@@ -490,9 +488,7 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
         if (event instanceof Event.ContentFetched(Hash content, Bytes bytes, var _)) {
             contents.put(content, bytes);
         }
-        if (event instanceof TreeEvent || event instanceof TopEvent) {
-            treeCache.invalidate();
-        }
+        views.onEvent(event);
         observer.event(event);
     }
 }

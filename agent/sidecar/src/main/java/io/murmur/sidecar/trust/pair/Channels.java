@@ -2,6 +2,8 @@ package io.murmur.sidecar.trust.pair;
 
 import io.murmur.config.Config;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.Refused;
 import io.murmur.protocol.path.Frame;
 import io.murmur.protocol.path.Paths;
 import io.murmur.protocol.path.Route;
@@ -16,7 +18,10 @@ import io.murmur.sidecar.trust.security.OpenResult;
 import io.murmur.sidecar.trust.security.PairKey;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +31,10 @@ import org.jspecify.annotations.Nullable;
 public final class Channels {
     private static final int FRAMED_AT = Envelope.STAMP_BYTES + SecureChannel.FRAME_BYTES;
 
+    /** A hello that has waited longer gets no response, so that a busy agent completes the handshakes that it has begun. */
+    private static final long HELLO_WAIT_NANOS_MAX = 1_000_000_000;
+
+    private final LongSupplier clock;
     private final SecureChannel direct;
     private final SecureChannel relayed;
     private final Kernel kernel;
@@ -39,6 +48,9 @@ public final class Channels {
 
         /** Handles the datagram that an envelope holds. */
         void receive(Endpoint from, Envelope opened);
+
+        /** Runs greetings in order, but after the heartbeats that have arrived. Returns false if too many wait. */
+        boolean defer(Runnable greeting);
     }
 
     public Channels(
@@ -49,6 +61,7 @@ public final class Channels {
             ChannelObserver observer,
             Kernel kernel) {
         this.kernel = kernel;
+        this.clock = clocks.nanos();
         this.framed = ByteBuffer.allocate(FRAMED_AT + config.transport().mtu().intBytes());
         this.direct = new SecureChannel(
                 config,
@@ -109,6 +122,10 @@ public final class Channels {
         return direct.lacks(peer, capability);
     }
 
+    public boolean needsGreeting(Address peer) {
+        return direct.needsGreeting(peer) && relayed.needsGreeting(peer);
+    }
+
     public void dialBack(SecureChannel.Socket through, Address to, long nonce) {
         direct.dialBack(through, to, nonce);
     }
@@ -138,6 +155,29 @@ public final class Channels {
 
     /** Handles what has arrived at the socket. */
     public void receive(InetSocketAddress source, byte[] bytes, int offset, int length) {
+        if (direct.involvesGreeting(bytes, offset, length)) {
+            defer(bytes, offset, length, copy -> handle(source, copy, 0, length));
+        } else {
+            handle(source, bytes, offset, length);
+        }
+    }
+
+    private void defer(byte[] bytes, int offset, int length, Consumer<byte[]> handler) {
+        byte[] copy = Arrays.copyOfRange(bytes, offset, offset + length);
+        long arrivedNanos = clock.getAsLong();
+        boolean queued = kernel.defer(() -> {
+            if (SecureChannel.looksLikeHello(copy) && clock.getAsLong() - arrivedNanos > HELLO_WAIT_NANOS_MAX) {
+                direct.refuse(Refused.UNKNOWN, Refusal.RATE);
+            } else {
+                handler.accept(copy);
+            }
+        });
+        if (!queued) {
+            direct.refuse(Refused.UNKNOWN, Refusal.RATE);
+        }
+    }
+
+    private void handle(InetSocketAddress source, byte[] bytes, int offset, int length) {
         Address from = Addresses.of(source);
         int sealedAt = offset + SecureChannel.FRAME_BYTES;
         int sealedLength = length - SecureChannel.FRAME_BYTES;
@@ -155,9 +195,17 @@ public final class Channels {
         if (paths != null && next != null) {
             if (!paths.isArrival(next)) {
                 sendFrame(next, bytes, sealedAt, sealedLength);
-            } else if (relayed.receive(Addresses.socket(next.address()), bytes, sealedAt, sealedLength)) {
-                kernel.receive(new Route(next.address(), true), relayed.opened());
+            } else if (relayed.involvesGreeting(bytes, sealedAt, sealedLength)) {
+                defer(bytes, sealedAt, sealedLength, copy -> handleRelayed(next.address(), copy, 0, sealedLength));
+            } else {
+                handleRelayed(next.address(), bytes, sealedAt, sealedLength);
             }
+        }
+    }
+
+    private void handleRelayed(Address from, byte[] bytes, int offset, int length) {
+        if (relayed.receive(Addresses.socket(from), bytes, offset, length)) {
+            kernel.receive(new Route(from, true), relayed.opened());
         }
     }
 }

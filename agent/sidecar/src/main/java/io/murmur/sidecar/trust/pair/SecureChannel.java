@@ -187,6 +187,10 @@ public final class SecureChannel {
         return Frame.startsWith(bytes[offset]);
     }
 
+    boolean needsGreeting(Address peer) {
+        return required && table.at(peer) == null;
+    }
+
     boolean lacks(Address peer, Capability capability) {
         PairTable.Pair pair = table.at(peer);
         return pair != null && !capability.isIn(pair.capabilities);
@@ -213,6 +217,23 @@ public final class SecureChannel {
     }
 
     // --- receiving -------------------------------------------------------------------------------------------------
+
+    /** Returns whether a packet may be a greeting, or may be under a pair key whose greeting still waits. */
+    boolean involvesGreeting(byte[] bytes, int offset, int length) {
+        if (length < Envelope.OVERHEAD_BYTES) {
+            return false;
+        }
+        if (isFrame(bytes, offset)) {
+            return length >= FRAME_BYTES && table.find(DatagramLayout.u64(bytes, offset + Frame.BYTES)) == null;
+        }
+        return envelope.namesSwarm(bytes, offset)
+                && (bytes[offset] == Envelope.HOST_MESSAGE
+                        || (bytes[offset] == Envelope.PAIRED && table.find(Envelope.session(bytes, offset)) == null));
+    }
+
+    static boolean looksLikeHello(byte[] packet) {
+        return packet.length == HELLO_BYTES && packet[0] == Envelope.HOST_MESSAGE;
+    }
 
     /** Handles what arrived. Returns whether it is a datagram for the kernel, which {@link #opened} then holds. */
     public boolean receive(InetSocketAddress source, byte[] bytes, int offset, int length) {

@@ -234,6 +234,11 @@ public final class Envelope {
         return session;
     }
 
+    /** Returns the session that a sealed datagram names. */
+    public static long session(byte[] bytes, int offset) {
+        return VersionThree.session(bytes, offset);
+    }
+
     /** Returns the highest counter received in the session of the last replay, or -1 if none is above its own. */
     public long highest() {
         return highest;

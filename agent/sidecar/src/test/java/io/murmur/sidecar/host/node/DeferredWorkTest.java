@@ -85,6 +85,30 @@ class DeferredWorkTest {
     }
 
     @Test
+    void aHeartbeatOvertakesTheGreetingsThatWait() {
+        List<String> handled = new ArrayList<>();
+        for (String greeting : List.of("first", "second")) {
+            assertTrue(work.addGreeting(() -> {
+                handled.add(greeting);
+                nowNanos += SECOND;
+            }));
+        }
+        assertTrue(work.runSlice());
+        work.add(() -> handled.add("heartbeat"));
+        assertFalse(work.runSlice());
+        assertEquals(List.of("first", "heartbeat", "second"), handled);
+    }
+
+    @Test
+    void greetingsAreBoundedAndDoNotWaitForEntries() {
+        preparation = new CompletableFuture<>();
+        work.add(new byte[1], () -> {});
+        assertFalse(IntStream.range(0, 10_000).allMatch(_ -> work.addGreeting(() -> {})));
+        assertFalse(work.runSlice());
+        assertTrue(work.addGreeting(() -> {}));
+    }
+
+    @Test
     void aProbeNeverWaits() {
         assertTrue(bypasses(new Message.Ack(1)));
         fallBehind();

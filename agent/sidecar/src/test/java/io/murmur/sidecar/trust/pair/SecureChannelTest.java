@@ -220,6 +220,23 @@ class SecureChannelTest {
     }
 
     @Test
+    void aDatagramWaitsWithTheGreetingsOnlyUntilItsPairKeyExists() {
+        Wire.End first = wire.start(11, 3);
+        Wire.End second = wire.start(12, 3);
+        first.probe(second.address);
+        wire.deliver(wire.packets.remove());
+        wire.deliver(wire.packets.remove());
+        Wire.Packet confirm = wire.packets.remove();
+        byte[] probe = wire.packets.remove().bytes().toArray();
+
+        assertTrue(second.channel.involvesGreeting(
+                confirm.bytes().toArray(), 0, confirm.bytes().length()));
+        assertTrue(second.channel.involvesGreeting(probe, 0, probe.length));
+        wire.deliver(confirm);
+        assertFalse(second.channel.involvesGreeting(probe, 0, probe.length));
+    }
+
+    @Test
     void aHostMessageNeedsNoPairKeyAndNeverReachesTheKernel() {
         End bob = wire.start(2, 1);
         List<Bytes> bodies = new ArrayList<>();
