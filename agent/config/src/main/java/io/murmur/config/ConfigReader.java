@@ -49,6 +49,8 @@ public final class ConfigReader {
     private static final Pattern SERVICE = Pattern.compile(
             "MURMUR_(\\w+_)?(SERVICE_HOST|SERVICE_PORT(_\\w+)?|PORT_\\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)");
 
+    private static final List<String> SETTINGS = findSettings();
+
     private final Config defaults;
     private final Map<String, Setting> options;
     private final Map<String, String> environment;
@@ -176,9 +178,13 @@ public final class ConfigReader {
 
     /** Returns the paths of all settings. */
     public static List<String> settings() {
+        return SETTINGS;
+    }
+
+    private static List<String> findSettings() {
         List<String> paths = new ArrayList<>();
         paths(Config.DEFAULT, "", paths);
-        return paths;
+        return List.copyOf(paths);
     }
 
     /** Returns the variables that have our prefix but match no setting, each with a hint. */
