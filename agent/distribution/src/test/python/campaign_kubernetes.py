@@ -10,6 +10,7 @@ import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
+from datetime import datetime
 from pathlib import Path
 from urllib.parse import quote
 
@@ -141,6 +142,23 @@ class RolloutsTest(ClusterTest):
             self.assert_kept(self.swarm(22), held)
         self.assert_always_live()
         print(f"{len(self.acknowledged)} writes; ", end="")
+
+    def test_sidecars_with_a_tenth_of_a_core_cause_no_false_death(self) -> None:
+        self.install_sidecars(0, "--set agent.resources.limits.cpu=100m")
+        for replicas in range(1, 6):
+            self.kubectl("scale", "deployment", "shop", f"--replicas={replicas}")
+            pods = self.swarm(2 + replicas)
+        for pod in self.items("pods", SIDECARS):
+            containers = pod["status"]["initContainerStatuses"] + pod["status"]["containerStatuses"]
+            agent, app = (datetime.fromisoformat(each["state"]["running"]["startedAt"]) for each in containers)
+            print(f"an application waited {(app - agent).seconds} s; ", end="", flush=True)
+        self.discover()
+        with repeating(self.put, 2):
+            until(lambda: len(self.acknowledged) >= 300, 2 * PATIENCE)  # ten minutes
+        self.assert_kept(pods, set(self.acknowledged))
+        for each in pods:
+            self.assertNotRegex(self.kubectl("logs", each.name, "-c", each.agent["name"]), " (is|are) dead")
+        self.assert_always_live()
 
     def test_an_upgrade_from_the_last_release_loses_no_write_and_doubles_no_lock(self) -> None:
         self.add_volumes("issuer", 2)

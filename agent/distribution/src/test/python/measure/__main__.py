@@ -4,7 +4,7 @@ import argparse
 import signal
 import sys
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 
 from measure import agents, builds, ledger, newcomers, simulator, starts, telemetry
@@ -81,6 +81,7 @@ def parser() -> argparse.ArgumentParser:
     add("--build", metavar="BUILD", help="what to measure; default: the packages of this checkout")
     add("--against", metavar="BUILD", default=LAST_RELEASE, help="default: %(default)s, the last release")
     add("--alone", action="store_true", help="measure one build, without ratios")
+    add("--secure", action="store_true", help="start installed agents with `murmur init` and `murmur join`")
     add("--turns", metavar="N", type=positive, default=3, help="default: %(default)s")
     add("--agents", metavar="N", type=positive, help="simulated agents; default: a million, or 1,000 for one input")
     add("--processes", metavar="N", type=positive, default=10, help="installed agents; default: %(default)s")
@@ -100,6 +101,7 @@ def main() -> int:
         if name not in known:
             arguments.error(f"there is no figure {name!r}; choose from {', '.join(known)}")
     compared = [builds.resolve(name) for name in [options.build] + ([] if options.alone else [options.against])]
+    compared = [replace(build, is_secure=options.secure) for build in compared]
     print(row("", [build.name for build in compared], "" if options.alone else "ratio"))
     has_failed = False
     for measurement in (measurement for name in options.figures for measurement in known[name]):

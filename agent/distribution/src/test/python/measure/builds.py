@@ -31,6 +31,8 @@ class Build:
     launcher: Path
     config: Path
     """The configuration that the build's Debian package installs."""
+    is_secure: bool = False
+    """Whether its swarms come from `murmur init` and `murmur join` instead."""
 
 
 def output(*words: Word, cwd: Path = ROOT, env: Mapping[str, str] | None = None) -> str:

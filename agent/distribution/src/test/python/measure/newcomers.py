@@ -8,7 +8,7 @@ from statistics import median
 from typing import Any
 
 from measure.agents import await_agreement
-from measure.builds import Build, Unmeasured
+from measure.builds import Build, Skipped, Unmeasured
 from measure.swarm import Agent, machine, wait_for
 from measure.table import Sample
 from support import request, stop
@@ -49,6 +49,8 @@ def roll(build: Build, scale: float) -> Sample:
     """Replaces the oldest of three agents as soon as the newest is ready. Fails if a ready agent lacks an entry."""
     count, rolls = round(20_000 * scale), max(1, round(20 * scale))
     seconds, troubles = [], 0
+    if build.is_secure:
+        raise Skipped("would replace the only issuer")
     with machine(build) as host:
         agents = host.start_swarm([CHART] * 3)
         fill(agents, range(count))

@@ -1,20 +1,11 @@
 """What an agent costs until it is ready, with the settings of `murmur init`."""
 
-import re
-import socket
 import time
 
 from measure.builds import Build
-from measure.swarm import Agent, machine, wait_for
+from measure.swarm import Agent, free_address, machine, wait_for
 from measure.table import Sample
 from support import request, stop
-
-
-def free_address() -> str:
-    """A join token needs a fixed port."""
-    with socket.socket(type=socket.SOCK_DGRAM) as probe:
-        probe.bind(("127.0.0.1", 0))
-        return f"127.0.0.1:{probe.getsockname()[1]}"
 
 
 def starts(build: Build) -> Sample:
@@ -31,7 +22,7 @@ def starts(build: Build) -> Sample:
 
     with machine(build) as host:
         issuer = start("init", "ada", "init", f"--dir={host.work}/ada")
-        (token,) = re.findall(r"^murmur join (\S+)", issuer.log.read_text(), re.MULTILINE)
+        token = issuer.join_token()
         start("join TOKEN", "ben", "join", token, f"--dir={host.work}/ben")
         joined = start("join, token in a variable", "cleo", "join", f"--dir={host.work}/cleo", MURMUR_JOIN_TOKEN=token)
         stop(joined.process)

@@ -1,8 +1,9 @@
-"""Installed agents on loopback, configured as by the Debian package, and what Linux reports about them."""
+"""Installed agents on loopback, and what Linux reports about them."""
 
 import json
 import os
 import re
+import socket
 import subprocess
 import tempfile
 import time
@@ -27,6 +28,13 @@ def wait_for(what: str, read: Callable[[], T | None], seconds: float = 120, paus
     return result
 
 
+def free_address() -> str:
+    """A join token needs a fixed port."""
+    with socket.socket(type=socket.SOCK_DGRAM) as probe:
+        probe.bind(("127.0.0.1", 0))
+        return f"127.0.0.1:{probe.getsockname()[1]}"
+
+
 class Agent:
     def __init__(self, process: subprocess.Popen[bytes], log: Path) -> None:
         self.process, self.log = process, log
@@ -36,6 +44,10 @@ class Agent:
         if self.process.poll() is not None:
             raise Unmeasured(f"an agent exited with {self.process.returncode}\n{self.log.read_text().strip()}")
         return re.search(r" at (\S+), API at (\S+?)[,\n]", self.log.read_text())
+
+    def join_token(self) -> str:
+        (token,) = re.findall(r"^murmur join (\S+)", self.log.read_text(), re.MULTILINE)
+        return str(token)
 
     def get(self, path: str) -> Any:
         return json.loads(request(f"{self.api}/v1/{path}")[1])
@@ -77,12 +89,18 @@ class Machine:
     def __init__(self, build: Build, work: Path, running: ExitStack) -> None:
         self.build, self.work, self.running = build, work, running
         self.started = 0
+        self.token = ""
         write(work / "swarm.key", swarm_key())
         self.config = write(work / "murmur.yaml", build.config.read_text().replace("/etc/murmur", str(work)))
 
     def start(self, seeds: Sequence[Agent], variables: Mapping[str, str]) -> Agent:
         name = f"agent-{self.started}"
         self.started += 1
+        if self.build.is_secure:
+            words = ["join" if seeds else "init", f"--dir={self.work / name}", f"--bind={free_address()}"]
+            agent = self.launch(name, words, {**variables, "MURMUR_JOIN_TOKEN": self.token} if seeds else variables)
+            self.token = self.token or agent.join_token()
+            return agent
         words = ["agent", f"--config={self.config}", f"--data-dir={self.work / name}", "--bind=127.0.0.1:0"]
         return self.launch(name, [*words, *(f"--join={seed.address}" for seed in seeds)], variables)
 

@@ -25,6 +25,7 @@ CPU = "CPU of an agent, % of a core"
 
 def growth(trial: Trial, verdict: Verdict) -> None:
     verdict.require_if_timed("healthy after the first start, s", trial.grow(), GROWTH_SECONDS)
+    verdict.show("longest that a member lost its leaders, s", trial.monitor.extremes.member_outages.longest)
     verdict.show("groups", len({state.groups[0] for state in trial.fleet.snapshot()[0] if state.groups}))
     verdict.show("members seen dead", len(trial.monitor.extremes.dead))
     verdict.show("datagrams of an agent in the busiest second", trial.monitor.extremes.datagrams)

@@ -98,7 +98,7 @@ def judge_apart(
 
 
 class Outages:
-    """The longest time for which one group was leaderless, or one route misleading, without a break."""
+    """The longest time for which a group or member was leaderless, or one route misleading, without a break."""
 
     def __init__(self) -> None:
         self.since: dict[str, float] = {}

@@ -54,10 +54,17 @@ class Extremes:
 
     def __init__(self, fleet: Fleet) -> None:
         self.outages = health.Outages()
+        self.once_led: set[int] = set()
+        self.member_outages = health.Outages()
         self.datagrams = 0.0
         self.dead: set[str] = set()
         self.dead_before = {name for state in fleet.snapshot()[0] for name in state.dead}
         self.log_sizes = {jvm.log: jvm.log.stat().st_size for jvm in fleet.jvms}
+
+    def follow_members(self, states: dict[int, health.AgentState]) -> None:
+        led = {agent for agent, state in states.items() if state.led}
+        self.once_led |= led
+        self.member_outages.update(time.monotonic(), {f"a{agent}" for agent in self.once_led & states.keys() - led})
 
     def deaths_logged(self) -> int:
         """Counts lines. They also show a death that is refuted between two samples. A refused report is none."""
@@ -86,6 +93,7 @@ class Monitor:
             staying, leaving = self.fleet.snapshot()
             extremes, dead = self.extremes, {name for state in staying + leaving for name in state.dead}
             extremes.outages.update(time.monotonic(), health.leaderless_groups(staying, leaving))
+            extremes.follow_members(self.fleet.states.copy())
             extremes.dead |= dead - extremes.dead_before
             if second.seconds() >= 1:
                 extremes.datagrams = max(extremes.datagrams, second.datagrams())

@@ -1,5 +1,6 @@
 package io.murmur.client.bench;
 
+import io.murmur.client.IncomingCall;
 import io.murmur.client.MurmurClient;
 import io.murmur.client.SwarmCalls;
 import io.nats.client.Connection;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -16,7 +18,7 @@ import java.util.concurrent.Future;
 
 /**
  * Measures calls between two installed agents: {@code LAUNCHER nats} beside request and reply across two routed NATS
- * servers, or {@code LAUNCHER lossy} over a bad link.
+ * servers, {@code LAUNCHER lossy} over a bad link, or {@code LAUNCHER cold OTHER} in new agents beside another build.
  */
 public final class CallRace {
     private static final byte[] BODY = new byte[1_024];
@@ -24,6 +26,8 @@ public final class CallRace {
     private static final int WARM_UP_TURNS = 5;
     private static final int TURNS = 7;
     private static final Duration TURN = Duration.ofSeconds(3);
+    private static final int COLD_TURNS = 5;
+    private static final Duration COLD_TURN = Duration.ofSeconds(10);
 
     private CallRace() {}
 
@@ -32,6 +36,8 @@ public final class CallRace {
                 new Processes(Path.of(args[0]).toAbsolutePath().toString())) {
             if (args[1].equals("lossy")) {
                 LossyLink.measure(processes);
+            } else if (args[1].equals("cold")) {
+                raceCold(List.of(args[0], args[2]));
             } else {
                 race(List.of(murmur(processes), nats(processes)));
             }
@@ -40,11 +46,9 @@ public final class CallRace {
     }
 
     private static Callable<byte[]> murmur(Processes processes) throws Exception {
-        int first = Processes.freePort();
-        int second = Processes.freePort();
-        SwarmCalls calls =
-                MurmurClient.at(processes.agent("ada", first, first, first)).calls();
-        processes.worker(processes.agent("ben", second, second, first));
+        List<String> apis = processes.securePair();
+        SwarmCalls calls = MurmurClient.at(apis.getFirst()).calls();
+        processes.worker(apis.getLast());
         return () -> calls.call("echo", BODY).body().bytes();
     }
 
@@ -86,12 +90,40 @@ public final class CallRace {
         for (int turn = -WARM_UP_TURNS; turn < TURNS; turn++) {
             int at = Math.max(0, turn);
             for (int i = 0; i < systems.size(); i++) {
-                rates[i][at] = rate(systems.get(i));
+                rates[i][at] = rate(systems.get(i), TURN);
                 micros[i][at] = medianMicros(systems.get(i));
             }
             print("turn " + turn, micros[0][at], micros[1][at], rates[0][at], rates[1][at]);
         }
         print("medians", median(micros[0]), median(micros[1]), median(rates[0]), median(rates[1]));
+    }
+
+    /** Callers and worker run in this JVM, which the first turn warms up, so that only the agents are cold. */
+    private static void raceCold(List<String> launchers) throws Exception {
+        double[][] rates = new double[2][COLD_TURNS];
+        for (int turn = -1; turn < COLD_TURNS; turn++) {
+            for (int i = 0; i < launchers.size(); i++) {
+                rates[i][Math.max(0, turn)] = coldRate(launchers.get(i));
+            }
+        }
+        double rate = median(rates[0]);
+        double other = median(rates[1]);
+        System.out.printf("medians: %.0f and %.0f calls a second (%.2f)%n", rate, other, rate / other);
+    }
+
+    private static double coldRate(String launcher) throws Exception {
+        try (Processes processes =
+                new Processes(Path.of(launcher).toAbsolutePath().toString())) {
+            List<String> apis = processes.securePair();
+            MurmurClient caller = MurmurClient.at(apis.getFirst());
+            MurmurClient callee = MurmurClient.at(apis.getLast());
+            try (var _ = callee.calls().serve("echo", Map.of(), CALLERS, IncomingCall::body)) {
+                Callable<byte[]> call =
+                        () -> caller.calls().call("echo", BODY).body().bytes();
+                Processes.await(call);
+                return rate(call, COLD_TURN);
+            }
+        }
     }
 
     private static void print(String title, double micros, double natsMicros, double rate, double natsRate) {
@@ -110,8 +142,8 @@ public final class CallRace {
         return median(micros);
     }
 
-    private static double rate(Callable<byte[]> call) throws Exception {
-        long endNanos = System.nanoTime() + TURN.toNanos();
+    private static double rate(Callable<byte[]> call, Duration turn) throws Exception {
+        long endNanos = System.nanoTime() + turn.toNanos();
         Callable<Integer> caller = () -> {
             int calls = 0;
             while (System.nanoTime() < endNanos) {
@@ -124,7 +156,7 @@ public final class CallRace {
             for (Future<Integer> result : threads.invokeAll(Collections.nCopies(CALLERS, caller))) {
                 calls += result.get();
             }
-            return calls / TURN.toSeconds();
+            return calls / turn.toSeconds();
         }
     }
 

@@ -16,6 +16,8 @@ import java.util.concurrent.Callable;
 
 /** The processes of one benchmark, all on loopback. */
 final class Processes implements AutoCloseable {
+    private static final String JOIN = "murmur join ";
+
     private final List<Process> all = new ArrayList<>();
     private final Path folder = Files.createTempDirectory("murmur-calls");
     private final String key;
@@ -39,7 +41,9 @@ final class Processes implements AutoCloseable {
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve(all.size() + ".log").toFile());
-        builder.environment().put("MURMUR_SECURITY_KEYS", key);
+        if (command[1].equals("agent")) {
+            builder.environment().put("MURMUR_SECURITY_KEYS", key);
+        }
         all.add(builder.start());
     }
 
@@ -54,6 +58,28 @@ final class Processes implements AutoCloseable {
                 "--advertise=127.0.0.1:" + advertised,
                 "--join=127.0.0.1:" + seed,
                 "--api=" + api);
+        MurmurClient.at(api).awaitReady(Duration.ofMinutes(1));
+        return api;
+    }
+
+    /** Starts two agents with {@code murmur init} and {@code murmur join}, and returns their APIs once they are ready. */
+    List<String> securePair() throws IOException {
+        Path log = folder.resolve(all.size() + ".log");
+        String first = member("ada", "init");
+        String token = Files.readAllLines(log).stream()
+                .filter(line -> line.startsWith(JOIN))
+                .findFirst()
+                .orElseThrow()
+                .substring(JOIN.length());
+        return List.of(first, member("ben", "join", token));
+    }
+
+    private String member(String name, String... command) throws IOException {
+        String api = "127.0.0.1:" + freePort();
+        List<String> words = new ArrayList<>(List.of(command));
+        words.addFirst(launcher);
+        words.addAll(List.of("--name=" + name, "--dir=" + name, "--bind=127.0.0.1:" + freePort(), "--api=" + api));
+        start(words.toArray(String[]::new));
         MurmurClient.at(api).awaitReady(Duration.ofMinutes(1));
         return api;
     }
