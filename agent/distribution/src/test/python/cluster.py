@@ -12,6 +12,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any, ClassVar
 
+from container import FULL, SLIM
 from machines import CLONE_NEWNET
 from support import (
     MODULE,
@@ -101,7 +102,7 @@ class ClusterTest(WorkspaceTest):
 
     @classmethod
     def images(cls) -> list[Path]:
-        return [built("murmur-*.oci.tar")]
+        return [built(FULL), built(SLIM)]
 
     @classmethod
     def prepare(cls) -> None:

@@ -8,6 +8,8 @@ from typing import Any
 
 from support import Word, built, run
 
+FULL, SLIM = "murmur-[0-9]*.oci.tar", "murmur-slim-*.oci.tar"
+
 # Sets up a container's mounts in a new mount namespace, and runs its command. Takes the root and the command.
 ENTER = """
 set -e
@@ -24,8 +26,8 @@ PATH=$inside exec "$chroot" --userspec=65532:65532 "$root" "$@"
 class Image:
     """The image file, unpacked."""
 
-    def __init__(self, folder: Path) -> None:
-        self.file = built("murmur-*.oci.tar")
+    def __init__(self, folder: Path, pattern: str = FULL) -> None:
+        self.file = built(pattern)
         self.root = folder / "image"
         self.root.mkdir()
         with tarfile.open(self.file) as archive:
@@ -39,7 +41,7 @@ class Image:
         manifest = json.loads(blob(self.descriptor).read_text())
         self.config = json.loads(blob(manifest["config"]).read_text())["config"]
         for layer in manifest["layers"]:
-            run("tar", "-xzf", blob(layer), "-C", self.root)
+            run("tar", "-xf", blob(layer), "-C", self.root)
 
 
 class Container:

@@ -6,7 +6,7 @@ from typing import ClassVar
 
 import yaml
 
-from container import Container, Image
+from container import SLIM, Container, Image
 from support import SOURCES, WorkspaceTest, program, require_isolation, run, stop, swarm_key, until
 
 
@@ -107,3 +107,41 @@ class ImageTest(WorkspaceTest):
         container = self.container(MURMUR_JAVA_OPTS="-Xmx1g")
         self.start("warning", *container.entry_point(["agent", "--check-config"]), env=container.env).wait()
         self.assertIn("set JDK_JAVA_OPTIONS", Path("warning.log").read_text())
+
+
+class SlimImageTest(WorkspaceTest):
+    image: ClassVar[Image]
+
+    @classmethod
+    def prepare(cls) -> None:
+        require_isolation()
+        cls.image = Image(cls.work, SLIM)
+
+    def setUp(self) -> None:
+        self.container = Container(self.image, self.work / self._testMethodName)
+
+    def test_it_has_at_most_55_mb(self) -> None:
+        self.assertLessEqual(self.image.file.stat().st_size, 55e6)
+
+    def test_an_agent_and_its_commands_start_from_their_caches(self) -> None:
+        container = self.container
+        container.env["JDK_JAVA_OPTIONS"] = "-XX:AOTMode=on"  # fails unless the cache fits
+        agent = self.start("agent", *container.entry_point(["init", "--bind=127.0.0.1:7946"]), env=container.env)
+        self.addCleanup(stop, agent)
+        until(lambda: container.murmur("put", "greeting", "hello"))
+        self.assertIn("hello", container.murmur("get", "greeting"))
+        self.assertEqual(0, stop(agent))
+
+    def test_a_missing_part_gives_one_line_that_names_the_full_image(self) -> None:
+        container = self.container
+        full = self.image.descriptor["annotations"]["org.opencontainers.image.ref.name"].removesuffix("-slim")
+        ledger = {"MURMUR_SECURITY_KEYS": swarm_key(), "MURMUR_LEDGER_BIND": "127.0.0.1:7948"}
+        for part, command, variables in (
+            ("simulator", container.command("java", "@/murmur-sim", "--agents=10"), {}),
+            ("ledger", container.command("java", "@/murmur", "dev"), {}),
+            ("ledger", container.entry_point(), ledger),
+            ("ledger", container.entry_point(["init", "--ledger", "--bind=127.0.0.1:7946"]), {}),
+        ):
+            message = run(*command, env=container.env | variables, code=2)
+            self.assertEqual(f"murmur: the slim image has no {part}; use the image {full}", message)
+        self.assertEqual([], list((container.root / "var/lib/murmur").iterdir()))

@@ -1,6 +1,7 @@
 image:
   repository: localhost/murmur   # the name under which nodes import the image file; or your registry's
   tag: ""                        # empty for the chart's appVersion
+  slim: [sidecar]                # which of sidecar, agent and issuer use TAG-slim; none does if the tag has a digest
   pullPolicy: IfNotPresent
   pullSecrets: []                # such as [{name: registry}]
 

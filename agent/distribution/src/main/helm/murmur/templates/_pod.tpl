@@ -18,10 +18,12 @@ imagePullSecrets: {{ toJson . }}
 {{- end }}
 {{- end }}
 
-{{/* What all containers share. Takes `root`, and `own`: the component's values. */}}
+{{/* What all containers share. Takes `root`, `component`, and `own`: the component's values. */}}
 {{- define "murmur.containerSettings" -}}
 {{- $image := .root.Values.image -}}
-image: "{{ $image.repository }}:{{ $image.tag | default .root.Chart.AppVersion }}"
+{{- $tag := $image.tag | default .root.Chart.AppVersion -}}
+{{- $slim := and (has .component ($image.slim | default list)) (not (contains "@" (print $image.repository $tag))) -}}
+image: "{{ $image.repository }}:{{ $tag }}{{ if $slim }}-slim{{ end }}"
 imagePullPolicy: {{ $image.pullPolicy }}
 resources: {{ toJson .own.resources }}
 securityContext:
@@ -86,7 +88,7 @@ spec:
   {{- end }}
   containers:
     - name: agent
-      {{- include "murmur.containerSettings" (dict "root" .root "own" $own) | nindent 6 }}
+      {{- include "murmur.containerSettings" (dict "root" .root "component" .component "own" $own) | nindent 6 }}
       {{- $javaOptions := $own.javaOptions }}
       {{- if and $ledger (regexMatch "^-Xmx[0-9]+[mMgG]$" $javaOptions) }}
       # Each command in the pod would print a notice about JDK_JAVA_OPTIONS.

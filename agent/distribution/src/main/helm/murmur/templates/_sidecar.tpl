@@ -25,7 +25,7 @@ Its token is in a variable, because a file would need the pod's fsGroup.
 {{- $own := .Values.sidecar | default dict }}
 {{- $config := mergeOverwrite (include "murmur.sidecarDefaults" . | fromYaml) (omit (deepCopy .Values.config) "api") }}
 {{- $config = mergeOverwrite $config (deepCopy ($own.config | default dict)) (dict "security" (dict "envelopeMin" 3)) }}
-{{- $settings := include "murmur.containerSettings" (dict "root" . "own" .Values.agent) | fromYaml }}
+{{- $settings := include "murmur.containerSettings" (dict "root" . "component" "sidecar" "own" .Values.agent) | fromYaml }}
 {{- $user := dict "runAsNonRoot" true "runAsUser" 65532 "runAsGroup" 65532 "seccompProfile" (dict "type" "RuntimeDefault") -}}
 metadata:
   labels:

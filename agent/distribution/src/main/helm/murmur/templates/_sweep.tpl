@@ -40,7 +40,7 @@ spec:
   {{- include "murmur.podSettings" (dict "image" $values.image "own" $sweep) | nindent 2 }}
   containers:
     - name: {{ .component }}
-      {{- include "murmur.containerSettings" (dict "root" .root "own" $sweep) | nindent 6 }}
+      {{- include "murmur.containerSettings" (dict "root" .root "component" "sweep" "own" $sweep) | nindent 6 }}
       command: [java, "@/murmur-sim"]
       {{- if $part }}
       args:

@@ -27,6 +27,7 @@ public final class LedgerJar {
 
     /** Like {@link #load}, but fails if the jar is missing. */
     public static void require() {
+        SlimImage.refuse("ledger");
         load();
         if (LedgerJar.class.getClassLoader().getResource(CONTENT) == null) {
             throw new Failure(

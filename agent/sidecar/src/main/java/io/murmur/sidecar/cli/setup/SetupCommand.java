@@ -11,6 +11,7 @@ import io.murmur.sidecar.cli.admin.MachineCheck;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.cli.base.Relaunch;
+import io.murmur.sidecar.cli.base.SlimImage;
 import io.murmur.sidecar.cli.base.StepTimeout;
 import io.murmur.sidecar.run.Preflight;
 import io.murmur.sidecar.trust.security.SecretFile;
@@ -227,6 +228,9 @@ abstract class SetupCommand implements Callable<Integer> {
 
     /** Fails if the agent could not be set up or started, before a token's use is spent or a file is written. */
     void check(Home home, Config config) throws IOException {
+        if (config.ledger().enabled()) {
+            SlimImage.refuse("ledger");
+        }
         if (!home.ownsConfig() && !(isService() && PackagedService.isUnconfigured())) {
             throw new Failure(
                     Failure.NEGATIVE,
