@@ -138,6 +138,7 @@ class SlimImageTest(WorkspaceTest):
         ledger = {"MURMUR_SECURITY_KEYS": swarm_key(), "MURMUR_LEDGER_BIND": "127.0.0.1:7948"}
         for part, command, variables in (
             ("simulator", container.command("java", "@/murmur-sim", "--agents=10"), {}),
+            ("simulator", container.entry_point(["sim"]), {}),
             ("ledger", container.command("java", "@/murmur", "dev"), {}),
             ("ledger", container.entry_point(), ledger),
             ("ledger", container.entry_point(["init", "--ledger", "--bind=127.0.0.1:7946"]), {}),

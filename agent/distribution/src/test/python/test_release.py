@@ -141,6 +141,18 @@ class ReleaseTest(WorkspaceTest):
         rendered = run(program("helm"), "template", released("*.tgz"), env={"HOME": str(self.work)})
         self.assertIn(f"localhost/murmur:{run(ROOT / '.ci/version')}", rendered)
 
+    def test_only_the_chosen_components_get_the_slim_image(self) -> None:
+        for values, tags in {
+            "image.tag=v1": {"v1", "v1-slim"},
+            "image.tag=v1-slim": {"v1", "v1-slim"},
+            "image.tag=v1,image.slim=null": {"v1"},
+            "image.tag=v1,image.slim={sidecar,agent,issuer}": {"v1-slim"},
+            "image.tag=v1@sha256:0": {"v1@sha256:0"},
+        }.items():
+            words = "template", released("*.tgz"), f"--set=issuer.enabled=true,{values}"
+            rendered = run(program("helm"), *words, env={"HOME": str(self.work)})
+            self.assertEqual(tags, set(re.findall(r"localhost/murmur:([\w@:-]+)", rendered)), values)
+
     def test_the_chart_has_its_dashboards_as_files(self) -> None:
         self.assertIn(
             "murmur-overview", run("tar", "-xOzf", released("*.tgz"), "murmur/files/dashboards/overview.json")

@@ -21,7 +21,7 @@ imagePullSecrets: {{ toJson . }}
 {{/* What all containers share. Takes `root`, `component`, and `own`: the component's values. */}}
 {{- define "murmur.containerSettings" -}}
 {{- $image := .root.Values.image -}}
-{{- $tag := $image.tag | default .root.Chart.AppVersion -}}
+{{- $tag := $image.tag | default .root.Chart.AppVersion | toString | trimSuffix "-slim" -}}
 {{- $slim := and (has .component ($image.slim | default list)) (not (contains "@" (print $image.repository $tag))) -}}
 image: "{{ $image.repository }}:{{ $tag }}{{ if $slim }}-slim{{ end }}"
 imagePullPolicy: {{ $image.pullPolicy }}

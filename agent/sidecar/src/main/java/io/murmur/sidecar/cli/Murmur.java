@@ -17,6 +17,7 @@ import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.cli.base.Output;
 import io.murmur.sidecar.cli.base.OutputException;
+import io.murmur.sidecar.cli.base.SlimImage;
 import io.murmur.sidecar.cli.base.StandardOutput;
 import io.murmur.sidecar.cli.call.CallCommand;
 import io.murmur.sidecar.cli.demo.DemoCommand;
@@ -217,6 +218,9 @@ public final class Murmur implements Runnable {
 
     private static int run(Output out, Output err, boolean ownsProcess, String[] arguments) {
         try {
+            if (arguments.length > 0 && arguments[0].equals("sim")) {
+                SlimImage.refuse("simulator");
+            }
             Integer code = new FastPath(out, err).run(arguments);
             return code != null ? code : parseAndRun(out, err, ownsProcess, arguments);
         } catch (Failure failure) {
