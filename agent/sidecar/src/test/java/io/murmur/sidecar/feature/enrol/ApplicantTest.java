@@ -7,10 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.HostPort;
-import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sidecar.os.health.Trouble;
-import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.trust.authority.Authority;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.OwnPassport;
@@ -23,164 +20,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.InstantSource;
-import java.util.ArrayDeque;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.Queue;
 import java.util.Random;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An agent enrols and renews at real issuers, over a network that the test controls. */
-class ApplicantTest {
-    /** Outlasts the wait after a step of the clock, and a retry. */
-    private static final int SETTLED = 4 * Applicant.STEP_TICKS;
-
-    private final TestIssuer.World world = new TestIssuer.World();
-    private final OwnerKey key = newKey();
-    private final Troubles troubles = new Troubles();
-    private final List<TestIssuer> issuers;
-    private final Set<TestIssuer> down = new HashSet<>();
-    private final Queue<EnrolmentResponse> inFlight = new ArrayDeque<>();
-    private final Path file;
-    private final Queue<Bytes> datagrams = new ArrayDeque<>();
-    private final InstantSource clock;
-    private final Trust trust;
-    private Applicant applicant;
-    private OwnPassport own;
-    private Duration skew = Duration.ZERO;
-    private List<Address> listed = List.of(address(1), address(2));
-    private List<Address> contacts = List.of();
-    private List<String> keys = world.keys.encoded();
-    private boolean deliversKeys;
-    private boolean cutOff;
-    private JoinToken token;
-    private boolean invited = true;
-    private int requests;
-
+/** An agent enrols and renews. */
+class ApplicantTest extends ApplicantFixture {
     ApplicantTest(@TempDir Path folder) throws IOException {
-        issuers = List.of(new TestIssuer(world, folder), new TestIssuer(world, folder));
-        token = issuers.getFirst().invite(1);
-        file = folder.resolve("agent.passport");
-        clock = () -> world.clock.instant().plus(skew);
-        trust = new Trust(world.trust.authorities(), world.trust.revoked(), world.trust.signatures(), clock);
-        applicant = new Applicant(key, "ada", file, trust, troubles, new Network(), new Random(1));
-        own = new OwnPassport(file, trust.authorities(), key.publicKey(), true, new Troubles(), clock);
-    }
-
-    private void restart() {
-        applicant = new Applicant(key, "ada", file, trust, troubles, new Network(), new Random(1));
-        own = new OwnPassport(file, trust.authorities(), key.publicKey(), invited, troubles, clock);
-    }
-
-    private static Address address(int port) {
-        return new Address(0, TestIssuer.SOURCE.low(), port);
-    }
-
-    private void allowReturn() {
-        deliversKeys = true;
-        world.returnWithin = Duration.ofDays(365);
-        issuers.forEach(TestIssuer::restart);
-    }
-
-    /** Asserts that the agent would greet with a passport that is valid now. */
-    private void assertAdmitted() {
-        var _ = own.poll();
-        assertNull(world.trust.validate(Objects.requireNonNull(own.loaded())));
-    }
-
-    /** The issuers have the ports 1 and 2. */
-    private final class Network implements Applicant.Environment {
-        @Override
-        public boolean enrols() {
-            return invited;
-        }
-
-        @Override
-        public JoinToken token() throws IOException {
-            if (!invited) {
-                throw new IOException("no token");
-            }
-            return token;
-        }
-
-        @Override
-        public @Nullable Credential issueOwn() {
-            return null;
-        }
-
-        @Override
-        public List<Address> issuersFor(Credential credential) {
-            return listed;
-        }
-
-        @Override
-        public List<Address> contacts() {
-            return contacts;
-        }
-
-        @Override
-        public boolean deliversKeys() {
-            return deliversKeys;
-        }
-
-        @Override
-        public boolean isCutOff() {
-            return cutOff;
-        }
-
-        @Override
-        public boolean adopt(Grant grant) {
-            boolean changed = !keys.equals(grant.keys());
-            keys = grant.keys();
-            return changed;
-        }
-
-        @Override
-        public void send(Address to, JoinRequest request) {
-            requests++;
-            TestIssuer issuer = issuers.get(to.port() - 1);
-            Bytes response = down.contains(issuer) ? null : issuer.deliver(request.encode());
-            if (response != null) {
-                datagrams.add(response);
-            }
-        }
-
-        @Override
-        public void send(Address to, EnrolmentRequest request) {
-            requests++;
-            TestIssuer issuer = issuers.get(to.port() - 1);
-            if (!down.contains(issuer) && issuer.keys.encoded().equals(keys)) {
-                inFlight.add(issuer.respond(request));
-            }
-        }
-    }
-
-    private void run(int seconds) {
-        for (int second = 0; second < seconds; second++) {
-            applicant.tick();
-            while (!inFlight.isEmpty()) {
-                applicant.receive(inFlight.remove());
-            }
-            while (!datagrams.isEmpty()) {
-                applicant.receive(TestIssuer.SOURCE, datagrams.remove());
-            }
-        }
-    }
-
-    private Credential saved() throws IOException {
-        return SwarmFile.CREDENTIAL.read(file);
-    }
-
-    private void assertTrouble(String part) {
-        String reason = troubles.reason(Trouble.ENROLMENT);
-        assertTrue(reason.contains(part), reason);
+        super(folder);
     }
 
     @Test
