@@ -45,8 +45,10 @@ final class FollowerProgress {
     /**
      * Returns whether this follower is the better relay. Responsive members come first, by latest acknowledgement and
      * then by priority. Unresponsive members take turns.
+     *
+     * @param greets whether members need pair keys
      */
-    boolean relaysBetterThan(FollowerProgress other) {
+    boolean relaysBetterThan(FollowerProgress other, boolean greets) {
         if (unresponsive != other.unresponsive) {
             return other.unresponsive;
         }
@@ -60,6 +62,6 @@ final class FollowerProgress {
             return other.justRelayed;
         }
         // slices shift with every new member, and a new relay would have to greet its whole slice
-        return priority != other.priority ? priority > other.priority : relayRound > other.relayRound;
+        return priority != other.priority ? priority > other.priority : greets && relayRound > other.relayRound;
     }
 }

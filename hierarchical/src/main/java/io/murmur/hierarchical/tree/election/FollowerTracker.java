@@ -56,10 +56,10 @@ final class FollowerTracker {
     }
 
     /** Returns the best relay of a slice. */
-    static FollowerProgress relay(List<FollowerProgress> slice) {
+    static FollowerProgress relay(List<FollowerProgress> slice, boolean greets) {
         FollowerProgress best = slice.getFirst();
         for (FollowerProgress follower : slice) {
-            best = follower.relaysBetterThan(best) ? follower : best;
+            best = follower.relaysBetterThan(best, greets) ? follower : best;
         }
         return best;
     }

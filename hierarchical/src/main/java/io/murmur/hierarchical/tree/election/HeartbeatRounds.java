@@ -57,7 +57,7 @@ final class HeartbeatRounds {
             send(round, List.of(follower), follower);
         }
         for (List<FollowerProgress> slice : slices()) {
-            send(round, slice, FollowerTracker.relay(slice));
+            send(round, slice, relay(slice));
         }
         return round;
     }
@@ -105,11 +105,15 @@ final class HeartbeatRounds {
             return;
         }
         for (List<FollowerProgress> slice : slices()) {
-            FollowerProgress other = FollowerTracker.relay(slice);
+            FollowerProgress other = relay(slice);
             if (other.relayRound < count && awaitsRelay(slice)) {
                 send(round, slice, other);
             }
         }
+    }
+
+    private FollowerProgress relay(List<FollowerProgress> slice) {
+        return FollowerTracker.relay(slice, context.host.provesSenders());
     }
 
     private boolean awaitsRelay(List<FollowerProgress> members) {
@@ -177,7 +181,7 @@ final class HeartbeatRounds {
                 .filter(follower -> follower.id != successor)
                 .toList();
         for (List<FollowerProgress> slice : Slices.even(rest, context.settings.directMax())) {
-            long relay = FollowerTracker.relay(slice).id;
+            long relay = relay(slice).id;
             List<Long> others = slice.stream().map(follower -> follower.id).toList();
             sendTransfer(context.configuration().slice(others, relay), relay, successor);
         }
