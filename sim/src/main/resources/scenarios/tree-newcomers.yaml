@@ -1,6 +1,6 @@
 summary: >
-  300 agents with pair keys join within 30 s, and nearly fill two cores. Their greetings cause no false death, and
-  they are one tree 15 s later.
+  300 agents with pair keys join within 30 s, and nearly fill two cores. With most seeds, their greetings cause
+  no false death, and they are one tree 15 s later.
 agents: 1
 places: 301
 bootstrap: seeds

@@ -25,7 +25,7 @@ public record MachinePlan(
         int sendMicros,
         int verifyMicros,
         int greetMicros) {
-    /** No machines. The other components are the defaults, which are calibrated on real agents. */
+    /** No machines. The other components are the defaults: calibrated on real agents, or estimated for greetings. */
     public static final MachinePlan NONE = new MachinePlan(0, 2, 4 << 20, 1, 130, 15, 30, 33, 160, 1_000);
 
     public MachinePlan {

@@ -4,8 +4,8 @@ import io.murmur.protocol.roster.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the greetings that a member of a group causes where any peer would do. A greeting costs both agents as much as
- * thirty datagrams, so uniform draws would make a growing group spend its CPU on pairing everyone with everyone.
+ * Limits the greetings that a member of a group causes where any peer would do. A greeting costs both agents far more
+ * than a datagram, so uniform draws would make a growing group spend its CPU on pairing everyone with everyone.
  */
 public final class GreetingBudget {
     /** With this many random peers each, and those of its heartbeats, a group is well connected. */

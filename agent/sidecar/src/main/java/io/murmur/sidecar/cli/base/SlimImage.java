@@ -1,6 +1,6 @@
 package io.murmur.sidecar.cli.base;
 
-/** Tells users of the slim image where the parts are that it lacks. */
+/** Reports a part that the slim image lacks, and names the full image. */
 public final class SlimImage {
     /** The name of the full image. Only the slim one sets it. */
     private static final String FULL_IMAGE = "murmur.fullImage";
