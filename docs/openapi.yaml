@@ -4858,6 +4858,16 @@ paths:
               - "true"
               - "false"
             default: "false"
+        - name: wait
+          in: query
+          required: false
+          description: "Whether the call waits for a worker with a free place, within `timeout`."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
       requestBody:
         required: true
         content:
@@ -4877,6 +4887,107 @@ paths:
               schema:
                 type: string
                 format: binary
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`unknown-agent`: No such agent."
+        "424":
+          $ref: "#/components/responses/Problem"
+          description: "`call-failed`: The call failed."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`callee-busy`: The callee is busy. `calls`: Too many open calls."
+        "501":
+          $ref: "#/components/responses/Problem"
+          description: "`callee-release`: The callee cannot take calls."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `partial`: Part of the swarm did not respond. `no-instance`: No instance takes the call. `callee-unreachable`: The callee is unreachable."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`call-timeout`: The call timed out. `outcome-unknown`: The outcome is unknown."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/call-streams:
+    post:
+      operationId: postCall-streams
+      summary: "Makes a call, and streams its response as server-sent events. A disconnect cancels the call."
+      parameters:
+        - name: service
+          in: query
+          required: false
+          description: "The service to call. Optional with `agent`, if that serves only one."
+          schema:
+            type: string
+        - name: agent
+          in: query
+          required: false
+          description: Calls only the agent with this name or id.
+          schema:
+            type: string
+        - name: where
+          in: query
+          required: false
+          description: "Filters by tag: `role=worker` or `role!=worker`. A list equals each of its items. May be repeated."
+          schema:
+            type: string
+        - name: timeout
+          in: query
+          required: false
+          description: The time after which the call is cancelled. At most `1h`.
+          schema:
+            type: string
+            default: 1m
+        - name: idempotent
+          in: query
+          required: false
+          description: Whether the call may go to another instance although it may have run.
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+        - name: wait
+          in: query
+          required: false
+          description: "Whether the call waits for a worker with a free place, within `timeout`."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            text/event-stream:
+              schema:
+                type: string
+              x-events:
+                - event: part
+                  description: The next part.
+                  data:
+                    $ref: "#/components/schemas/Part"
+                - event: end
+                  description: "The response is complete. Without this event, it is not."
+                  data:
+                    $ref: "#/components/schemas/CallEnd"
+                - event: error
+                  description: The call has failed.
+                  data:
+                    $ref: "#/components/schemas/Problem"
         "404":
           $ref: "#/components/responses/Problem"
           description: "`unknown-agent`: No such agent."
@@ -4983,6 +5094,14 @@ paths:
               - "true"
               - "false"
             default: "false"
+        - name: part
+          in: query
+          required: false
+          description: "Makes the body the part with this index, from 0. The request returns when the next may follow, and may be repeated. One without `part` ends the response."
+          schema:
+            type: integer
+            minimum: 0
+            maximum: 2147483647
       requestBody:
         required: true
         content:
@@ -6885,6 +7004,19 @@ components:
         example:
           type: string
           description: the name of one of them
+    CallEnd:
+      description: The end of a complete response.
+      type: object
+      required:
+        - agent
+        - agentName
+      properties:
+        agent:
+          type: string
+          description: the id of the callee
+        agentName:
+          type: string
+          description: its name
     CancelledCall:
       description: A call that nobody waits for any more.
       type: object
@@ -7917,6 +8049,7 @@ components:
         - callerName
         - proven
         - timeoutMillis
+        - clockMillis
       properties:
         id:
           type: string
@@ -7940,6 +8073,10 @@ components:
           type: integer
           format: int64
           description: the time until it is cancelled
+        clockMillis:
+          type: integer
+          format: int64
+          description: "the agent's monotonic clock at the start of that time, which shows how late the event is read"
         traceparent:
           type: string
           description: its W3C trace context; absent if it has none
@@ -8624,6 +8761,17 @@ components:
           type: integer
           format: int64
           description: a signed 64-bit integer
+    Part:
+      description: A part of a response.
+      type: object
+      required: []
+      properties:
+        body:
+          type: string
+          description: "the part, if it is UTF-8"
+        bodyBase64:
+          type: string
+          description: "the part, if it is not"
     PassportRequest:
       description: An agent's request for a passport.
       type: object
@@ -9864,10 +10012,15 @@ components:
       type: object
       required:
         - id
+        - clockMillis
       properties:
         id:
           type: string
           description: "identifies it at this agent, until its stream ends"
+        clockMillis:
+          type: integer
+          format: int64
+          description: the agent's monotonic clock
     Written:
       description: The entries that a batch wrote.
       type: object

@@ -27,7 +27,7 @@ spec:
       labels: {app: murmur}
     spec:
       automountServiceAccountToken: false
-      terminationGracePeriodSeconds: 30   # time for the agent to announce that it is leaving
+      terminationGracePeriodSeconds: 75   # time for the agent to finish its calls (api.drain), and to leave
       securityContext:
         runAsNonRoot: true
         fsGroup: 65532

@@ -15,7 +15,7 @@ spec:
     metadata:
       labels: {app: shop, murmur: member}
     spec:
-      terminationGracePeriodSeconds: 30
+      terminationGracePeriodSeconds: 75
       securityContext:
         runAsNonRoot: true
         fsGroup: 65532

@@ -2,7 +2,7 @@
 {{- define "murmur.podSettings" -}}
 automountServiceAccountToken: false
 enableServiceLinks: false
-terminationGracePeriodSeconds: 30
+terminationGracePeriodSeconds: 75
 securityContext:
   runAsNonRoot: true
   fsGroup: 65532

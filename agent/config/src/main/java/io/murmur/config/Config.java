@@ -79,6 +79,7 @@ public record Config(
                     false,
                     Size.parse("1MiB"),
                     ConfigDuration.parse("1s"),
+                    ConfigDuration.parse("1m"),
                     4_096,
                     256,
                     ConfigDuration.parse("15s"),
@@ -329,6 +330,7 @@ public record Config(
      * @param exposed whether {@code bind} may be a non-loopback address
      * @param bodyMax the maximum size of a request body
      * @param writeWait how long a write waits for a busy agent before it is rejected
+     * @param drain how long a stopping agent waits for running calls
      * @param watchHistory the number of changes retained for resuming watches
      * @param watchersMax the maximum number of concurrent watches
      * @param heartbeat the interval between heartbeats on an idle watch
@@ -350,6 +352,7 @@ public record Config(
             boolean exposed,
             Size bodyMax,
             @Live ConfigDuration writeWait,
+            @Live ConfigDuration drain,
             int watchHistory,
             int watchersMax,
             ConfigDuration heartbeat,

@@ -71,7 +71,13 @@ final class Mailbox {
                 .map(peer -> new Callee(peer.agent(), peer.address()))
                 .toList();
         CallRequest call = new CallRequest(
-                callees, Driver.SERVICE, bytes(request), timeout.toNanos(), idempotent, host.calling(-(lastCall + 1)));
+                callees,
+                Driver.SERVICE,
+                bytes(request),
+                timeout.toNanos(),
+                idempotent ? CallRequest.RUNS_MAX : 1,
+                false,
+                host.calling(-(lastCall + 1)));
         open++;
         calls.start(- ++lastCall, call);
         return lastCall;
@@ -118,7 +124,8 @@ final class Mailbox {
                     due.add(new Cancelled(call));
                 }
             }
-            case CallEvent.Completed(long number, CallOutcome outcome, Callee callee, Bytes body) -> {
+            case CallEvent.Parts _, CallEvent.Credit _ -> {}
+            case CallEvent.Completed(long number, CallOutcome outcome, Callee callee, Bytes body, int _) -> {
                 if (number < 0) {
                     open--;
                     Peer from = new KnownPeer(callee.id(), callee.address());

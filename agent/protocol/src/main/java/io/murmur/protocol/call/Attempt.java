@@ -8,19 +8,38 @@ import io.murmur.protocol.call.CallMessage.Poll;
 import io.murmur.protocol.call.CallMessage.Want;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.Bytes;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One attempt of a call: its exchange with one callee, from the request until the callee has dropped it. */
 final class Attempt {
     private static final long POLL_NANOS = CallContext.SECOND;
 
-    /** Silence is counted in polls and not in time, so that this agent's own pause does not end a call. */
-    private static final int POLLS_MAX = 16;
+    /**
+     * Half a minute, whatever the roster says: a callee that was only paused still runs the call. Silence is counted in
+     * polls and not in time, so that this agent's own pause does not end a call.
+     */
+    private static final int POLLS_MAX = 60;
+
+    /** For a call that can go to another agent. */
+    private static final int POLLS_MAX_IF_MOVABLE = 16;
 
     private static final int POLLS_MAX_IF_DEAD = 2;
 
     /** In a tree, a member that has left may only have changed its group. */
     private static final int POLLS_MAX_IF_LEFT = 6;
+
+    /** An attempt passes through these in order. Only a stream returns, from STALLED to RUNNING. */
+    private enum State {
+        /** Waits for a session, or sends the request. The call has certainly not started. */
+        SENDING,
+        /** The callee may have the whole request. */
+        RUNNING,
+        /** The host has a window of unread parts, so the next segment is not requested. */
+        STALLED,
+        /** Has its outcome, and waits only for the callee to drop the call. */
+        CLOSING
+    }
 
     final OpenCall call;
     final Callee callee;
@@ -37,11 +56,12 @@ final class Attempt {
     private Bytes request = Bytes.NONE;
     private @Nullable Inflow response;
 
-    /** Whether the callee may have the whole request. */
-    private boolean mayRun;
+    private State state = State.SENDING;
 
-    /** Whether the attempt has its outcome, and waits only for the callee to drop the call. */
-    private boolean closing;
+    /** The cost of the parts that the host has not consumed. */
+    private int unread;
+
+    private long sentNanos;
 
     private int unanswered;
     private long pollNanos;
@@ -55,7 +75,12 @@ final class Attempt {
     }
 
     boolean mayRun() {
-        return mayRun;
+        return state != State.SENDING;
+    }
+
+    /** Returns whether a refusal would have arrived by now. */
+    boolean isAccepted() {
+        return mayRun() && context.local.nowNanos() - sentNanos >= context.retryNanos();
     }
 
     boolean isIn(long session) {
@@ -64,18 +89,26 @@ final class Attempt {
 
     /** Sends the start of the request in the link's session. It is never sent in another. */
     void send() {
-        assert id == null && !closing : "a request is sent twice, or after its outcome";
+        assert id == null && state == State.SENDING : "a request is sent twice, or after its outcome";
         link.waiting.remove(this);
         int slot = link.occupy(this);
         if (slot < 0) {
             end(CallOutcome.BUSY, Bytes.NONE, false);
             return;
         }
-        CallId sent = new CallId(link.session, slot, context.nextNumber());
+        boolean streams = call.streams && link.session % 2 == 0;
+        CallId sent = new CallId(link.session, slot, context.nextNumber(), streams ? 1 : 0);
         id = sent;
         request = call.encode(callee);
-        mayRun = context.sendParts(link.peer, new Want(sent, false, 0, Inflow.UNASKED), request);
+        sendRequest(new Want(sent, false, 0, Inflow.UNASKED));
         pollAfter(context.retryNanos());
+    }
+
+    private void sendRequest(Want want) {
+        if (context.sendParts(link.peer, want, request) && state == State.SENDING) {
+            state = State.RUNNING;
+            sentNanos = context.local.nowNanos();
+        }
     }
 
     void receive(About message) {
@@ -84,12 +117,12 @@ final class Attempt {
         }
         if (message instanceof Close) {
             onLost();
-        } else if (!closing) {
+        } else if (state != State.CLOSING) {
             unanswered = 0;
             pollAfter(message instanceof Want ? context.retryNanos() : POLL_NANOS);
             if (message instanceof Want want) {
-                mayRun |= context.sendParts(link.peer, want, request);
-            } else if (message instanceof Part part) {
+                sendRequest(want);
+            } else if (message instanceof Part part && state != State.STALLED) {
                 onPart(part);
             }
         }
@@ -101,7 +134,9 @@ final class Attempt {
             response = new Inflow(context, link.peer, part);
         }
         Bytes whole = single ? part.bytes() : response == null ? null : response.accept(part);
-        if (whole != null) {
+        if (whole != null && whole.first() == StreamParts.MORE && part.id().streams()) {
+            onSegment(StreamParts.read(whole));
+        } else if (whole != null) {
             CallOutcome[] outcomes = CallOutcome.values();
             boolean valid = whole.first() < outcomes.length && outcomes[whole.first()].isResponse();
             // The callee drops a short response with the slot's next request, or after some time.
@@ -110,21 +145,56 @@ final class Attempt {
         }
     }
 
-    /** Ends the attempt because the callee is gone, or no longer knows the call. */
-    void onLost() {
-        end(mayRun ? CallOutcome.UNKNOWN : CallOutcome.UNREACHABLE, Bytes.NONE, false);
+    private void onSegment(@Nullable List<Bytes> parts) {
+        if (parts == null) {
+            end(CallOutcome.UNKNOWN, Bytes.NONE, true);
+            return;
+        }
+        dropTransfers();
+        state = State.STALLED;
+        int cost = 0;
+        for (Bytes part : parts) {
+            cost += StreamParts.cost(part);
+        }
+        unread += cost;
+        context.hold(cost);
+        call.onParts(parts);
+        consume(0);
     }
 
-    /** @param notifies whether to send Close, until the callee acknowledges it */
-    void end(CallOutcome outcome, Bytes body, boolean notifies) {
-        boolean ended = closing;
-        closing = true;
+    /** Frees a part of the window, and asks for the next segment if there is room. That acknowledges the last one. */
+    void consume(int cost) {
+        int freed = Math.clamp(cost, 0, unread);
+        unread -= freed;
+        context.hold(-freed);
+        if (state == State.STALLED && unread < StreamParts.WINDOW && id != null) {
+            state = State.RUNNING;
+            id = id.next();
+            context.send(link.peer, new Poll(id, true));
+            pollAfter(context.retryNanos());
+        }
+    }
+
+    private void dropTransfers() {
         request = Bytes.NONE;
-        link.waiting.remove(this);
         if (response != null) {
             response.close();
             response = null;
         }
+    }
+
+    /** Ends the attempt because the callee is gone, or no longer knows the call. */
+    void onLost() {
+        end(mayRun() ? CallOutcome.UNKNOWN : CallOutcome.UNREACHABLE, Bytes.NONE, false);
+    }
+
+    /** @param notifies whether to send Close, until the callee acknowledges it */
+    void end(CallOutcome outcome, Bytes body, boolean notifies) {
+        boolean ended = state == State.CLOSING;
+        state = State.CLOSING;
+        link.waiting.remove(this);
+        dropTransfers();
+        consume(unread);
         if (id != null && notifies) {
             unanswered = 0;
             poll(id);
@@ -132,6 +202,7 @@ final class Attempt {
             link.release(id.slot());
         }
         if (!ended) {
+            link.onOutcome(call.workers(callee), outcome);
             call.onAttemptEnded(callee, outcome, body);
         }
     }
@@ -150,16 +221,25 @@ final class Attempt {
     }
 
     private int pollsMax() {
+        if (mayRun() && state != State.CLOSING && !call.mayLeave(callee)) {
+            return POLLS_MAX;
+        }
         Status status = context.status(callee.id());
         if (status == Status.DEAD) {
             return POLLS_MAX_IF_DEAD;
         }
-        return closing || status == Status.LEFT ? POLLS_MAX_IF_LEFT : POLLS_MAX;
+        return state == State.CLOSING || status == Status.LEFT ? POLLS_MAX_IF_LEFT : POLLS_MAX_IF_MOVABLE;
     }
 
     private void poll(CallId sent) {
         unanswered++;
-        context.send(link.peer, closing ? new Close(sent, true) : new Poll(sent, true));
+        context.send(
+                link.peer,
+                switch (state) {
+                    case SENDING, RUNNING -> new Poll(sent, true);
+                    case STALLED -> new Want(sent, true, 0, 0);
+                    case CLOSING -> new Close(sent, true);
+                });
         pollAfter(Math.max(context.retryNanos(), unanswered > 1 ? POLL_NANOS / 2 : 0));
     }
 

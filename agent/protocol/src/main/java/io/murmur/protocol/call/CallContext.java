@@ -96,14 +96,15 @@ final class CallContext {
 
     /** Sends the wanted parts of a request or response. Returns whether its last part was among them. */
     boolean sendParts(Peer to, Want want, Bytes whole) {
+        int partBytes = want.id().partBytes();
         boolean last = false;
         for (long bits = want.bits(); bits != 0; bits &= bits - 1) {
             int index = want.first() + Long.numberOfTrailingZeros(bits);
-            int left = whole.length() - index * CallMessage.PART_BYTES;
+            int left = whole.length() - index * partBytes;
             if (left > 0) {
-                Bytes part = whole.part(index * CallMessage.PART_BYTES, Math.min(left, CallMessage.PART_BYTES));
+                Bytes part = whole.part(index * partBytes, Math.min(left, partBytes));
                 send(to, new Part(want.id(), !want.fromCaller(), whole.length(), index, part));
-                last |= left <= CallMessage.PART_BYTES;
+                last |= left <= partBytes;
             }
         }
         return last;

@@ -3,6 +3,7 @@ package io.murmur.protocol.call;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
+import java.util.List;
 
 /** What {@link Calls} reports to the host. */
 public sealed interface CallEvent extends Event.Extended {
@@ -24,7 +25,11 @@ public sealed interface CallEvent extends Event.Extended {
             String traceparent,
             long timeoutNanos,
             Bytes body)
-            implements CallEvent {}
+            implements CallEvent {
+        public Received with(String context, long leftNanos) {
+            return new Received(id, caller, address, callerName, proven, service, selector, context, leftNanos, body);
+        }
+    }
 
     /** Nobody waits for a received call any more: it was cancelled, its deadline passed, or its caller is gone. */
     record Cancelled(long id) implements CallEvent {}
@@ -33,8 +38,15 @@ public sealed interface CallEvent extends Event.Extended {
      * A call of this agent ended. This happens once for each call, and by its deadline.
      *
      * @param callee the one that the outcome is about
+     * @param runs how many callees may have run it
      */
-    record Completed(long number, CallOutcome outcome, Callee callee, Bytes body) implements CallEvent {}
+    record Completed(long number, CallOutcome outcome, Callee callee, Bytes body, int runs) implements CallEvent {}
+
+    /** The next parts of a streamed response arrived. More come as the host {@linkplain Calls#consume consumes} them. */
+    record Parts(long number, List<Bytes> parts) implements CallEvent {}
+
+    /** Parts of this {@linkplain StreamParts#cost cost} have left the window of a received call. */
+    record Credit(long id, int cost) implements CallEvent {}
 
     /** A message of {@link Calls#send} arrived. */
     record Message(long from, Address address, Bytes body) implements CallEvent {}

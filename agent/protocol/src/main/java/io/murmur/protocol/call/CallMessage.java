@@ -18,16 +18,32 @@ sealed interface CallMessage {
 
     int SLOTS_MAX = 1_024;
 
-    /** The longest encoding of a request or response. */
-    int TOTAL_MAX = CallRequest.BODY_BYTES_MAX + 1_024;
+    /** The longest encoding of a request or a segment. */
+    int TOTAL_MAX = CallRequest.BODY_BYTES_MAX + StreamParts.WINDOW;
+
+    /** Set in the slot's field if a segment's number follows the sequence number. */
+    int STREAMS = 0x8000;
 
     /**
      * Identifies one call at one callee. A slot has one call at a time, and a higher sequence number ends the earlier
      * one. So the callee detects duplicates by remembering one number for each slot.
      *
-     * @param session chosen by the callee, which never uses it again
+     * @param session chosen by the callee, which never uses it again; even if the callee can stream
+     * @param segment that of a streamed response, from 1; 0 if the caller takes one response
      */
-    record CallId(long session, int slot, long sequence) {}
+    record CallId(long session, int slot, long sequence, int segment) {
+        boolean streams() {
+            return segment > 0;
+        }
+
+        CallId next() {
+            return new CallId(session, slot, sequence, segment + 1);
+        }
+
+        int partBytes() {
+            return streams() ? PART_BYTES - Integer.BYTES : PART_BYTES;
+        }
+    }
 
     /** Asks for a session. It is sent as a Fetch, to which a release without calls responds with an empty Chunk. */
     record Open(long token, long callee) implements CallMessage {}
@@ -79,10 +95,10 @@ sealed interface CallMessage {
 
     private static RecordWriter head(RecordWriter to, int kind, About message) {
         CallId id = message.id();
-        return to.u8(message.fromCaller() ? kind : kind + 1)
-                .u64(id.session)
-                .u16(id.slot)
-                .u64(id.sequence);
+        to.u8(message.fromCaller() ? kind : kind + 1).u64(id.session);
+        return id.streams()
+                ? to.u16(id.slot | STREAMS).u64(id.sequence).u32(id.segment)
+                : to.u16(id.slot).u64(id.sequence);
     }
 
     /** Decodes the body of an extension, or returns null if it is malformed. */
@@ -103,15 +119,18 @@ sealed interface CallMessage {
     }
 
     private static CallId id(RecordReader from) {
-        CallId id = new CallId(from.u64(), from.u16(), from.u64());
-        from.check(id.slot < SLOTS_MAX);
+        long session = from.u64();
+        int slot = from.u16();
+        CallId id = new CallId(session, slot & ~STREAMS, from.u64(), slot < STREAMS ? 0 : from.u32());
+        from.check(id.slot < SLOTS_MAX && (slot < STREAMS || id.streams()));
         return id;
     }
 
     private static Part part(CallId id, boolean fromCaller, RecordReader from) {
         int total = from.u32();
         int index = from.u16();
-        from.check(total > index * PART_BYTES && total <= TOTAL_MAX);
-        return new Part(id, fromCaller, total, index, from.bytes(Math.min(PART_BYTES, total - index * PART_BYTES)));
+        int offset = index * id.partBytes();
+        from.check(total > offset && total <= TOTAL_MAX);
+        return new Part(id, fromCaller, total, index, from.bytes(Math.min(id.partBytes(), total - offset)));
     }
 }

@@ -8,11 +8,18 @@ import java.util.List;
  *
  * @param callees at least one; equally near and idle ones are tried in this order
  * @param service what the callee is asked for; empty leaves the choice to it
- * @param idempotent whether the call may go to another callee although it may have run
+ * @param runsMax at how many callees it may run: more than 1 only if it is idempotent
+ * @param streams whether the response's parts are reported as they arrive, and not joined
  * @param traceparent the caller's W3C trace context, or empty
  */
 public record CallRequest(
-        List<Callee> callees, String service, Bytes body, long timeoutNanos, boolean idempotent, String traceparent) {
+        List<Callee> callees,
+        String service,
+        Bytes body,
+        long timeoutNanos,
+        int runsMax,
+        boolean streams,
+        String traceparent) {
     /** The maximum length of a request's body, and of a response's. */
     public static final int BODY_BYTES_MAX = 1 << 20;
 

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The calls that this agent makes. */
 final class Caller {
@@ -33,7 +34,7 @@ final class Caller {
     void start(long number, CallRequest request) {
         if (open.size() >= OPEN_MAX || !context.hasRoom(bytes(request), true)) {
             context.local.observe(new Completed(
-                    number, CallOutcome.OVERLOADED, request.callees().getFirst(), Bytes.NONE));
+                    number, CallOutcome.OVERLOADED, request.callees().getFirst(), Bytes.NONE, 0));
             return;
         }
         OpenCall call = new OpenCall(this, context.local, number, request);
@@ -55,6 +56,12 @@ final class Caller {
         }
     }
 
+    @Nullable
+    Attempt attemptOf(long number) {
+        OpenCall call = open.get(number);
+        return call == null ? null : call.attempt;
+    }
+
     void complete(CallRequest request, Completed result) {
         assert open.containsKey(result.number()) : "a call has two outcomes";
         open.remove(result.number());
@@ -62,12 +69,18 @@ final class Caller {
         context.local.observe(result);
     }
 
-    /** Orders callees: responsive before silent or late, then near before far, then by this agent's open calls to them. */
-    Comparator<Callee> preference() {
+    Breaker.State state(OpenCall call, Callee callee) {
+        Link link = links.get(callee.id());
+        return link == null ? Breaker.State.CLOSED : link.state(call.workers(callee));
+    }
+
+    /** Orders callees: responsive before silent or late, working before failing, near before far, then by open calls. */
+    Comparator<Callee> preference(OpenCall call) {
         return Comparator.comparing((Callee callee) -> {
                     Link link = links.get(callee.id());
                     return link != null && link.isDoubtful();
                 })
+                .thenComparing(callee -> state(call, callee))
                 .thenComparingInt(Callee::distance)
                 .thenComparingInt(callee -> {
                     Link link = links.get(callee.id());
@@ -84,6 +97,7 @@ final class Caller {
             link = new Link(context, new Peer(callee.id(), callee.address()));
             links.put(callee.id(), link);
         }
+        link.onAttempt(call.workers(callee));
         return new Attempt(context, call, callee, link);
     }
 

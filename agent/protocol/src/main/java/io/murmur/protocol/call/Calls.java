@@ -45,8 +45,39 @@ public final class Calls {
         flush();
     }
 
+    /** Returns whether a callee has had a call for so long that it would have refused it by now. */
+    public boolean isAccepted(long number) {
+        Attempt attempt = caller.attemptOf(number);
+        return attempt != null && attempt.isAccepted();
+    }
+
+    /** Notes that the application has read parts of this {@linkplain StreamParts#cost cost}. */
+    public void consume(long number, int cost) {
+        Attempt attempt = caller.attemptOf(number);
+        if (attempt != null) {
+            attempt.consume(cost);
+        }
+        flush();
+    }
+
     /**
-     * Responds to a received call. Returns false if it was cancelled, or if there is no memory for the response.
+     * Adds a part to the response of a received call. The host must keep to {@linkplain StreamParts the window}. The next
+     * {@link #flush} sends it, so that parts share datagrams.
+     */
+    public void emit(long id, Bytes part) {
+        if (part.length() > CallRequest.BODY_BYTES_MAX) {
+            throw new IllegalArgumentException("a part has at most " + CallRequest.BODY_BYTES_MAX + " bytes");
+        }
+        responder.emit(id, part);
+    }
+
+    /** Returns whether a caller may still lack the response to a call that has run. */
+    public boolean isDelivering() {
+        return responder.isDelivering();
+    }
+
+    /**
+     * Responds to a received call, after any parts. Returns false if it was cancelled, or if the response does not fit.
      *
      * @param outcome OK or FAILED if it ran, BUSY or NOT_SERVED if it certainly did not start, otherwise UNKNOWN
      */

@@ -63,7 +63,7 @@ final class Inflow {
         this.id = part.id();
         this.atCaller = !part.fromCaller();
         this.bytes = new byte[part.total()];
-        missing.set(0, Math.ceilDiv(part.total(), CallMessage.PART_BYTES));
+        missing.set(0, Math.ceilDiv(part.total(), id.partBytes()));
         toRequest.or(missing);
         var _ = take(Long.bitCount(UNASKED));
         context.inflows.add(this);
@@ -76,7 +76,7 @@ final class Inflow {
         if (part.total() != bytes.length || !missing.get(part.index())) {
             return null;
         }
-        part.bytes().copyTo(bytes, part.index() * CallMessage.PART_BYTES);
+        part.bytes().copyTo(bytes, part.index() * id.partBytes());
         missing.clear(part.index());
         toRequest.clear(part.index());
         for (Batch batch : inFlight) {

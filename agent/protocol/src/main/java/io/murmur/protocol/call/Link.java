@@ -2,7 +2,9 @@ package io.murmur.protocol.call;
 
 import io.murmur.protocol.call.CallContext.Peer;
 import io.murmur.protocol.call.CallMessage.Open;
+import io.murmur.protocol.roster.Member;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,7 +19,10 @@ final class Link {
 
     private static final long IDLE_NANOS = 30 * CallContext.SECOND;
 
-    final Peer peer;
+    /** An agent has at most this many services. */
+    private static final int BREAKERS_MAX = 64;
+
+    Peer peer;
 
     /** Identifies this link in Open, so that a repeated Open gets the same session. */
     final long token;
@@ -29,6 +34,9 @@ final class Link {
     private final Map<Integer, Attempt> bySlot = new LinkedHashMap<>(2);
     private final BitSet usedSlots = new BitSet();
 
+    /** Only for workers whose last call failed. */
+    private final Map<Workers, Breaker> breakers = new HashMap<>(0);
+
     /** 0 while there is none. */
     long session;
 
@@ -39,6 +47,9 @@ final class Link {
     private long nextOpenNanos;
     private long usedNanos;
     private long avoidUntilNanos;
+
+    /** The workers of the callee that a call may go to. */
+    record Workers(String service, String selector) {}
 
     Link(CallContext context, Peer peer) {
         this.context = context;
@@ -59,6 +70,10 @@ final class Link {
     /** Notes that a poll got no response. Further calls wait until the callee responds again. */
     void onSilent() {
         freshUntilNanos = 0;
+        Member member = context.local.roster().find(peer.id());
+        if (member != null && member.status().live()) {
+            peer = new Peer(peer.id(), member.address()); // it may have moved
+        }
     }
 
     /** Asks for a session, unless the last request may still get its response. */
@@ -86,6 +101,30 @@ final class Link {
     /** Returns whether other callees should be tried first. */
     boolean isDoubtful() {
         return hasMissed(1, context.local.nowNanos()) || context.local.nowNanos() < avoidUntilNanos;
+    }
+
+    Breaker.State state(Workers workers) {
+        Breaker breaker = breakers.get(workers);
+        return breaker == null ? Breaker.State.CLOSED : breaker.state(context.local.nowNanos());
+    }
+
+    void onAttempt(Workers workers) {
+        Breaker breaker = breakers.get(workers);
+        if (breaker != null) {
+            breaker.onAttempt(context.local.nowNanos());
+        }
+    }
+
+    void onOutcome(Workers workers, CallOutcome outcome) {
+        if (outcome == CallOutcome.OK) {
+            breakers.remove(workers);
+        } else if (Breaker.isFailure(outcome)) {
+            if (breakers.size() > BREAKERS_MAX) {
+                breakers.clear();
+            }
+            usedNanos = context.local.nowNanos();
+            breakers.computeIfAbsent(workers, _ -> new Breaker()).onOutcome(outcome, usedNanos);
+        }
     }
 
     int load() {

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 final class OpenCall {
     final long number;
     final long deadlineNanos;
+    final boolean streams;
+    private final String service;
 
     private final Caller caller;
     private final AgentContext local;
@@ -22,18 +24,23 @@ final class OpenCall {
     /** Null once the call has ended, so that attempts that are still closing do not retain the body. */
     private @Nullable CallRequest request;
 
-    private @Nullable Attempt attempt;
+    @Nullable
+    Attempt attempt;
 
     /** What to report if no callee is left. */
     private @Nullable Completed failure;
 
     private int runs;
+    private int runsMax;
 
     OpenCall(Caller caller, AgentContext local, long number, CallRequest request) {
         this.caller = caller;
         this.local = local;
         this.number = number;
         this.request = request;
+        this.streams = request.streams();
+        this.service = request.service();
+        this.runsMax = request.runsMax();
         this.deadlineNanos = local.nowNanos() + request.timeoutNanos();
         this.untried = new ArrayList<>(request.callees());
     }
@@ -42,10 +49,26 @@ final class OpenCall {
         return !untried.isEmpty();
     }
 
+    /** Returns whether the call could go to another agent, although it may have run at this one. */
+    boolean mayLeave(Callee current) {
+        return runs + 1 < runsMax && untried.stream().anyMatch(other -> other.id() != current.id());
+    }
+
+    Link.Workers workers(Callee callee) {
+        return new Link.Workers(service, callee.selector());
+    }
+
+    /** Another run would repeat these parts, so this one is the last. */
+    void onParts(List<Bytes> parts) {
+        runsMax = runs + 1;
+        untried.clear();
+        local.observe(new CallEvent.Parts(number, parts));
+    }
+
     /** Starts an attempt at the best callee that has not been tried. */
     void tryNext() {
-        assert runs == 0 || Objects.requireNonNull(request).idempotent() : "repeats a call that may have run";
-        Callee best = Collections.min(untried, caller.preference());
+        assert runs < runsMax : "repeats a call that may have run";
+        Callee best = Collections.min(untried, caller.preference(this));
         untried.remove(best);
         Attempt next = caller.attempt(this, best);
         attempt = next;
@@ -85,9 +108,13 @@ final class OpenCall {
         runs += outcome.isNotStarted() ? 0 : 1;
         // "May have run" must never be hidden, and "busy" means that a retry may succeed.
         if (failure == null || !outcome.isNotStarted() || (runs == 0 && failure.outcome() != CallOutcome.BUSY)) {
-            failure = new Completed(number, outcome, callee, body);
+            failure = new Completed(number, outcome, callee, body, runs);
         }
-        boolean mayRepeat = outcome == CallOutcome.UNKNOWN && open.idempotent() && runs < CallRequest.RUNS_MAX;
+        if (outcome == CallOutcome.BUSY && caller.state(this, callee) != Breaker.State.OPEN) {
+            // A callee that fails at once always has room, and would get all that the others refuse.
+            untried.removeIf(other -> caller.state(this, other) == Breaker.State.OPEN);
+        }
+        boolean mayRepeat = outcome == CallOutcome.UNKNOWN && runs < runsMax;
         if (hasAlternative() && (outcome.isNotStarted() || mayRepeat)) {
             tryNext();
         } else {

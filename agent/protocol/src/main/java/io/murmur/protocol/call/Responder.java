@@ -14,7 +14,6 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
-import io.murmur.protocol.wire.RecordWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -32,12 +31,13 @@ final class Responder {
     private static final int SESSIONS_MAX = 4_096;
 
     /** A caller polls every second, and has given up before this. */
-    private static final long ORPHAN_NANOS = 15 * CallContext.SECOND;
+    private static final long ORPHAN_NANOS = 35 * CallContext.SECOND;
 
-    private static final long ORPHAN_NANOS_IF_GONE = 5 * CallContext.SECOND;
+    /** A session that has been silent for this long may give way to a new caller. */
+    private static final long IDLE_NANOS = 5 * CallContext.SECOND;
 
-    private static final Bytes NO_MEMORY =
-            Bytes.of("the callee has no memory left for the response".getBytes(StandardCharsets.UTF_8));
+    /** A caller that lacks a response polls within this time. */
+    private static final long LINGER_NANOS = 5 * CallContext.SECOND / 4;
 
     private final CallContext context;
     private final AgentContext local;
@@ -54,15 +54,16 @@ final class Responder {
 
     void onOpen(Peer from, long token) {
         Session session = sessions.remove(from.id());
-        if (session != null && (session.token != token || !session.peer.equals(from))) {
+        if (session != null && session.token != token) {
             forget(session);
             session = null;
         }
         if (session == null && (sessions.size() < SESSIONS_MAX || evict())) {
-            session = new Session(from, token, context.secret());
+            session = new Session(from, token, context.secret() << 1);
         }
         if (session != null) {
             session.heardNanos = local.nowNanos();
+            session.peer = from;
             sessions.put(from.id(), session);
         }
         context.send(from, new Opened(token, session == null ? 0 : session.id));
@@ -71,7 +72,7 @@ final class Responder {
     /** Forgets the oldest session if its caller has stopped using it. Otherwise another is looked at next time. */
     private boolean evict() {
         Session oldest = Objects.requireNonNull(sessions.pollFirstEntry()).getValue();
-        boolean idle = local.nowNanos() - oldest.heardNanos >= ORPHAN_NANOS_IF_GONE;
+        boolean idle = local.nowNanos() - oldest.heardNanos >= IDLE_NANOS;
         if (idle) {
             forget(oldest);
         } else {
@@ -93,10 +94,11 @@ final class Responder {
             return;
         }
         session.heardNanos = local.nowNanos();
+        session.peer = from;
         IncomingCall call = session.slots.get(id.slot());
         if (call == null || id.sequence() > call.id.sequence()) {
             onNewCall(session, message);
-        } else if (id.equals(call.id)) {
+        } else if (id.sequence() == call.id.sequence()) {
             onKnownCall(call, message);
         }
     }
@@ -135,19 +137,19 @@ final class Responder {
         Peer caller = call.session.peer;
         call.heardNanos = local.nowNanos();
         if (message instanceof Part part) {
-            Bytes whole = call.request == null ? null : call.request.accept(part);
+            Bytes whole = call.request == null || !part.id().equals(call.id) ? null : call.request.accept(part);
             if (whole != null) {
                 close(call);
                 start(call, whole);
             }
         } else if (message instanceof Close || call.isClosed()) {
             close(call);
-            context.send(caller, new Close(call.id, false));
-        } else if (call.response != null) {
-            Want want = message instanceof Want wanted ? wanted : new Want(call.id, true, 0, Inflow.UNASKED);
-            var _ = context.sendParts(caller, want, call.response);
+            context.send(caller, new Close(message.id(), false));
         } else {
-            context.send(caller, new Poll(call.id, false));
+            Want want = message instanceof Want wanted ? wanted : new Want(message.id(), true, 0, Inflow.UNASKED);
+            if (call.response == null || !call.response.send(want)) {
+                context.send(caller, new Poll(message.id(), false));
+            }
         }
     }
 
@@ -180,23 +182,57 @@ final class Responder {
         }
     }
 
-    boolean respond(long id, CallOutcome outcome, Bytes body) {
-        IncomingCall call = running.remove(id);
-        if (call == null) {
-            return false;
+    void emit(long id, Bytes part) {
+        IncomingCall call = running.get(id);
+        if (call != null && admit(call, part)) {
+            response(call).add(part);
         }
-        call.running = 0;
-        boolean fits = body.length() < CallMessage.PART_BYTES || context.hasRoom(body.length(), false);
-        respond(call, fits ? outcome : CallOutcome.UNKNOWN, fits ? body : NO_MEMORY);
-        return fits;
     }
 
-    @SuppressWarnings("EnumOrdinal") // the wire code
+    boolean respond(long id, CallOutcome outcome, Bytes body) {
+        IncomingCall call = running.get(id);
+        if (call == null || !admit(call, body)) {
+            return false;
+        }
+        respond(call, outcome, body);
+        return true;
+    }
+
+    /** Ends a call unless its response can take these bytes. */
+    private boolean admit(IncomingCall call, Bytes more) {
+        if (response(call).overflowsWith(more)) {
+            abort(call, CallOutcome.FAILED, "the parts of the response exceed 1 MiB; call it as a stream");
+        } else if (!response(call).hasRoomFor(more)) {
+            abort(call, CallOutcome.UNKNOWN, "the callee has no memory left for the response");
+        }
+        return call.running != 0;
+    }
+
+    private void abort(IncomingCall call, CallOutcome outcome, String why) {
+        local.observe(new CallEvent.Cancelled(call.running));
+        respond(call, outcome, Bytes.of(why.getBytes(StandardCharsets.UTF_8)));
+    }
+
     private void respond(IncomingCall call, CallOutcome outcome, Bytes body) {
-        Bytes response = new RecordWriter().u8(outcome.ordinal()).bytes(body).toBytes();
-        call.response = response;
-        context.hold(response.length());
-        var _ = context.sendParts(call.session.peer, new Want(call.id, true, 0, Inflow.UNASKED), response);
+        response(call).finish(outcome, body);
+        running.remove(call.running);
+        call.running = 0;
+        call.heardNanos = local.nowNanos();
+    }
+
+    private Outflow response(IncomingCall call) {
+        if (call.response == null) {
+            call.response = new Outflow(context, call.session, call.id, call.running);
+        }
+        return call.response;
+    }
+
+    boolean isDelivering() {
+        return sessions.values().stream()
+                .flatMap(session -> session.slots.values().stream())
+                .anyMatch(call -> call.response != null
+                        && call.response.hasRun()
+                        && local.nowNanos() - call.heardNanos < LINGER_NANOS);
     }
 
     /** Drops everything of a call but its number. */
@@ -206,7 +242,7 @@ final class Responder {
             call.request = null;
         }
         if (call.response != null) {
-            context.hold(-call.response.length());
+            call.response.close();
             call.response = null;
         }
         if (running.remove(call.running) != null) {
@@ -218,14 +254,14 @@ final class Responder {
     void tick(long nowNanos) {
         for (Iterator<Session> all = sessions.values().iterator(); all.hasNext(); ) {
             Session session = all.next();
-            long silenceNanos = context.status(session.peer.id()).live() ? ORPHAN_NANOS : ORPHAN_NANOS_IF_GONE;
-            if (nowNanos - session.heardNanos >= silenceNanos) {
+
+            if (nowNanos - session.heardNanos >= ORPHAN_NANOS) {
                 forget(session);
                 all.remove();
                 continue;
             }
             for (IncomingCall call : session.slots.values()) {
-                if (nowNanos >= call.deadlineNanos || nowNanos - call.heardNanos >= silenceNanos) {
+                if (nowNanos >= call.deadlineNanos || nowNanos - call.heardNanos >= ORPHAN_NANOS) {
                     close(call);
                 } else if (call.running != 0) {
                     context.wakeAround(Math.min(call.deadlineNanos, nowNanos + CallContext.SECOND));

@@ -2,7 +2,6 @@ package io.murmur.protocol.call;
 
 import io.murmur.protocol.call.CallContext.Peer;
 import io.murmur.protocol.call.CallMessage.CallId;
-import io.murmur.protocol.wire.Bytes;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -12,13 +11,15 @@ final class Session {
     /** What a slot is counted as against the memory of calls. */
     static final int SLOT_BYTES = 128;
 
-    final Peer peer;
+    /** Its address can change, as when the caller gets another relay. */
+    Peer peer;
+
     final long token;
     final long id;
     final Map<Integer, IncomingCall> slots = new LinkedHashMap<>(2);
     long heardNanos;
 
-    /** One call. It is being received, is running, has a response, or else is closed. */
+    /** One call. Its request arrives, it runs, its response is sent, and then it is closed. A stream is sent while it runs. */
     static final class IncomingCall {
         final Session session;
         final CallId id;
@@ -31,7 +32,7 @@ final class Session {
         long running;
 
         @Nullable
-        Bytes response;
+        Outflow response;
 
         long deadlineNanos = Long.MAX_VALUE;
         long heardNanos;

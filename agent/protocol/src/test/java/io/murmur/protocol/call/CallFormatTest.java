@@ -12,9 +12,9 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The bytes of release 0.4, which later releases must read. */
+/** The bytes of releases 0.4 and 0.5, which later releases must read. */
 class CallFormatTest {
-    private static final CallId ID = new CallId(1, 2, 3);
+    private static final CallId ID = new CallId(1, 2, 3, 0);
     private static final String HEAD = "0000000000000001" + "0002" + "0000000000000003";
 
     private static String hex(Bytes bytes) {
@@ -41,6 +41,18 @@ class CallFormatTest {
         assertFormat("0f07" + HEAD + "0004" + "000000000000ffff", new CallMessage.Want(ID, false, 4, 0xFFFF));
         assertFormat("0f08" + HEAD, new CallMessage.Poll(ID, true));
         assertFormat("0f0b" + HEAD, new CallMessage.Close(ID, false));
+    }
+
+    @Test
+    void streams() {
+        assertFormat(
+                "0f05" + "0000000000000002" + "8002" + "0000000000000003" + "00000004" + "0000041d" + "0001" + "2a",
+                new CallMessage.Part(new CallId(2, 2, 3, 4), false, 1_053, 1, Bytes.of(new byte[] {42})));
+        List<Bytes> parts = List.of(Bytes.of(new byte[] {42}), Bytes.NONE);
+        StreamParts segment = new StreamParts(false);
+        parts.forEach(segment::add);
+        assertEquals("80" + "00000001" + "2a" + "00000000", hex(segment.toBytes()));
+        assertEquals(parts, StreamParts.read(segment.toBytes()));
     }
 
     @Test

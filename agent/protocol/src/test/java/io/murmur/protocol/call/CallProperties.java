@@ -36,13 +36,14 @@ class CallProperties {
         for (int step = 0; step < 100; step++) {
             Bytes body = CallSwarm.body(LENGTHS[random.nextInt(LENGTHS.length)] + step);
             long timeoutNanos = (1 + random.nextInt(20_000)) * MILLI;
+            calls.streams = random.nextBoolean();
             boolean idempotent = random.nextInt(4) == 0;
             long number = calls.start(0, body, timeoutNanos, idempotent, 1 + random.nextInt(3), random.nextInt(4));
             started.put(number, new Started(body, idempotent, swarm.nowNanos() + timeoutNanos));
             disturb(calls, random, number);
             calls.run(random.nextInt(300) * MILLI);
         }
-        calls.run(70 * SECOND);
+        calls.run(100 * SECOND);
         started.forEach((number, call) -> {
             Completed result = calls.await(number);
             long runs =

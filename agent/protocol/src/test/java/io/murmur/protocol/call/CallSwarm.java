@@ -29,6 +29,12 @@ final class CallSwarm {
     final Map<Long, Long> endedNanos = new HashMap<>();
     final List<Run> runs = new ArrayList<>();
     final List<Long> cancelled = new ArrayList<>();
+    final Map<Long, List<Bytes>> parts = new HashMap<>();
+    final Map<Long, Integer> credit = new HashMap<>();
+    boolean streams;
+
+    /** Replaces the number as the name of the service, unless it is empty. */
+    String service = "";
 
     /** How each agent responds, always with the request's body. Null leaves the call running. */
     IntFunction<@Nullable CallOutcome> behaviour = _ -> CallOutcome.OK;
@@ -62,7 +68,14 @@ final class CallSwarm {
         List<Callee> callees = IntStream.of(to)
                 .mapToObj(index -> new Callee(Swarm.member(index).id(), Swarm.address(index)))
                 .toList();
-        CallRequest request = new CallRequest(callees, Long.toString(number), body, timeoutNanos, idempotent, "");
+        CallRequest request = new CallRequest(
+                callees,
+                service.isEmpty() ? Long.toString(number) : service,
+                body,
+                timeoutNanos,
+                idempotent ? CallRequest.RUNS_MAX : 1,
+                streams,
+                "");
         swarm.act(from, agent -> agent.calls(swarm.nowNanos()).start(number, request));
         return number;
     }
@@ -111,6 +124,10 @@ final class CallSwarm {
                 endedNanos.put(result.number(), next.atNanos());
             } else if (next.event() instanceof CallEvent.Cancelled(long id)) {
                 cancelled.add(id);
+            } else if (next.event() instanceof CallEvent.Parts more) {
+                parts.computeIfAbsent(more.number(), _ -> new ArrayList<>()).addAll(more.parts());
+            } else if (next.event() instanceof CallEvent.Credit(long id, int cost)) {
+                credit.merge(id, cost, Integer::sum);
             }
         }
     }

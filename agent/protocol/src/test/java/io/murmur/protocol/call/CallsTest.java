@@ -75,7 +75,7 @@ class CallsTest {
         calls.run(30 * SECOND);
         swarm.crash(1);
         calls.until(() -> Swarm.status(swarm.agent(0), 1) == Status.DEAD, 60 * SECOND);
-        calls.run(2 * SECOND);
+        calls.run((idempotent ? 2 : 31) * SECOND);
         assertTrue(calls.results.containsKey(number));
         assertEquals(
                 idempotent ? CallOutcome.OK : CallOutcome.UNKNOWN,
@@ -99,6 +99,42 @@ class CallsTest {
         assertEquals(Swarm.member(2).id(), calls.call(false, 1, 2).callee().id());
         calls.run(31 * SECOND);
         assertEquals(Swarm.member(1).id(), calls.call(false, 1, 2).callee().id());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aCallSurvivesACutThatGetsEitherAgentDeclaredDead(int cut) {
+        calls.behaviour = _ -> null;
+        long number = calls.start(0, body(10), 60 * SECOND, false, 1, 2);
+        calls.run(SECOND);
+        swarm.network().only((from, to) -> from != cut && to != cut);
+        calls.run(25 * SECOND);
+        assertEquals(Status.DEAD, Swarm.status(swarm.agent(1 - cut), cut));
+        calls.respond(1, calls.runs.getFirst().call(), CallOutcome.OK);
+        swarm.network().heal();
+        assertEquals(CallOutcome.OK, calls.await(number).outcome());
+        assertEquals(1, calls.runs.size());
+    }
+
+    @Test
+    void aFailingCalleeLosesItsCallsEvenToBusyOnesAndRegainsThem() {
+        calls.service = "job";
+        calls.behaviour = agent -> agent == 1 ? CallOutcome.FAILED : CallOutcome.BUSY;
+        for (int i = 0; i < 600; i++) {
+            calls.call(false, 1, 2);
+            calls.run(100 * MILLI);
+        }
+        assertTrue(calls.runs.size() <= 12, calls.runs.size() + " failed");
+        assertEquals(CallOutcome.FAILED, calls.call(false, 1).outcome(), "the only callee is still tried");
+        calls.behaviour = _ -> CallOutcome.OK;
+        calls.service = "other";
+        assertEquals(Swarm.member(1).id(), calls.call(false, 1, 2).callee().id());
+        calls.service = "job";
+        assertEquals(Swarm.member(2).id(), calls.call(false, 1, 2).callee().id());
+        calls.run(16 * SECOND);
+        for (int i = 0; i < 3; i++) {
+            assertEquals(Swarm.member(1).id(), calls.call(false, 1, 2).callee().id());
+        }
     }
 
     @Test
@@ -151,7 +187,7 @@ class CallsTest {
                 .forEach(run -> groups.respond(1, run.call(), CallOutcome.OK));
         assertEquals(CallOutcome.OK, groups.await(number).outcome());
         groups.swarm.crash(0);
-        groups.run(16 * SECOND);
+        groups.run(36 * SECOND);
         assertEquals(1, groups.cancelled.size());
     }
 

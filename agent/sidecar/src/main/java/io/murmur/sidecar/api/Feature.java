@@ -16,6 +16,9 @@ public interface Feature extends AutoCloseable {
     /** Does periodic work. Called about once a second, by one thread that all features share. */
     default void tick() {}
 
+    /** Finishes running work when the agent stops, while all features still serve. May block. */
+    default void drain() {}
+
     /** Called when the agent is about to leave the swarm, while it can still write. */
     default void leave() {}
 

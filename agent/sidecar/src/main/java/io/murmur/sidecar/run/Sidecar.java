@@ -259,6 +259,7 @@ public final class Sidecar implements AutoCloseable {
     public void leave() {
         long timeoutNanos =
                 (Agent.LEAVE_ATTEMPTS + 1) * node.config().agent().leave().nanos() + TimeUnit.SECONDS.toNanos(1);
+        features.all().forEach(Feature::drain);
         features.all().forEach(Feature::leave);
         if (resources.telemetry != null) {
             guarded(resources.telemetry::leave, "the last metrics were not sent");

@@ -45,6 +45,11 @@ public final class ApiResponse {
 
         /** Called instead of {@link #start} if the stream is not sent. */
         default void discard() {}
+
+        /** Returns whether it counts against {@code api.watchersMax}. Otherwise its route has a limit of its own. */
+        default boolean isWatch() {
+            return true;
+        }
     }
 
     public static ApiResponse json(int status, Object document) {

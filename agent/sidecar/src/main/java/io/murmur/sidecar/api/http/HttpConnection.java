@@ -252,7 +252,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     /** Starts a stream. The span ends here, because the length of a stream is not API latency. */
     private void watch(ChannelHandlerContext context, ApiResponse response, Stream stream, Exchange exchange) {
         try {
-            server.watchers().add(context.channel());
+            server.watchers().add(context.channel(), stream.isWatch());
         } catch (ApiException e) {
             stream.discard();
             write(context, ApiResponse.problem(e.problem()), exchange);

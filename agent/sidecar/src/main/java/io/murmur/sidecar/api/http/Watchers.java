@@ -16,15 +16,15 @@ final class Watchers {
     }
 
     /** Counts a connection until it closes. Throws if the limit is reached. */
-    void add(Channel connection) throws ApiException {
-        if (open.incrementAndGet() > max) {
+    void add(Channel connection, boolean counted) throws ApiException {
+        if (counted && open.incrementAndGet() > max) {
             open.decrementAndGet();
             throw new ApiException(Problem.of(ProblemKind.WATCHERS, "the limit is " + max + " (api.watchersMax)"));
         }
         connections.add(connection);
         var _ = connection.closeFuture().addListener(closed -> {
             connections.remove(connection);
-            open.decrementAndGet();
+            open.addAndGet(counted ? -1 : 0);
         });
     }
 

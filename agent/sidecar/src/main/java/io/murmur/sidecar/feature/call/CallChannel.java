@@ -32,6 +32,9 @@ final class CallChannel implements ApiResponse.Stream {
     private static final int RESPONSE = 3;
     private static final int FAILURE = 4;
     private static final int READY = 5;
+    private static final int PART = 6;
+    private static final int CREDIT = 7;
+    private static final int STREAM = 8;
 
     private final ApiRequest upgrade;
     private final OpenCalls calls;
@@ -39,7 +42,7 @@ final class CallChannel implements ApiResponse.Stream {
     private final FeatureSignals signals;
     private final @Nullable Attachment attachment;
     private final long heartbeatNanos;
-    private final Map<Long, CompletableFuture<Response>> open = new ConcurrentHashMap<>();
+    private final Map<Long, CallProgress> open = new ConcurrentHashMap<>();
 
     CallChannel(
             ApiRequest upgrade,
@@ -60,13 +63,14 @@ final class CallChannel implements ApiResponse.Stream {
     public ChangeStream start(Channel channel) {
         FrameChannel frames = new FrameChannel(channel);
         frames.start(frame -> receive(frames, frame));
-        Frame ready = new Frame(READY, attachment == null ? 0 : attachment.id());
-        frames.send(ready);
+        long worker = attachment == null ? 0 : attachment.id();
+        Runnable ready = () -> frames.send(new Frame(READY, worker, Long.toString(WorkerStream.clockMillis())));
+        ready.run();
         if (attachment != null) {
             attachment.start(new Frames(frames, channel));
         }
-        var heartbeat = channel.eventLoop()
-                .scheduleAtFixedRate(() -> frames.send(ready), heartbeatNanos, heartbeatNanos, TimeUnit.NANOSECONDS);
+        var heartbeat =
+                channel.eventLoop().scheduleAtFixedRate(ready, heartbeatNanos, heartbeatNanos, TimeUnit.NANOSECONDS);
         var _ = channel.closeFuture().addListener(_ -> {
             heartbeat.cancel(false);
             discard();
@@ -76,17 +80,23 @@ final class CallChannel implements ApiResponse.Stream {
 
     @Override
     public void discard() {
-        open.values().forEach(call -> call.cancel(false));
+        open.values().forEach(call -> call.result.cancel(false));
         if (attachment != null) {
             attachment.close(WorkerStream.DISCONNECTED);
         }
     }
 
     private void receive(FrameChannel frames, Frame frame) {
-        if (frame.kind() == CALL && !open.containsKey(frame.id())) {
+        if ((frame.kind() == CALL || frame.kind() == STREAM) && !open.containsKey(frame.id())) {
             call(frames, frame);
         } else if (frame.kind() == CANCEL) {
-            Optional.ofNullable(open.get(frame.id())).ifPresent(call -> call.cancel(false));
+            Optional.ofNullable(open.get(frame.id())).ifPresent(call -> call.result.cancel(false));
+        } else if (frame.kind() == CREDIT) {
+            int cost = Integer.parseInt(frame.text(0));
+            Optional.ofNullable(open.get(frame.id())).ifPresent(call -> call.consume(cost));
+        } else if (frame.kind() == PART && frame.body().length() <= CallRequest.BODY_BYTES_MAX) {
+            long id = frame.id();
+            workers.emit(id, frame.body(), cost -> frames.send(new Frame(CREDIT, id, Integer.toString(cost))));
         } else if ((frame.kind() == RESPONSE || frame.kind() == FAILURE)
                 && frame.body().length() <= CallRequest.BODY_BYTES_MAX) {
             var _ = workers.respond(
@@ -102,11 +112,16 @@ final class CallChannel implements ApiResponse.Stream {
         try {
             ApiRequest request = upgrade.framed(frame.text(0), CallSpec.PARAMETERS);
             CallSpec spec = CallSpec.of(request, frame.text(1), frame.body());
-            result = calls.call(spec, signals.causedByApplication(spec.traceparent()));
+            CallProgress call = calls.call(
+                    spec,
+                    signals.causedByApplication(spec.traceparent()),
+                    frame.kind() == STREAM ? part -> frames.send(new Frame(PART, id, List.of(), part)) : null);
+            open.put(id, call);
+            result = call.result;
         } catch (ApiException e) {
             result = CompletableFuture.failedFuture(e);
         }
-        open.put(id, result);
+
         var _ = result.whenComplete((response, failure) -> {
             open.remove(id);
             if (failure == null) {
@@ -128,7 +143,8 @@ final class CallChannel implements ApiResponse.Stream {
                         call.callerName(),
                         Boolean.toString(call.proven()),
                         Long.toString(call.timeoutNanos() / 1_000_000),
-                        call.traceparent());
+                        call.traceparent(),
+                        Long.toString(WorkerStream.clockMillis()));
                 frames.send(new Frame(CALL, call.id(), texts, call.body()));
             }
             return reads;

@@ -37,7 +37,7 @@ final class CallCommands {
             for (int i = 0; i < BATCH_MAX && !queue.isEmpty(); i++) {
                 queue.remove().accept(agent.calls(nowNanos));
             }
-            return true;
+            return agent.calls(nowNanos).flush();
         } finally {
             scheduled.set(false);
             schedule();

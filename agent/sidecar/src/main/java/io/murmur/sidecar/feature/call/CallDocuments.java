@@ -1,10 +1,11 @@
 package io.murmur.sidecar.feature.call;
 
 import io.murmur.protocol.call.CallEvent.Received;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
 import org.jspecify.annotations.Nullable;
 
-/** The events of a worker's stream. Their comments become the descriptions in the OpenAPI document. */
+/** The events of workers and responses. Their comments become the descriptions in the OpenAPI document. */
 public final class CallDocuments {
     private CallDocuments() {}
 
@@ -12,8 +13,32 @@ public final class CallDocuments {
      * A worker that takes calls.
      *
      * @param id identifies it at this agent, until its stream ends
+     * @param clockMillis the agent's monotonic clock
      */
-    public record WorkerDocument(String id) {}
+    public record WorkerDocument(String id, long clockMillis) {}
+
+    /**
+     * A part of a response.
+     *
+     * @param body the part, if it is UTF-8
+     * @param bodyBase64 the part, if it is not
+     */
+    public record PartDocument(
+            @Nullable String body, @Nullable String bodyBase64) {
+        static PartDocument of(Bytes part) {
+            byte[] bytes = part.toArray();
+            String text = Encodings.utf8OrNull(bytes);
+            return new PartDocument(text, text == null ? Encodings.base64(bytes) : null);
+        }
+    }
+
+    /**
+     * The end of a complete response.
+     *
+     * @param agent the id of the callee
+     * @param agentName its name
+     */
+    public record CallEndDocument(String agent, String agentName) {}
 
     /**
      * A call that awaits this worker's response.
@@ -25,6 +50,7 @@ public final class CallDocuments {
      * @param callerName its name, which is only its own word
      * @param proven whether a pair key proves `caller`
      * @param timeoutMillis the time until it is cancelled
+     * @param clockMillis the agent's monotonic clock at the start of that time, which shows how late the event is read
      * @param traceparent its W3C trace context; absent if it has none
      */
     public record IncomingCallDocument(
@@ -35,18 +61,19 @@ public final class CallDocuments {
             String callerName,
             boolean proven,
             long timeoutMillis,
+            long clockMillis,
             @Nullable String traceparent) {
-        static IncomingCallDocument of(Received call) {
-            byte[] body = call.body().toArray();
-            String text = Encodings.utf8OrNull(body);
+        static IncomingCallDocument of(Received call, long clockMillis) {
+            PartDocument body = PartDocument.of(call.body());
             return new IncomingCallDocument(
                     Encodings.hex(call.id()),
-                    text,
-                    text == null ? Encodings.base64(body) : null,
+                    body.body,
+                    body.bodyBase64,
                     Encodings.hex(call.caller()),
                     call.callerName(),
                     call.proven(),
                     call.timeoutNanos() / 1_000_000,
+                    clockMillis,
                     call.traceparent().isEmpty() ? null : call.traceparent());
         }
     }

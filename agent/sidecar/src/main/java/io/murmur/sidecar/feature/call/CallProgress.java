@@ -4,6 +4,7 @@ import io.murmur.protocol.call.CallEvent.Completed;
 import io.murmur.protocol.call.CallOutcome;
 import io.murmur.protocol.call.CallRequest;
 import io.murmur.protocol.call.Callee;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
@@ -13,16 +14,19 @@ import io.murmur.sidecar.feature.call.OpenCalls.Started;
 import io.murmur.sidecar.os.process.TaskThreads;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Takes one call from the lookup of its callees to its result. It looks for further callees only after the kernel has
- * reported that the call did not start. Its steps run on any thread, one after another.
+ * reported that the call did not start, or that an idempotent one was lost before its first part.
+ * Its steps run on any thread, one after another.
  */
 final class CallProgress {
     /** The withdrawal of a worker can arrive before the registration of its successor. */
@@ -33,27 +37,82 @@ final class CallProgress {
     final CompletableFuture<Response> result = new CompletableFuture<>();
     final long number;
 
+    final CallSpec spec;
+
     private final Started agent;
-    private final CallSpec spec;
     private final CallSignals signals;
     private final long deadlineNanos;
-    private final long waitUntilNanos;
+
+    /** Takes the parts of the response, on the agent's event loop. Null unless the call streams. */
+    private final @Nullable Consumer<Bytes> reader;
+
     private final Set<Callee> tried = new HashSet<>(0);
 
     /** Why the call has not started. Null before its first attempt. */
     private @Nullable Problem refusal;
 
-    CallProgress(Started agent, long number, CallSpec spec, CallSignals signals) {
+    /** The outcome of the last run. A later refusal must not hide it. */
+    private @Nullable Problem lastRun;
+
+    /** Those that the kernel is trying. */
+    private @Nullable Candidates current;
+
+    private long waitUntilNanos;
+    private int runsLeft;
+
+    CallProgress(Started agent, long number, CallSpec spec, CallSignals signals, @Nullable Consumer<Bytes> reader) {
         this.agent = agent;
         this.number = number;
         this.spec = spec;
         this.signals = signals;
-        long nowNanos = agent.node().nowNanos();
-        deadlineNanos = nowNanos + spec.timeout().toNanos();
-        waitUntilNanos = nowNanos + Math.min(WORKER_WAIT_NANOS, spec.timeout().toNanos() / 2);
+        this.reader = reader;
+        deadlineNanos = agent.node().nowNanos() + spec.timeout().toNanos();
+        runsLeft = spec.idempotent() ? CallRequest.RUNS_MAX : 1;
     }
 
-    void find() {
+    /** Tries every callee once. {@code preferred} is the agent to try first, or 0. */
+    void start(long preferred) {
+        reset();
+        Candidates known = agent.callees().known(spec);
+        if (known == null) {
+            find();
+        } else {
+            send(preferred == 0 ? known : known.preferring(preferred));
+        }
+    }
+
+    private void reset() {
+        tried.clear();
+        refusal = null;
+        waitUntilNanos = agent.node().nowNanos() + Math.min(WORKER_WAIT_NANOS, leftNanos() / 2);
+    }
+
+    boolean mayWait() {
+        return leftNanos() > WaitingCalls.TICK_NANOS && !agent.stopping().get();
+    }
+
+    /** Ends a call that can wait no longer. */
+    void giveUp(@Nullable Problem lastRefusal) {
+        if (agent.stopping().get()) {
+            fail(OpenCalls.leaving());
+        } else if (lastRefusal == null || lastRefusal.is(ProblemKind.CALLEE_BUSY)) {
+            fail(Problem.of(ProblemKind.CALLEE_BUSY, "no place became free within the timeout"));
+        } else {
+            fail(lastRefusal);
+        }
+    }
+
+    void onParts(List<Bytes> parts) {
+        runsLeft = 0;
+        parts.forEach(Objects.requireNonNull(reader));
+    }
+
+    /** Notes that the application has read parts of this cost. */
+    void consume(int cost) {
+        agent.commands().submit(calls -> calls.consume(number, cost));
+    }
+
+    private void find() {
         CompletableFuture<Candidates> found = new CompletableFuture<>();
         TaskThreads.start(signals.traced(() -> {
             try {
@@ -77,7 +136,9 @@ final class CallProgress {
     }
 
     private void failOrWait(Problem problem) {
-        if (isNoInstance(problem)
+        if (spec.waits() && !problem.is(ProblemKind.CALLEE_RELEASE)) {
+            agent.waiting().add(this, problem);
+        } else if (isNoInstance(problem)
                 && spec.agent().isEmpty()
                 && agent.node().nowNanos() < waitUntilNanos
                 && !result.isDone()) {
@@ -92,10 +153,12 @@ final class CallProgress {
         return problem.is(ProblemKind.NO_INSTANCE);
     }
 
-    void send(Candidates candidates) {
+    private void send(Candidates candidates) {
         agent.commands().submit(calls -> {
-            if (!result.isDone()) {
-                agent.attempts().put(number, ended -> onEnded(candidates, ended));
+            if (spec.waits() && leftNanos() <= 0) {
+                giveUp(refusal);
+            } else if (!result.isDone()) {
+                current = candidates;
                 calls.start(
                         number,
                         new CallRequest(
@@ -103,26 +166,38 @@ final class CallProgress {
                                 spec.service(),
                                 spec.body(),
                                 Math.clamp(leftNanos(), 1, CallRequest.TIMEOUT_NANOS_MAX),
-                                spec.idempotent(),
+                                runsLeft,
+                                reader != null,
                                 signals.forCallee(spec.traceparent())));
             }
         });
     }
 
-    private long leftNanos() {
+    long leftNanos() {
         return deadlineNanos - agent.node().nowNanos();
     }
 
-    private void onEnded(Candidates candidates, Completed ended) {
+    void onEnded(Completed ended) {
+        Candidates candidates = Objects.requireNonNull(current);
         String name = candidates.names().getOrDefault(ended.callee().id(), "");
         CallOutcome outcome = ended.outcome();
         if (outcome == CallOutcome.OK) {
-            result.complete(new Response(ended.callee().id(), name, ended.body()));
+            if (reader != null && ended.body().length() > 0) {
+                reader.accept(ended.body());
+            }
+            result.complete(new Response(ended.callee().id(), name, reader == null ? ended.body() : Bytes.NONE));
             return;
         }
         Problem problem = problem(outcome, name, new String(ended.body().toArray(), StandardCharsets.UTF_8));
         if (!outcome.isNotStarted()) {
-            fail(problem);
+            lastRun = problem;
+            runsLeft -= ended.runs();
+            if (outcome == CallOutcome.UNKNOWN && runsLeft > 0 && leftNanos() > 0) {
+                reset();
+                find(); // a successor may have started meanwhile
+            } else {
+                fail(problem);
+            }
             return;
         }
         tried.addAll(candidates.callees());
@@ -164,6 +239,6 @@ final class CallProgress {
     }
 
     private void fail(Problem problem) {
-        result.completeExceptionally(new ApiException(problem));
+        result.completeExceptionally(new ApiException(Objects.requireNonNullElse(lastRun, problem)));
     }
 }

@@ -34,8 +34,10 @@ import io.murmur.sidecar.api.http.FrameChannel;
 import io.murmur.sidecar.api.http.Parameter;
 import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.Route;
+import io.murmur.sidecar.feature.call.CallDocuments.CallEndDocument;
 import io.murmur.sidecar.feature.call.CallDocuments.CancelledCallDocument;
 import io.murmur.sidecar.feature.call.CallDocuments.IncomingCallDocument;
+import io.murmur.sidecar.feature.call.CallDocuments.PartDocument;
 import io.murmur.sidecar.feature.call.CallDocuments.WorkerDocument;
 import io.murmur.sidecar.feature.call.OpenCalls.Response;
 import io.murmur.sidecar.feature.call.Workers.Attachment;
@@ -77,6 +79,13 @@ public final class CallRoutes implements Feature {
     private static final Parameter DECLINED = Parameter.flag(
             "declined", "Whether the worker has done nothing with the call, which may then go to another instance.");
 
+    private static final Parameter PART = new Parameter(
+            "part",
+            false,
+            "Makes the body the part with this index, from 0. The request returns when the next may follow, and may be repeated. One without `part` ends the response.",
+            new Parameter.Range(0, Integer.MAX_VALUE),
+            null);
+
     private final Semaphore connections = new Semaphore(CONNECTIONS_MAX);
     private final Node node;
     private final CallCommands commands;
@@ -109,16 +118,21 @@ public final class CallRoutes implements Feature {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.post("/v1/calls", this::call)
+                calling(Route.post("/v1/calls", request -> call(request, false)))
                         .summary(
                                 "Calls an agent or a service, and returns the response. `Murmur-Agent-Id` and"
                                         + " `Murmur-Agent-Name` (percent-encoded) identify the callee. A disconnect cancels the call.")
-                        .parameters(CallSpec.PARAMETERS.toArray(Parameter[]::new))
-                        .binaryRequestBody()
-                        .responds(200, "application/octet-stream", null)
-                        .problems(UNKNOWN_AGENT, NO_INSTANCE, CALLEE_BUSY, CALLEE_RELEASE, CALLEE_UNREACHABLE, CALLS)
-                        .problems(CALL_FAILED, CALL_TIMEOUT, OUTCOME_UNKNOWN, PARTIAL, NOT_ADMITTED, NOT_RUNNING)
-                        .problems(IDENTITY, LEAVING),
+                        .responds(200, "application/octet-stream", null),
+                calling(Route.post("/v1/call-streams", request -> call(request, true)))
+                        .summary(
+                                "Makes a call, and streams its response as server-sent events. A disconnect cancels the call.")
+                        .responds(
+                                new Route.Event("part", "The next part.", PartDocument.class),
+                                new Route.Event(
+                                        "end",
+                                        "The response is complete. Without this event, it is not.",
+                                        CallEndDocument.class),
+                                new Route.Event("error", "The call has failed.", Problem.class)),
                 Route.get("/v1/calls/{service}", this::serve)
                         .role(AccessRole.WRITE)
                         .summary(
@@ -134,11 +148,11 @@ public final class CallRoutes implements Feature {
                         .problems(WATCHERS, SERVICES),
                 Route.post("/v1/call-responses/{id}", this::respond)
                         .summary("Responds to a received call. The body is the response, up to 1 MiB.")
-                        .parameters(FAILED, DECLINED)
+                        .parameters(FAILED, DECLINED, PART)
                         .binaryRequestBody()
                         .responds(204, "", null)
                         .problems(CALL_ENDED),
-                Route.delete("/v1/workers/{id}", this::drain)
+                Route.delete("/v1/workers/{id}", this::drainWorker)
                         .summary(
                                 "Gives a worker no more calls, and ends its stream when it has responded to the others.")
                         .responds(204, "", null)
@@ -151,20 +165,35 @@ public final class CallRoutes implements Feature {
                         .problems(WATCHERS, SERVICES));
     }
 
-    private ApiResponse call(ApiRequest request) throws ApiException {
+    private static Route calling(Route route) {
+        return route.parameters(CallSpec.PARAMETERS.toArray(Parameter[]::new))
+                .binaryRequestBody()
+                .problems(UNKNOWN_AGENT, NO_INSTANCE, CALLEE_BUSY, CALLEE_RELEASE, CALLEE_UNREACHABLE, CALLS)
+                .problems(CALL_FAILED, CALL_TIMEOUT, OUTCOME_UNKNOWN, PARTIAL, NOT_ADMITTED, NOT_RUNNING)
+                .problems(IDENTITY, LEAVING);
+    }
+
+    private ApiResponse call(ApiRequest request, boolean streams) throws ApiException {
+        CallSpec spec = CallSpec.of(request, request.header("traceparent"), Bytes.of(request.body()));
         if (!connections.tryAcquire()) {
             throw new ApiException(Problem.of(CALLS, CONNECTIONS_MAX + " requests are waiting for their calls"));
         }
+        ResponseEvents events = null;
         try {
-            return awaitCall(request);
+            if (!streams) {
+                return awaitCall(request, spec);
+            }
+            events = new ResponseEvents(calls, spec, signals.causedByRequest(), heartbeatNanos(), connections::release);
+            return events.awaitResponse(request);
         } finally {
-            connections.release();
+            if (events == null) {
+                connections.release();
+            }
         }
     }
 
-    private ApiResponse awaitCall(ApiRequest request) throws ApiException {
-        CallSpec spec = CallSpec.of(request, request.header("traceparent"), Bytes.of(request.body()));
-        CompletableFuture<Response> result = calls.call(spec, signals.causedByRequest());
+    private ApiResponse awaitCall(ApiRequest request, CallSpec spec) throws ApiException {
+        CompletableFuture<Response> result = calls.call(spec, signals.causedByRequest(), null).result;
         var _ = request.disconnected().thenRun(() -> result.cancel(false));
         try {
             Response response = result.get(spec.timeout().toSeconds() + AgentCalls.TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -208,13 +237,32 @@ public final class CallRoutes implements Feature {
         CallSpec.requireSize(request.body().length);
         CallOutcome ran = request.choice(FAILED).equals("true") ? CallOutcome.FAILED : CallOutcome.OK;
         CallOutcome outcome = request.choice(DECLINED).equals("true") ? CallOutcome.BUSY : ran;
+        if (request.sent(PART) != null) {
+            if (outcome != CallOutcome.OK) {
+                throw new ApiException(Problem.badRequest("part cannot go with failed or declined"));
+            }
+            return emit(request);
+        }
         if (!workers.respond(id(request), outcome, Bytes.of(request.body()))) {
             throw new ApiException(Problem.of(CALL_ENDED, "respond once, while the worker's stream is open"));
         }
         return ApiResponse.noContent();
     }
 
-    private ApiResponse drain(ApiRequest request) throws ApiException {
+    private ApiResponse emit(ApiRequest request) throws ApiException {
+        CompletableFuture<Boolean> room = workers.emitAt(id(request), request.number(PART), Bytes.of(request.body()))
+                .copy();
+        if (!room.isDone()) {
+            var _ = request.disconnected().thenRun(() -> room.complete(false));
+        }
+        if (!room.join()) {
+            throw new ApiException(
+                    Problem.of(CALL_ENDED, "nobody reads further parts; end the response, to free its place"));
+        }
+        return ApiResponse.noContent();
+    }
+
+    private ApiResponse drainWorker(ApiRequest request) throws ApiException {
         Attachment worker = workers.find(id(request));
         if (worker == null) {
             throw new ApiException(Problem.notFound("no worker has the id " + key(request)));
@@ -236,8 +284,7 @@ public final class CallRoutes implements Feature {
     }
 
     @Override
-    public void leave() {
-        workers.closeAll();
-        calls.cancelAll(commands);
+    public void drain() {
+        new CallDrain(node, calls, workers).run();
     }
 }

@@ -45,19 +45,7 @@ final class CallSignals {
     /** Returns a call with the context that its worker continues. */
     Received forWorker(Received call) {
         String own = signals.traceparent();
-        return call.traceparent().isEmpty()
-                ? call
-                : new Received(
-                        call.id(),
-                        call.caller(),
-                        call.address(),
-                        call.callerName(),
-                        call.proven(),
-                        call.service(),
-                        call.selector(),
-                        own == null ? context(call) : own,
-                        call.timeoutNanos(),
-                        call.body());
+        return call.traceparent().isEmpty() ? call : call.with(own == null ? context(call) : own, call.timeoutNanos());
     }
 
     /** Returns a task whose lookups are in the call's trace. */

@@ -29,6 +29,7 @@ record CallSpec(
         List<Where> where,
         Duration timeout,
         boolean idempotent,
+        boolean waits,
         String traceparent,
         Bytes body) {
     private static final Parameter SERVICE =
@@ -43,7 +44,10 @@ record CallSpec(
     private static final Parameter IDEMPOTENT =
             Parameter.flag("idempotent", "Whether the call may go to another instance although it may have run.");
 
-    static final List<Parameter> PARAMETERS = List.of(SERVICE, AGENT, TagRoutes.WHERE, TIMEOUT, IDEMPOTENT);
+    private static final Parameter WAIT =
+            Parameter.flag("wait", "Whether the call waits for a worker with a free place, within `timeout`.");
+
+    static final List<Parameter> PARAMETERS = List.of(SERVICE, AGENT, TagRoutes.WHERE, TIMEOUT, IDEMPOTENT, WAIT);
 
     private static final Pattern TRACEPARENT = Pattern.compile("00-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}");
 
@@ -65,6 +69,7 @@ record CallSpec(
                 where,
                 request.duration(TIMEOUT),
                 request.choice(IDEMPOTENT).equals("true"),
+                request.choice(WAIT).equals("true"),
                 validOrEmpty(traceparent),
                 body);
     }

@@ -46,7 +46,19 @@ final class Callees {
      * @param names of the callees, by id
      * @param partial whether other groups have yet to report their instances
      */
-    record Candidates(List<Callee> callees, Map<Long, String> names, boolean partial) {}
+    record Candidates(List<Callee> callees, Map<Long, String> names, boolean partial) {
+        /** Returns these with an agent as the nearest. */
+        Candidates preferring(long agent) {
+            return new Candidates(
+                    callees.stream()
+                            .map(each -> each.id() == agent
+                                    ? new Callee(agent, each.address(), each.selector(), Integer.MIN_VALUE)
+                                    : each)
+                            .toList(),
+                    names,
+                    partial);
+        }
+    }
 
     Callees(Node node, Services services) {
         this.node = node;

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.call;
 
+import io.murmur.protocol.call.CallEvent;
 import io.murmur.protocol.call.CallEvent.Completed;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
@@ -8,16 +9,15 @@ import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
-import io.murmur.sidecar.feature.call.Callees.Candidates;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.telemetry.FeatureSignals;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,10 @@ public final class OpenCalls implements Observer {
     /** What a call is counted as besides its body. */
     private static final int CALL_BYTES = 1_024;
 
-    private final Map<Long, Consumer<Completed>> attempts = new ConcurrentHashMap<>();
+    /** Includes those that wait. */
+    private static final int OPEN_MAX = 16_384;
+
+    private final Map<Long, CallProgress> open = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
 
     /** Bounds the calls that are still finding their callees too, which the kernel does not know. */
@@ -37,56 +40,72 @@ public final class OpenCalls implements Observer {
     private volatile @Nullable Started started;
 
     /** What every call uses. */
-    record Started(Node node, CallCommands commands, Callees callees, Map<Long, Consumer<Completed>> attempts) {}
+    record Started(Node node, CallCommands commands, Callees callees, WaitingCalls waiting, AtomicBoolean stopping) {}
 
     /** The response to a call. */
     record Response(long agent, String agentName, Bytes body) {}
 
     void start(Node node, CallCommands commands, Callees callees) {
-        started = new Started(node, commands, callees, attempts);
+        started = new Started(node, commands, callees, new WaitingCalls(commands), new AtomicBoolean());
     }
 
-    /** Starts a call without blocking. The result fails with an {@link ApiException}. Cancelling it cancels the call. */
-    CompletableFuture<Response> call(CallSpec spec, FeatureSignals cause) throws ApiException {
+    /**
+     * Starts a call without blocking. Its result fails with an {@link ApiException}. Cancelling that cancels the call.
+     *
+     * @param reader takes the response part by part, and must not block; null for a joined response
+     */
+    CallProgress call(CallSpec spec, FeatureSignals cause, @Nullable Consumer<Bytes> reader) throws ApiException {
         CallSignals signals = new CallSignals(cause, spec.service());
         try {
-            return call(spec, signals);
+            return open(spec, signals, reader);
         } catch (ApiException e) {
             signals.ended(e);
             throw e;
         }
     }
 
-    private CompletableFuture<Response> call(CallSpec spec, CallSignals signals) throws ApiException {
+    private CallProgress open(CallSpec spec, CallSignals signals, @Nullable Consumer<Bytes> reader)
+            throws ApiException {
         Started agent = Objects.requireNonNull(started);
         AgentCalls.requireAdmitted(agent.node);
         Lifecycle lifecycle = agent.node.view().lifecycle();
         if (lifecycle == Lifecycle.SILENT) {
             throw new ApiException(AgentCalls.duplicateIdentity());
         }
-        if (lifecycle.leaving()) {
-            throw new ApiException(Problem.of(ProblemKind.LEAVING, "call through another agent"));
+        if (lifecycle.leaving() || agent.stopping.get()) {
+            throw new ApiException(leaving());
         }
-        Candidates known = agent.callees.known(spec);
+        if (open.size() >= OPEN_MAX) {
+            throw new ApiException(Problem.of(ProblemKind.CALLS, OPEN_MAX + " calls are running or waiting"));
+        }
         int bytes = CALL_BYTES + spec.body().length();
         if (!memory.tryAcquire(bytes)) {
             throw new ApiException(Problem.of(
                     ProblemKind.CALLS, "their bodies take an eighth of the heap; retry when some have ended"));
         }
-        CallProgress call = new CallProgress(agent, numbers.incrementAndGet(), spec, signals);
-        var _ = call.result.whenComplete((_, failure) -> {
+        CallProgress call = new CallProgress(agent, numbers.incrementAndGet(), spec, signals, reader);
+        open.put(call.number, call);
+        var _ = call.result.whenComplete((response, failure) -> {
+            open.remove(call.number);
             memory.release(bytes);
             signals.ended(failure);
             if (call.result.isCancelled()) {
                 agent.commands.submit(calls -> calls.cancel(call.number));
             }
+            if (spec.waits()) {
+                agent.waiting.remove(call, failure == null ? response.agent() : 0);
+            }
         });
-        if (known == null) {
-            call.find();
+        if (spec.waits()) {
+            agent.waiting.add(call, null);
         } else {
-            call.send(known);
+            call.start(0);
         }
-        return call.result;
+        return call;
+    }
+
+    static Problem leaving() {
+        return Problem.of(ProblemKind.LEAVING, "the call did not start; make it through another agent");
     }
 
     /** Returns the problem for the failure of a call's result. */
@@ -100,16 +119,29 @@ public final class OpenCalls implements Observer {
 
     @Override
     public void event(Event event) {
-        if (event instanceof Completed ended) {
-            Consumer<Completed> attempt = attempts.remove(ended.number());
-            if (attempt != null) { // otherwise it is a program's
-                attempt.accept(ended);
-            }
+        // Other numbers are those of a program's calls, or of cancelled ones.
+        if (event instanceof Completed ended && open.get(ended.number()) instanceof CallProgress call) {
+            call.onEnded(ended);
+        } else if (event instanceof CallEvent.Parts next && open.get(next.number()) instanceof CallProgress call) {
+            call.onParts(next.parts());
         }
     }
 
+    int count() {
+        return open.size();
+    }
+
+    CallCommands commands() {
+        return Objects.requireNonNull(started).commands;
+    }
+
+    /** Refuses new calls, and those that wait. */
+    void stop() {
+        Objects.requireNonNull(started).stopping.set(true);
+    }
+
     /** Cancels every call, so that callers and callees need not wait for a timeout when the agent stops. */
-    void cancelAll(CallCommands commands) {
-        commands.submit(calls -> List.copyOf(attempts.keySet()).forEach(calls::cancel));
+    void cancelAll() {
+        commands().submit(calls -> List.copyOf(open.keySet()).forEach(calls::cancel));
     }
 }

@@ -19,12 +19,16 @@ record WorkerStream(Attachment attachment, long heartbeatNanos) implements ApiRe
 
     static final String DISCONNECTED = "its worker disconnected";
 
+    static long clockMillis() {
+        return System.nanoTime() / 1_000_000;
+    }
+
     @Override
     public ChangeStream start(Channel channel) {
         EventStream stream = new EventStream(channel);
         attachment.start(new Events(stream));
         stream.start(heartbeatNanos, this::discard);
-        stream.send("ready", new WorkerDocument(Encodings.hex(attachment.id())));
+        stream.send("ready", new WorkerDocument(Encodings.hex(attachment.id()), clockMillis()));
         stream.flush();
         return () -> {};
     }
@@ -39,7 +43,8 @@ record WorkerStream(Attachment attachment, long heartbeatNanos) implements ApiRe
         public boolean offer(Received call) {
             boolean reads = stream.channel().bytesBeforeWritable() < UNREAD_BYTES_MAX;
             if (reads) {
-                send("call", () -> IncomingCallDocument.of(call));
+                long nowMillis = clockMillis();
+                send("call", () -> IncomingCallDocument.of(call, nowMillis));
             }
             return reads;
         }

@@ -1,11 +1,14 @@
 package io.murmur.sidecar.feature.call;
 
 import io.murmur.config.Tags;
+import io.murmur.protocol.call.Breaker;
 import io.murmur.protocol.call.CallEvent;
 import io.murmur.protocol.call.CallEvent.Received;
 import io.murmur.protocol.call.CallOutcome;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.feature.service.RegistrationException;
 import io.murmur.sidecar.feature.service.Registrations;
 import io.murmur.sidecar.host.node.Observer;
@@ -19,9 +22,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.IntConsumer;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
@@ -31,17 +37,22 @@ public final class Workers implements Observer {
 
     private static final int MESSAGE_BYTES_MAX = 4_096;
 
+    /** The requests that are kept for another worker, in case theirs declines them. */
+    private static final int RETAINED_BYTES_MAX = 4 << 20;
+
     private final Map<Long, Attachment> attached = new LinkedHashMap<>();
-    private final Map<Long, Attachment> byCall = new HashMap<>();
-    private final Map<Long, CallSignals> serving = new HashMap<>();
+    private final Map<Long, ServedCall> serving = new HashMap<>();
+    private final FairShare shares = new FairShare();
     private final Set<String> claimed = new HashSet<>();
 
     /** The calls that arrived before the start. */
-    private final List<Long> early = new ArrayList<>();
+    private final List<ServedCall> early = new ArrayList<>();
 
     private FeatureSignals recorder = FeatureSignals.NONE;
     private @Nullable CallCommands commands;
     private @Nullable Registrations registrations;
+    private int retainedBytes;
+    private boolean stopping;
 
     /** A worker's place at this agent: its instance of a service, and its calls. */
     public final class Attachment {
@@ -51,6 +62,7 @@ public final class Workers implements Observer {
         private final int concurrency;
         private final Registrations.Held instance;
         private final Set<Long> calls = new HashSet<>();
+        private final Breaker breaker = new Breaker();
 
         /** Null until it is ready for calls. */
         private @Nullable Worker worker;
@@ -68,10 +80,19 @@ public final class Workers implements Observer {
             return id;
         }
 
+        String service() {
+            return service;
+        }
+
         public void start(Worker ready) {
+            boolean late;
             synchronized (Workers.this) {
                 worker = ready;
                 attached.put(id, this);
+                late = stopping;
+            }
+            if (late) {
+                instance.close();
             }
         }
 
@@ -140,28 +161,75 @@ public final class Workers implements Observer {
      * @param body at most 1 MiB; that of a failure is truncated to 4 KiB
      */
     public synchronized boolean respond(long call, CallOutcome outcome, Bytes body) {
-        Attachment owner = byCall.remove(call);
-        if (owner == null) {
+        ServedCall served = serving.remove(call);
+        if (served == null) {
             return false;
         }
+        Attachment owner = served.workers.getLast();
         owner.calls.remove(call);
-        send(
-                call,
-                outcome,
-                outcome == CallOutcome.OK ? body : body.part(0, Math.min(body.length(), MESSAGE_BYTES_MAX)));
+        shares.onEnded(served.caller);
+        served.wake(false);
+        Received request = served.request;
+        served.request = null;
+        retainedBytes -= request == null ? 0 : request.body().length();
+        long nowNanos = System.nanoTime();
+        if (!served.cancelled) {
+            owner.breaker.onOutcome(outcome, nowNanos);
+        }
+        boolean declined =
+                outcome.isNotStarted() && served.parts == 0 && !served.cancelled && nowNanos < served.deadlineNanos;
+        if (!declined
+                || request == null
+                || !offer(
+                        served,
+                        request.with(request.traceparent(), served.deadlineNanos - nowNanos),
+                        matching(request))) {
+            send(
+                    served,
+                    outcome,
+                    outcome == CallOutcome.OK ? body : body.part(0, Math.min(body.length(), MESSAGE_BYTES_MAX)));
+        }
         owner.notifyIfDrained();
         return true;
     }
 
-    private void send(long call, CallOutcome outcome, Bytes body) {
+    /** Sends a part of a response, unless its call has ended. One beyond the window fails the call. */
+    synchronized void emit(long call, Bytes part, IntConsumer onCredit) {
+        ServedCall served = serving.get(call);
+        if (served == null || served.cancelled) {
+            return;
+        }
+        CallCommands kernel = Objects.requireNonNull(commands);
+        if (served.isWindowFull()) {
+            kernel.submit(calls ->
+                    calls.respond(call, CallOutcome.FAILED, text("the worker sent a part without waiting for room")));
+            cancel(call);
+        } else {
+            served.add(part, onCredit);
+            kernel.submit(calls -> calls.emit(call, part));
+        }
+    }
+
+    /** Sends the part with this index, unless it repeats an earlier one. Returns {@link ServedCall#room}. */
+    synchronized CompletableFuture<Boolean> emitAt(long call, int index, Bytes part) throws ApiException {
+        ServedCall served = serving.get(call);
+        if (served == null) {
+            return CompletableFuture.completedFuture(false);
+        }
+        if (index == served.parts) {
+            emit(call, part, _ -> {});
+        } else if (index != served.parts - 1 && !served.cancelled) {
+            throw new ApiException(Problem.badRequest("the next part is " + served.parts + ", not " + index));
+        }
+        return served.room();
+    }
+
+    private void send(ServedCall call, CallOutcome outcome, Bytes body) {
         if (commands == null) {
             early.add(call);
         } else {
-            commands.submit(calls -> calls.respond(call, outcome, body));
-        }
-        CallSignals signals = serving.remove(call);
-        if (signals != null) {
-            signals.responded(outcome);
+            commands.submit(calls -> calls.respond(call.id, outcome, body));
+            call.signals.responded(outcome);
         }
     }
 
@@ -171,14 +239,22 @@ public final class Workers implements Observer {
             dispatch(call);
         } else if (event instanceof CallEvent.Cancelled(long call)) {
             cancel(call);
+        } else if (event instanceof CallEvent.Credit(long call, int cost)) {
+            credit(call, cost);
         }
     }
 
+    private synchronized void credit(long call, int cost) {
+        Optional.ofNullable(serving.get(call)).ifPresent(served -> served.credit(cost));
+    }
+
     private synchronized void cancel(long call) {
-        Attachment owner = byCall.get(call);
-        if (owner != null && owner.worker != null) {
-            Objects.requireNonNull(serving.get(call)).cancel();
-            owner.worker.cancel(call);
+        ServedCall served = serving.get(call);
+        if (served != null && served.workers.getLast().worker instanceof Worker worker) {
+            served.cancelled = true;
+            served.signals.cancel();
+            served.wake(false);
+            worker.cancel(call);
         }
     }
 
@@ -186,33 +262,74 @@ public final class Workers implements Observer {
         if (claimed.contains(received.service())) {
             return;
         }
-        CallSignals signals = CallSignals.serving(recorder, received);
-        serving.put(received.id(), signals);
-        Received call = signals.forWorker(received);
+        long nowNanos = System.nanoTime();
+        ServedCall served = new ServedCall(received, CallSignals.serving(recorder, received), nowNanos);
+        List<Attachment> matching = matching(received);
+        if (matching.isEmpty()) {
+            send(served, CallOutcome.NOT_SERVED, text(describeServices(received.service())));
+            return;
+        }
+        int free = 0;
+        for (Attachment each : matching) {
+            free += each.concurrency - each.calls.size();
+        }
+        if (free <= shares.reservedAgainst(served.caller, nowNanos)
+                || !offer(served, served.signals.forWorker(received), matching)) {
+            shares.onRefused(served.caller, nowNanos);
+            send(served, CallOutcome.BUSY, Bytes.NONE);
+        }
+    }
+
+    /** Returns the workers that may take a call, best first. There are none if its service is ambiguous. */
+    private List<Attachment> matching(Received call) {
         List<Attachment> matching = new ArrayList<>(1);
         for (Attachment each : attached.values()) {
             if (!each.draining
+                    && !stopping
                     && (call.service().isEmpty() || call.service().equals(each.service))
                     && (call.selector().isEmpty() || call.selector().equals(each.selector))) {
                 matching.add(each);
             }
         }
-        if (matching.isEmpty() || matching.stream().anyMatch(each -> !each.service.equals(matching.get(0).service))) {
-            send(call.id(), CallOutcome.NOT_SERVED, text(describeServices(call.service())));
-            return;
-        }
-        matching.sort(Comparator.comparingInt(each -> each.calls.size()));
-        for (Attachment each : matching) {
-            if (each.calls.size() < each.concurrency && each.worker != null && each.worker.offer(call)) {
-                each.calls.add(call.id());
-                byCall.put(call.id(), each);
-                return;
+        if (matching.size() > 1) {
+            if (matching.stream().anyMatch(each -> !each.service.equals(matching.get(0).service))) {
+                return List.of();
+            }
+            long nowNanos = System.nanoTime();
+            matching.sort(Comparator.comparing((Attachment each) -> each.breaker.state(nowNanos))
+                    .thenComparingInt(each -> each.calls.size()));
+            if (matching.getFirst().breaker.state(nowNanos) != Breaker.State.OPEN) {
+                matching.removeIf(each -> each.breaker.state(nowNanos) == Breaker.State.OPEN);
             }
         }
-        send(call.id(), CallOutcome.BUSY, Bytes.NONE);
+        return matching;
+    }
+
+    private boolean offer(ServedCall served, Received call, List<Attachment> matching) {
+        for (Attachment each : matching) {
+            if (each.calls.size() < each.concurrency
+                    && !served.workers.contains(each)
+                    && each.worker != null
+                    && each.worker.offer(call)) {
+                each.calls.add(call.id());
+                each.breaker.onAttempt(System.nanoTime());
+                served.workers.add(each);
+                serving.put(call.id(), served);
+                shares.onStarted(served.caller);
+                if (matching.size() > 1 && retainedBytes + call.body().length() <= RETAINED_BYTES_MAX) {
+                    served.request = call;
+                    retainedBytes += call.body().length();
+                }
+                return true;
+            }
+        }
+        return false;
     }
 
     private String describeServices(String wanted) {
+        if (stopping) {
+            return "the agent is stopping";
+        }
         Set<String> served = new TreeSet<>(claimed);
         attached.values().stream().filter(each -> !each.draining).forEach(each -> served.add(each.service));
         if (served.isEmpty()) {
@@ -222,13 +339,26 @@ public final class Workers implements Observer {
                 + String.join(", ", served);
     }
 
+    /** Counts the calls whose response somebody awaits. */
+    synchronized int running() {
+        return (int) serving.values().stream().filter(call -> !call.cancelled).count();
+    }
+
+    /** Withdraws all instances, and refuses further calls. The workers stay connected, to finish the others. */
+    void stop() {
+        synchronized (this) {
+            stopping = true;
+        }
+        attachments().forEach(each -> each.instance.close());
+    }
+
     /** Detaches every worker. */
     void closeAll() {
-        List<Attachment> all;
-        synchronized (this) {
-            all = List.copyOf(attached.values());
-        }
-        all.forEach(each -> each.close("its agent stopped"));
+        attachments().forEach(each -> each.close("its agent stopped"));
+    }
+
+    private synchronized List<Attachment> attachments() {
+        return List.copyOf(attached.values());
     }
 
     private static Bytes text(String text) {

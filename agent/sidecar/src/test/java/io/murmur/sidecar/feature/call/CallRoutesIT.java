@@ -75,6 +75,7 @@ class CallRoutesIT {
                             "ada",
                             false,
                             text.timeoutMillis(),
+                            text.clockMillis(),
                             null),
                     text);
             assertNull(binary.body());
@@ -154,7 +155,7 @@ class CallRoutesIT {
     @Test
     void aCalleeThatLeavesMakesTheOutcomeUnknown() throws Exception {
         Requests caller = Requests.to(swarm.start());
-        Sidecar callee = swarm.start();
+        Sidecar callee = swarm.start("api: {drain: 100ms}");
         try (Events worker = serve(Requests.to(callee))) {
             var result = call(caller, new byte[0]);
             next(worker);
@@ -166,7 +167,7 @@ class CallRoutesIT {
     @Test
     void aCallerThatLeavesCancelsItsCalls() throws Exception {
         Requests callee = Requests.to(swarm.start());
-        Sidecar caller = swarm.start();
+        Sidecar caller = swarm.start("api: {drain: 100ms}");
         try (Events worker = serve(callee)) {
             var result = call(Requests.to(caller), new byte[0]);
             String id = next(worker).id();

@@ -23,9 +23,13 @@ import java.util.stream.Stream;
 /** A client of {@code murmur-calls/1} with its own codec, over any connection. */
 public final class FrameClient implements AutoCloseable {
     public static final int CALL = 1;
+    public static final int CANCEL = 2;
     public static final int RESPONSE = 3;
     public static final int FAILURE = 4;
     public static final int READY = 5;
+    public static final int PART = 6;
+    public static final int CREDIT = 7;
+    public static final int STREAM = 8;
 
     private final DataInputStream in;
     private final OutputStream out;

@@ -1,0 +1,78 @@
+package io.murmur.sidecar.feature.call;
+
+import io.murmur.protocol.call.CallEvent.Received;
+import io.murmur.protocol.call.StreamParts;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.feature.call.Workers.Attachment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** A call that one of this agent's workers runs. Guarded by the lock of {@link Workers}. */
+final class ServedCall {
+    final long id;
+    final FairShare.Claimant caller;
+    final CallSignals signals;
+    final long deadlineNanos;
+
+    /** The workers that have had it. All but the last have declined it. */
+    final List<Attachment> workers = new ArrayList<>(1);
+
+    /** Retained only while it could go to another worker. */
+    @Nullable
+    Received request;
+
+    boolean cancelled;
+    int parts;
+
+    /** The cost of the parts that have no credit yet. */
+    private int unsent;
+
+    private IntConsumer onCredit = _ -> {};
+    private @Nullable CompletableFuture<Boolean> room;
+
+    ServedCall(Received call, CallSignals signals, long nowNanos) {
+        this.id = call.id();
+        this.caller = new FairShare.Claimant(call.caller(), call.service(), call.selector());
+        this.signals = signals;
+        this.deadlineNanos = nowNanos + call.timeoutNanos();
+    }
+
+    boolean isWindowFull() {
+        return unsent >= StreamParts.WINDOW;
+    }
+
+    void add(Bytes part, IntConsumer listener) {
+        parts++;
+        unsent += StreamParts.cost(part);
+        onCredit = listener;
+    }
+
+    /** Completes with true once the worker may send another part, or with false if nobody wants one. */
+    CompletableFuture<Boolean> room() {
+        if (cancelled || !isWindowFull()) {
+            return CompletableFuture.completedFuture(!cancelled);
+        }
+        if (room == null) {
+            room = new CompletableFuture<>();
+        }
+        return room;
+    }
+
+    void credit(int cost) {
+        unsent -= cost;
+        onCredit.accept(cost);
+        if (!isWindowFull()) {
+            wake(true);
+        }
+    }
+
+    void wake(boolean hasRoom) {
+        if (room != null) {
+            room.complete(hasRoom);
+            room = null;
+        }
+    }
+}
