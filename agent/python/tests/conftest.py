@@ -27,6 +27,7 @@ class Swarm:
 def pytest_configure() -> None:
     for variable in ("MURMUR_API", "MURMUR_TOKEN", "MURMUR_CA", "TRACEPARENT", "TRACESTATE"):
         os.environ.pop(variable, None)
+    os.environ["MURMUR_API_DRAIN"] = "1s"  # an abandoned call must not delay the end of its agent
     # Programs that tests start import the checkout's package.
     os.environ["PYTHONPATH"] = os.pathsep.join(filter(None, [str(PROJECT / "src"), os.environ.get("PYTHONPATH")]))
 

@@ -27,7 +27,7 @@ from ._blocking.pages import Pages
 from ._blocking.voting import Questions
 from ._blocking.watch import Watch
 from ._worker import AsyncWorker, Worker
-from .calls import Call, CallResponse
+from .calls import Call, CallPart, CallResponse
 from .errors import (
     CalleeBusy,
     CalleeTooOld,
@@ -97,6 +97,7 @@ __all__ = [
     "Call",
     "CallFailed",
     "DeclineCall",
+    "CallPart",
     "CallResponse",
     "CallTimeout",
     "CalleeBusy",

@@ -1,5 +1,6 @@
 """Deadlines and backoff."""
 
+import math
 import random
 import sys
 import time
@@ -23,6 +24,23 @@ class Deadline:
     @property
     def passed(self) -> bool:
         return self._end is not None and now() >= self._end
+
+
+class AgentClock:
+    """Tells how late an event is read, by comparing it with the fastest one so far."""
+
+    _RATE_MIN = 0.999  # NTP slews each clock by up to 0.05 %
+
+    def __init__(self) -> None:
+        self._offset = math.inf
+
+    def delay(self, millis: int | None) -> float:
+        if millis is None:
+            return 0
+        # Unlike `now`, the agent's clock stops during a suspend.
+        offset = time.monotonic() * self._RATE_MIN - millis / 1000
+        self._offset = min(self._offset, offset)
+        return offset - self._offset
 
 
 def backoff() -> Iterator[float]:

@@ -2,6 +2,9 @@
 
 import os
 import ssl
+import threading
+from collections import defaultdict
+from collections.abc import Iterator
 from typing import Any
 
 import httpx
@@ -9,6 +12,8 @@ import httpx
 from .errors import MurmurError
 
 DEFAULT_API = "http://127.0.0.1:7947"
+# As many as an agent takes. With far more connections, it would close some without a response.
+CALLS_MAX = 512
 
 
 class Endpoint:
@@ -29,6 +34,7 @@ class Endpoint:
         secure = self.url.scheme == "https"
         trust = _trust(ca or os.environ.get("MURMUR_CA")) if secure else ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         self.transport_options: dict[str, Any] = {"verify": trust, "uds": socket}
+        self.call_places = defaultdict[int, threading.Semaphore](lambda: threading.Semaphore(CALLS_MAX))  # by process
 
 
 def _url(api: str) -> httpx.URL:
@@ -49,8 +55,7 @@ def _trust(ca: str | os.PathLike[str] | None) -> ssl.SSLContext:
         raise MurmurError(f"cannot read the CA certificates in {ca}: {error}", "tls") from None
 
 
-def is_untrusted(error: BaseException | None) -> bool:
-    """Returns whether a connection failed on the agent's certificate, which no retry can fix."""
-    while error is not None and not isinstance(error, ssl.SSLCertVerificationError):
+def causes(error: BaseException | None) -> Iterator[BaseException]:
+    while error is not None:
+        yield error
         error = error.__cause__ or error.__context__
-    return error is not None

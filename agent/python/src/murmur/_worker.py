@@ -8,20 +8,21 @@ import logging
 import os
 import signal
 import threading
-from collections.abc import Awaitable, Callable, Iterator, Sequence
+from collections.abc import AsyncGenerator, AsyncIterator, Awaitable, Callable, Generator, Iterator, Sequence
 from concurrent.futures import Future
 from typing import Any, Literal, Self, TypeAlias
 
 from ._async.connection import AsyncConnection
 from ._async.runtime import finish
 from ._async.watch import AsyncFeed, AsyncWatch
+from ._clock import AgentClock, backoff
 from ._endpoint import Endpoint
 from ._trace import background
 from ._wire import ServerEvent, Value, query
 from .calls import Call, to_body
 from .errors import CallFailed, DeclineCall, MurmurError, OutcomeUnknown, Unavailable
 
-Function: TypeAlias = Callable[[Call], Value | Awaitable[Value]]
+Function: TypeAlias = Callable[[Call], Value | Awaitable[Value] | Iterator[Value] | AsyncIterator[Value]]
 _Response: TypeAlias = tuple[bytes, Literal["ok", "failed", "declined"]]
 
 _log = logging.getLogger("murmur")
@@ -29,6 +30,55 @@ _MESSAGE_CHARS_MAX = 1000
 _inside: contextvars.ContextVar[object] = contextvars.ContextVar("murmur_worker", default=None)
 _running: dict["_Worker", bool] = {}  # and whether on the main thread
 _replaced: dict[signal.Signals, Any] = {}
+
+
+class _Run:
+    """Runs the function for one call, and sends the parts that it yields."""
+
+    def __init__(self, connection: AsyncConnection, function: Function, id: str, call: Call) -> None:
+        self._connection, self._function, self._id, self._call = connection, function, id, call
+        self._loop = asyncio.get_running_loop()
+        self.parts = 0
+
+    async def response(self) -> bytes:
+        on_loop = inspect.iscoroutinefunction(self._function) or inspect.isasyncgenfunction(self._function)
+        result = self._start() if on_loop else await _thread(self._start)
+        if not isinstance(result, AsyncIterator):
+            return to_body(await result if inspect.isawaitable(result) else result, "response")
+        async with contextlib.aclosing(result) if isinstance(result, AsyncGenerator) else contextlib.nullcontext():
+            async for part in result:
+                await self._send(part)
+        return b""
+
+    def _start(self) -> Any:
+        """A generator stays on one thread, because it may have thread-local state."""
+        if self._call.cancelled or not self._call.time_left:
+            raise DeclineCall("the call expired before it could start")
+        if not isinstance(result := self._function(self._call), Iterator):
+            return result
+        with contextlib.closing(result) if isinstance(result, Generator) else contextlib.nullcontext():
+            for part in result:
+                asyncio.run_coroutine_threadsafe(self._send(part), self._loop).result()
+        return b""
+
+    async def _send(self, part: Value) -> None:
+        """The agent holds the request while the reader is behind, and ignores a repeated part."""
+        target, body, pauses = f"call-responses/{self._id}?part={self.parts}", to_body(part, "part"), backoff()
+        self.parts += 1
+        while not self._call.cancelled:
+            traced = background.set(True)  # a span for each part would flood the trace
+            try:
+                await self._connection.attempt("POST", target, body, (), self._connection.timeout)
+                return
+            except (Unavailable, OutcomeUnknown):
+                await asyncio.sleep(next(pauses))
+            except MurmurError as error:
+                if error.kind != "call-ended":
+                    raise CallFailed(f"the worker's agent refused a part: {error}") from error
+                self._call._cancelled.set()
+            finally:
+                background.reset(traced)
+        raise CallFailed("the call was cancelled")
 
 
 class _Serving(AsyncFeed[None]):
@@ -40,6 +90,7 @@ class _Serving(AsyncFeed[None]):
         self._connection = connection
         self._function = function
         self._id: str | None = None
+        self._clock = AgentClock()
         # A function can outlast the stream that delivered its call, and the agent then no longer counts it.
         self._places = asyncio.Semaphore(max(concurrency, 1))
         self._calls: dict[str, tuple[Call, asyncio.Task[_Response]]] = {}
@@ -76,14 +127,17 @@ class _Serving(AsyncFeed[None]):
                 return
             except MurmurError as error:
                 _log.warning("could not drain the worker of /v1/%s: %s", self.target, error)
+            while self._responding:
+                await asyncio.wait(self._responding)
         await self._watch.close()
 
     async def handle(self, event: ServerEvent) -> Sequence[None]:
         if event.name == "ready":
-            self._id = event.data["id"]
+            self._id, self._clock = event.data["id"], AgentClock()
+            self._clock.delay(event.data.get("clockMillis"))
         elif event.name == "call":
-            id, call = event.data["id"], Call._read(event.data)
-            self._calls[id] = call, (work := asyncio.create_task(self._work(call)))
+            id, call = event.data["id"], Call._read(event.data, self._clock.delay(event.data.get("clockMillis")))
+            self._calls[id] = call, (work := asyncio.create_task(self._work(id, call)))
             self._responding.add(task := asyncio.create_task(self._respond(id, work)))
             task.add_done_callback(self._responding.discard)
         elif event.name == "cancel" and event.data["id"] in self._calls:
@@ -103,21 +157,20 @@ class _Serving(AsyncFeed[None]):
             _cancel(*self._calls.popitem()[1])
         return ()
 
-    async def _work(self, call: Call) -> _Response:
+    async def _work(self, id: str, call: Call) -> _Response:
         background.set(False)
+        run = _Run(self._connection, self._function, id, call)
         try:
             async with self._places:
                 with call.trace():
-                    function = self._function
-                    result = function(call) if inspect.iscoroutinefunction(function) else await _thread(function, call)
-                    return to_body(await result if inspect.isawaitable(result) else result, "response"), "ok"
+                    return await run.response(), "ok"
         except DeclineCall as error:
-            return _failure(str(error))[0], "declined"
+            return _failure(str(error))[0], "failed" if run.parts else "declined"
         except CallFailed as error:
             return _failure(str(error))
         except (Exception, SystemExit) as error:
             _log.warning("a call of /v1/%s failed", self.target, exc_info=True)
-            return _failure(f"{type(error).__name__}: {error}")
+            return _failure(_describe(error))
 
     async def _respond(self, id: str, work: asyncio.Task[_Response]) -> None:
         """Only a response frees the call's place at the agent, so it is repeated for as long as the stream lasts."""
@@ -148,17 +201,23 @@ def _cancel(call: Call, work: asyncio.Task[Any]) -> None:
         work.cancel()
 
 
+def _describe(error: BaseException) -> str:
+    if isinstance(error, BaseExceptionGroup):
+        return "; ".join(map(_describe, error.exceptions))
+    return f"{type(error).__name__}: {error}"
+
+
 def _failure(message: str) -> _Response:
     return message[:_MESSAGE_CHARS_MAX].encode(errors="replace"), "failed"
 
 
-async def _thread(function: Function, call: Call) -> Any:
+async def _thread(function: Callable[[], object]) -> Any:
     """Unlike `asyncio.to_thread`, it has no pool to queue in, and a cancellation waits for the function's end."""
     loop, done, outcome = asyncio.get_running_loop(), asyncio.Event(), Future[Any]()
 
     def run() -> None:
         try:
-            outcome.set_result(function(call))
+            outcome.set_result(function())
         except BaseException as error:
             outcome.set_exception(error)
         with contextlib.suppress(RuntimeError):  # the loop has ended

@@ -45,8 +45,8 @@ class Call(Traced):
         return self._cancelled.wait(timeout)
 
     @classmethod
-    def _read(cls, d: Document) -> Self:
-        body, deadline = read_bytes(d, "body"), now() + d["timeoutMillis"] / 1000
+    def _read(cls, d: Document, delay: float) -> Self:
+        body, deadline = read_bytes(d, "body"), now() + d["timeoutMillis"] / 1000 - delay
         return cls(body, d["caller"], d["callerName"], d["proven"], deadline, traceparent=d.get("traceparent"))
 
 
@@ -57,6 +57,17 @@ class CallResponse:
     value: bytes
     agent: str
     agent_name: str
+
+    @property
+    def text(self) -> str:
+        return self.value.decode()
+
+
+@dataclass(frozen=True, slots=True)
+class CallPart:
+    """A part of a streamed response."""
+
+    value: bytes
 
     @property
     def text(self) -> str:

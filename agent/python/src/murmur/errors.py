@@ -73,7 +73,7 @@ class NoInstance(Unavailable):
 
 
 class CalleeBusy(Unavailable):
-    """The workers have as many calls as they take. Calls do not queue, so retry after a pause."""
+    """The workers have as many calls as they take. With `wait=True`, a call waits for a place."""
 
 
 class CalleeUnreachable(Unavailable):

@@ -1,6 +1,6 @@
 """Members, their tags, and their services."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Literal
 
 from .._wire import Document, Where, conditions, duration, escape, present, query, to_json
@@ -107,6 +107,8 @@ class AsyncServices:
 def _tag(value: str | Sequence[str]) -> str:
     if isinstance(value, str):
         return value
+    if not isinstance(value, Iterable) or not all(isinstance(item, str) for item in value):
+        raise TypeError(f"a tag's value must be a str or a list of str, not {value!r}")
     if any("," in item for item in value):
         raise ValueError(f"an item of a list cannot contain a comma: {value!r}")
     return ",".join(value)

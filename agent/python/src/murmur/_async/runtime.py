@@ -4,14 +4,16 @@ import asyncio
 import contextlib
 import inspect
 import socket
-from asyncio import Semaphore, sleep
+from asyncio import Future, Semaphore, sleep
 from collections.abc import Awaitable, Callable
+from typing import Any
 
 import httpx
 
 from .._trace import background
 
-__all__ = ["Background", "Flag", "Loop", "Semaphore", "check_callback", "finish", "interrupt", "notify", "sleep"]
+__all__ = ["Background", "Flag", "Future", "Loop", "Semaphore"]
+__all__ += ["check_callback", "concurrently", "finish", "interrupt", "notify", "sleep"]
 
 _notifying: set[asyncio.Future[object]] = set()  # a loop keeps only weak references to its tasks
 
@@ -81,3 +83,8 @@ def interrupt(response: httpx.Response) -> None:
     own = response.extensions["network_stream"].get_extra_info("socket")
     with contextlib.suppress(OSError), socket.fromfd(own.fileno(), own.family, own.type) as copy:
         copy.shutdown(socket.SHUT_RDWR)
+
+
+def concurrently(calls: Any) -> contextlib.AbstractContextManager[Callable[..., Future[Any]]]:
+    """Gives a function that starts `calls.call`."""
+    return contextlib.nullcontext(lambda *arguments, **options: asyncio.create_task(calls.call(*arguments, **options)))

@@ -1,16 +1,19 @@
 # Generated from _async/connection.py by tools/generate.py. Do not edit.
 """Requests to one agent, and their retries."""
 
+import errno
 import os
+import ssl
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
+from functools import partial
 from typing import Literal, TypeAlias
 
 import httpx
 
-from .. import _trace
+from .. import _fork, _trace
 from .._clock import Deadline, backoff, now
-from .._endpoint import Endpoint, is_untrusted
+from .._endpoint import Endpoint, causes
 from .._wire import Document, duration, extend, read_document, read_problem
 from ..errors import MurmurError, NotFound, OutcomeUnknown, Unavailable
 from .runtime import Loop, Semaphore, sleep
@@ -43,6 +46,7 @@ class Connection:
         self.endpoint = endpoint
         self.timeout = timeout
         self._closed = False
+        self._avoiding_forks: Deadline | None = None
         self._reset()
 
     def _reset(self) -> None:
@@ -169,9 +173,12 @@ class Connection:
         raise read_problem(response.status_code, content)
 
     @contextmanager
-    def stream(self, target: str) -> Iterator[httpx.Response]:
+    def stream(
+        self, target: str, method: str = "GET", body: bytes = b"", idle: float | None = None
+    ) -> Iterator[httpx.Response]:
         """Opens a stream of server-sent events, on a connection of its own."""
-        request = self._request("GET", target, b"", (), self.timeout, max(self.timeout, _WATCH_IDLE_SECONDS))
+        idle = idle or max(self.timeout, _WATCH_IDLE_SECONDS)
+        request = self._request(method, target, body, (), min(self.timeout, idle), idle)
         try:
             with httpx.HTTPTransport(**self.endpoint.transport_options) as transport:
                 response = transport.handle_request(request)
@@ -189,11 +196,23 @@ class Connection:
         for transport in idle:
             transport.close()
 
+    def check_open(self) -> None:
+        if self._closed:
+            raise MurmurError("the client is closed", "client-closed")
+
+    def _track(self, forks: int, step: str, details: Document) -> None:
+        """A child that was forked while a socket connected still has it, so it is not used, unless that persists."""
+        if step.startswith("connection.") and (stream := details.get("return_value")):
+            _fork.streams.add(stream)
+            self._avoiding_forks = avoiding = None if forks == _fork.count else self._avoiding_forks or Deadline(1)
+            if avoiding and not avoiding.passed:
+                stream.close()
+                raise httpx.ConnectError("the process forked meanwhile")
+
     def _request(
         self, method: str, target: str, body: bytes, headers: Headers, timeout: float, read_timeout: float
     ) -> httpx.Request:
-        if self._closed:
-            raise MurmurError("the client is closed", "client-closed")
+        self.check_open()
         endpoint = self.endpoint
         length = () if method == "GET" else ((b"Content-Length", b"%d" % len(body)),)
         return httpx.Request(
@@ -205,13 +224,16 @@ class Connection:
                 # A raw target is neither parsed nor normalised, so the key ".." arrives as it is.
                 "target": (endpoint.prefix + target).encode(),
                 "timeout": {"connect": timeout, "write": timeout, "read": read_timeout},
+                "trace": partial(self._track, _fork.count),
             },
         )
 
     def _failure(self, error: httpx.TransportError) -> MurmurError:
         api = self.endpoint.api
         reason = str(error) or type(error).__name__
-        if is_untrusted(error):
+        if any(isinstance(each, OSError) and each.errno == errno.EMFILE for each in causes(error)):
+            reason = "this process has too many open files; raise its limit with ulimit -n"
+        if any(isinstance(each, ssl.SSLCertVerificationError) for each in causes(error)):
             return MurmurError(f"the certificate of {api} is not trusted; set ca or MURMUR_CA: {reason}", "tls")
         if isinstance(error, httpx.LocalProtocolError):
             return MurmurError(f"the request is not valid HTTP: {reason}", "bad-request")

@@ -1,18 +1,24 @@
 """Concurrency on threads. `_async.runtime` has the same names on asyncio."""
 
+import asyncio
 import contextlib
 import inspect
 import socket
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from concurrent.futures import Future
 from threading import Semaphore
 from time import sleep
+from typing import Any
 
 import httpx
 
+from .._async.calls import AsyncCalls
+from .._async.connection import AsyncConnection
 from .._trace import background
 
-__all__ = ["Background", "Flag", "Loop", "Semaphore", "check_callback", "finish", "interrupt", "notify", "sleep"]
+__all__ = ["Background", "Flag", "Future", "Loop", "Semaphore"]
+__all__ += ["check_callback", "concurrently", "finish", "interrupt", "notify", "sleep"]
 
 
 class Loop:
@@ -56,3 +62,21 @@ def interrupt(response: httpx.Response) -> None:
     with contextlib.suppress(OSError):
         # SSLSocket.shutdown would take the TLS state away from the reader.
         socket.socket.shutdown(response.extensions["network_stream"].get_extra_info("socket"), socket.SHUT_RDWR)
+
+
+@contextlib.contextmanager
+def concurrently(calls: Any) -> Iterator[Callable[..., Future[Any]]]:
+    """Gives a function that starts `calls.call`. It uses an event loop, because a thread cannot be cancelled."""
+    connection = AsyncConnection(calls._connection.endpoint, calls._connection.timeout)
+    call, loop, left = AsyncCalls(connection).call, asyncio.new_event_loop(), asyncio.Event()
+
+    def run() -> None:
+        with asyncio.Runner(loop_factory=lambda: loop) as runner:
+            runner.run(left.wait())
+            runner.run(connection.close())
+
+    Background("murmur-map", run)
+    try:
+        yield lambda *arguments, **options: asyncio.run_coroutine_threadsafe(call(*arguments, **options), loop)
+    finally:
+        loop.call_soon_threadsafe(left.set)
