@@ -31,6 +31,15 @@ final class CallChannel implements AutoCloseable {
     static final int RESPONSE = 3;
     static final int FAILURE = 4;
     static final int READY = 5;
+    static final int PART = 6;
+    static final int CREDIT = 7;
+    static final int STREAM = 8;
+
+    /** A sender stops once its parts without credit cost this much. */
+    static final int WINDOW = 16_384;
+
+    /** What a part costs besides its length. */
+    static final int PART_COST = 64;
 
     static final int BODY_BYTES_MAX = 1 << 20;
 
@@ -38,6 +47,9 @@ final class CallChannel implements AutoCloseable {
 
     /** The kind, the id and the number of texts. */
     private static final int HEADER_BYTES = 10;
+
+    /** The agent's first frame. */
+    final Frame ready;
 
     private final Socket socket;
     private final DataInputStream in;
@@ -52,18 +64,19 @@ final class CallChannel implements AutoCloseable {
     /** Where a channel leads. Clients with equal ones share their channel. */
     record Target(String base, SSLContext trust, @Nullable String token) {}
 
-    private CallChannel(Socket socket) throws IOException {
+    private CallChannel(Socket socket, AgentRequests agent, String path) throws IOException {
         this.socket = socket;
         in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES));
         out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES));
+        upgrade(agent, path);
+        ready = read();
     }
 
     /** Connects. No call has been sent if this throws. */
     static CallChannel open(AgentRequests agent, String path) {
         Socket plain = new Socket();
         try {
-            CallChannel channel = new CallChannel(connect(plain, agent.target()));
-            channel.upgrade(agent, path);
+            CallChannel channel = new CallChannel(connect(plain, agent.target()), agent, path);
             channel.socket.setSoTimeout(Math.clamp(agent.idleTimeout().toMillis(), 0, Integer.MAX_VALUE));
             channel.writer.start();
             return channel;
@@ -124,6 +137,17 @@ final class CallChannel implements AutoCloseable {
             line.append((char) next);
         }
         return line.toString().strip().toLowerCase(Locale.ROOT);
+    }
+
+    /** Throws if the agent would close the channel, with all its calls, at a frame that it does not know. */
+    void requireStreams() {
+        if (ready.texts.isEmpty()) {
+            throw new MurmurException(
+                    "agent-release",
+                    0,
+                    "for calls that wait or stream, upgrade this program's agent to release 0.5 or later",
+                    null);
+        }
     }
 
     /** Waits for the next frame. */

@@ -2,7 +2,9 @@ package io.murmur.client;
 
 import io.murmur.client.CallChannel.Frame;
 import io.murmur.client.SwarmCalls.Handler;
+import io.murmur.client.SwarmCalls.Parts;
 import io.murmur.client.common.Value;
+import io.murmur.client.internal.Deadline;
 import io.murmur.client.internal.Request;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -12,11 +14,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Serves calls in the background. Its threads do not keep the JVM running: {@link #join} does. */
@@ -27,43 +29,84 @@ public final class CallWorker implements AutoCloseable {
 
     private final AgentRequests agent;
     private final String path;
-    private final Handler handler;
+    private final boolean streams;
+    private final Function<Parts, Handler> handler;
 
     /** Handlers can outlast the connection that delivered their calls, and the agent then no longer counts them. */
     private final Semaphore places;
 
-    private final Map<Long, Thread> running = new ConcurrentHashMap<>();
+    private final Map<Long, Running> running = new ConcurrentHashMap<>();
     private final CountDownLatch closing = new CountDownLatch(1);
     private final CountDownLatch stopped = new CountDownLatch(1);
-    private volatile Attached attached;
+    private volatile CallChannel attached;
     private volatile @Nullable MurmurException failure;
 
-    /** @param id the worker's at the agent */
-    private record Attached(CallChannel channel, long id) {}
+    private final class Running implements Parts {
+        private final CallChannel channel;
+        private final long id;
+        private final Thread thread;
+        private final Semaphore credit = new Semaphore(0);
+        private int uncredited;
+        private volatile boolean ended;
 
-    CallWorker(AgentRequests agent, String path, int concurrency, Handler handler) {
+        Running(CallChannel channel, Frame frame, long sentNanos) {
+            this.channel = channel;
+            id = frame.id();
+            thread = Thread.ofVirtual().name("murmur-call").unstarted(() -> handle(this, frame, sentNanos));
+        }
+
+        @Override
+        public void send(Value part) throws InterruptedException {
+            byte[] bytes = bytes(part, "a part");
+            while (uncredited >= CallChannel.WINDOW && !ended) {
+                credit.acquire();
+                uncredited -= 1 + credit.drainPermits();
+            }
+            if (ended) {
+                throw new InterruptedException("the call has ended");
+            }
+            uncredited += bytes.length + CallChannel.PART_COST;
+            channel.send(CallChannel.PART, id, bytes);
+        }
+
+        void end() {
+            ended = true;
+            credit.release(); // the sender may be another thread than the handler's
+        }
+
+        void cancel() {
+            end();
+            thread.interrupt();
+        }
+    }
+
+    CallWorker(AgentRequests agent, String path, int concurrency, boolean streams, Function<Parts, Handler> handler) {
+        this.streams = streams;
         this.agent = agent;
         this.path = path;
         this.handler = handler;
         this.places = new Semaphore(concurrency);
-        this.attached = agent.retrying(AgentRequests.TIMEOUT, () -> attach(agent, path));
+        this.attached = agent.retrying(AgentRequests.TIMEOUT, () -> attach(agent, path, streams));
         Thread.ofPlatform().daemon().name("murmur-worker").start(this::run);
     }
 
-    private static Attached attach(AgentRequests agent, String path) {
+    private static CallChannel attach(AgentRequests agent, String path, boolean streams) {
         CallChannel channel = CallChannel.open(agent, path);
         try {
-            return new Attached(channel, channel.read().id());
-        } catch (IOException e) {
+            if (streams) {
+                channel.requireStreams();
+            }
+            return channel;
+        } catch (MurmurException e) {
             channel.close();
-            throw agent.unreachable(e);
+            throw e;
         }
     }
 
     private void run() {
         try {
             do {
-                receive(attached.channel);
+                receive(attached);
             } while (reattach());
         } catch (MurmurException e) {
             LOG.log(Level.ERROR, "stopped serving calls", e);
@@ -74,20 +117,33 @@ public final class CallWorker implements AutoCloseable {
     }
 
     private void receive(CallChannel channel) {
+        AgentClock clock = new AgentClock();
         try (channel) {
-            while (true) {
-                Frame frame = channel.read();
+            for (Frame frame = channel.ready; ; frame = channel.read()) {
+                Running call = running.get(frame.id());
                 if (frame.kind() == CallChannel.CALL) {
-                    Thread thread = Thread.ofVirtual().name("murmur-call").unstarted(() -> handle(channel, frame));
-                    running.put(frame.id(), thread);
-                    thread.start();
-                } else if (frame.kind() == CallChannel.CANCEL) {
-                    Optional.ofNullable(running.get(frame.id())).ifPresent(Thread::interrupt);
+                    call = new Running(channel, frame, sentNanos(clock, frame, 5));
+                    running.put(frame.id(), call);
+                    call.thread.start();
+                } else if (frame.kind() == CallChannel.READY) {
+                    sentNanos(clock, frame, 0);
+                } else if (frame.kind() == CallChannel.CREDIT && call != null) {
+                    call.credit.release(Integer.parseInt(frame.texts().get(0)));
+                } else if (frame.kind() == CallChannel.CANCEL && call != null) {
+                    call.cancel();
                 }
             }
         } catch (IOException e) {
-            running.values().forEach(Thread::interrupt); // their responses can no longer be delivered
+            running.values().forEach(Running::cancel); // their responses can no longer be delivered
         }
+    }
+
+    /** An agent of release 0.4 does not send its clock. */
+    private static long sentNanos(AgentClock clock, Frame frame, int text) {
+        long nowNanos = System.nanoTime();
+        return text < frame.texts().size()
+                ? clock.sentNanos(Long.parseLong(frame.texts().get(text)), nowNanos)
+                : nowNanos;
     }
 
     /** Returns false once the worker is closed. */
@@ -95,7 +151,7 @@ public final class CallWorker implements AutoCloseable {
         try {
             while (!closing.await(RECONNECT_MILLIS, TimeUnit.MILLISECONDS)) {
                 try {
-                    attached = attach(agent, path);
+                    attached = attach(agent, path, streams);
                     if (closing.getCount() == 0) { // meanwhile
                         drain();
                     }
@@ -112,11 +168,11 @@ public final class CallWorker implements AutoCloseable {
         }
     }
 
-    private void handle(CallChannel channel, Frame frame) {
+    private void handle(Running call, Frame frame, long sentNanos) {
         int kind = CallChannel.FAILURE;
         byte[] body;
         try {
-            body = respond(frame.body(), frame.texts());
+            body = respond(call, frame.body(), frame.texts(), sentNanos);
             kind = CallChannel.RESPONSE;
         } catch (Exception | Error e) {
             LOG.log(e instanceof InterruptedException ? Level.DEBUG : Level.WARNING, "a call failed", e);
@@ -125,28 +181,36 @@ public final class CallWorker implements AutoCloseable {
                     .getBytes(StandardCharsets.UTF_8);
         }
         running.remove(frame.id());
-        channel.send(kind, frame.id(), body);
+        call.end();
+        call.channel.send(kind, frame.id(), body);
     }
 
-    private byte[] respond(byte[] request, List<String> texts) throws Exception {
-        IncomingCall call = new IncomingCall(
-                Value.of(request),
-                texts.get(0),
-                texts.get(1),
-                Boolean.parseBoolean(texts.get(2)),
-                Duration.ofMillis(Long.parseLong(texts.get(3))),
-                texts.get(4));
+    private byte[] respond(Parts parts, byte[] request, List<String> texts, long sentNanos) throws Exception {
         places.acquire();
         try {
-            byte[] response =
-                    Objects.requireNonNull(handler.handle(call), "the response").bytes();
-            if (response.length > CallChannel.BODY_BYTES_MAX) {
-                throw new IllegalArgumentException("a response has at most 1 MiB, not " + response.length + " bytes");
+            Duration left = new Deadline(sentNanos, Duration.ofMillis(Long.parseLong(texts.get(3)))).left();
+            if (left.isZero()) {
+                throw new InterruptedException("the call expired before it started");
             }
-            return response;
+            IncomingCall call = new IncomingCall(
+                    Value.of(request),
+                    texts.get(0),
+                    texts.get(1),
+                    Boolean.parseBoolean(texts.get(2)),
+                    left,
+                    texts.get(4));
+            return bytes(handler.apply(parts).handle(call), "a response");
         } finally {
             places.release();
         }
+    }
+
+    private static byte[] bytes(Value value, String what) {
+        byte[] bytes = Objects.requireNonNull(value, what).bytes();
+        if (bytes.length > CallChannel.BODY_BYTES_MAX) {
+            throw new IllegalArgumentException(what + " has at most 1 MiB, not " + bytes.length + " bytes");
+        }
+        return bytes;
     }
 
     /**
@@ -169,22 +233,22 @@ public final class CallWorker implements AutoCloseable {
         if (stopped.getCount() > 0) {
             drain();
         }
-        if (!running.containsValue(Thread.currentThread())) {
+        if (running.values().stream().noneMatch(call -> call.thread.equals(Thread.currentThread()))) {
             try {
                 awaitStop();
             } finally {
-                attached.channel.close();
+                attached.close();
             }
         }
     }
 
     private void drain() {
-        Attached current = attached;
+        CallChannel current = attached;
         try {
             agent.with(new Retries(0))
-                    .send(Request.delete("workers", HexFormat.of().toHexDigits(current.id)));
+                    .send(Request.delete("workers", HexFormat.of().toHexDigits(current.ready.id())));
         } catch (MurmurException e) {
-            current.channel.close();
+            current.close();
         }
     }
 

@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param caller the id of the calling agent
  * @param callerName its name, which is only its own word
  * @param proven whether a pair key proves {@code caller}
- * @param timeout the time that was left when the call arrived
+ * @param timeout the time that was left when the call started
  * @param traceparent its W3C trace context; empty if it has none
  */
 public record IncomingCall(

@@ -172,7 +172,7 @@ public final class MurmurClient {
 
     /** Returns the calls that go to one agent, or to one instance of a service. */
     public SwarmCalls calls() {
-        return new SwarmCalls(requests, "", Duration.ofMinutes(1), false);
+        return new SwarmCalls(requests, "", null);
     }
 
     /** Returns the keys and transactions of the ledger, which is strongly consistent. */

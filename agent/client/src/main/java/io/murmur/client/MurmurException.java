@@ -52,7 +52,8 @@ public class MurmurException extends RuntimeException {
     /**
      * Returns the kind of problem, such as {@code full}, as listed in the HTTP API reference. The client adds
      * {@code unreachable} if the agent did not respond, {@code interrupted} if the calling thread was interrupted,
-     * {@code answer} if the response did not come from an agent, and {@code lock-lost}. Later releases may add kinds.
+     * {@code answer} if the response did not come from an agent, {@code agent-release} if the agent is too old,
+     * and {@code lock-lost}. Later releases may add kinds.
      */
     public final String kind() {
         return kind;

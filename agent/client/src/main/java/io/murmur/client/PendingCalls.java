@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The calls on one channel that await their responses. The channel closes when it is idle, so a client need not. */
@@ -15,10 +16,33 @@ final class PendingCalls {
 
     private final Target target;
     private final CallChannel channel;
-    private final Map<Long, CompletableFuture<Frame>> pending = new HashMap<>();
+    private final Map<Long, Call> pending = new HashMap<>();
     private long lastId;
     private long lastIdAtHeartbeat = -1;
     private boolean closed;
+
+    /** Completes with a call's last frame, or fails if the connection does. Cancelling it cancels the call. */
+    final class Call extends CompletableFuture<Frame> {
+        private final long id;
+        private final @Nullable Consumer<byte[]> parts;
+
+        private Call(long id, @Nullable Consumer<byte[]> parts) {
+            this.id = id;
+            this.parts = parts;
+        }
+
+        void credit(int cost) {
+            channel.send(CallChannel.CREDIT, id, new byte[0], Integer.toString(cost));
+        }
+
+        @Override
+        public boolean cancel(boolean interrupts) {
+            if (find(id, true) != null) {
+                channel.send(CallChannel.CANCEL, id, new byte[0]);
+            }
+            return super.cancel(interrupts);
+        }
+    }
 
     private PendingCalls(AgentRequests agent) {
         target = agent.target();
@@ -26,11 +50,12 @@ final class PendingCalls {
         Thread.ofPlatform().daemon().name("murmur-calls-in").start(this::read);
     }
 
-    /** Sends a call. The result fails if the connection does. Cancelling it cancels the call. */
-    static CompletableFuture<Frame> send(AgentRequests agent, String query, String traceparent, byte[] body) {
+    /** @param parts takes those of a stream, and must not block; null for a joined response */
+    static Call send(
+            AgentRequests agent, String query, String traceparent, byte[] body, @Nullable Consumer<byte[]> parts) {
         while (true) {
             PendingCalls calls = OPEN.computeIfAbsent(agent.target(), target -> new PendingCalls(agent));
-            CompletableFuture<Frame> result = calls.trySend(query, traceparent, body);
+            Call result = calls.trySend(query, traceparent, body, parts);
             if (result != null) {
                 return result;
             }
@@ -38,35 +63,34 @@ final class PendingCalls {
         }
     }
 
-    private synchronized @Nullable CompletableFuture<Frame> trySend(String query, String traceparent, byte[] body) {
+    private synchronized @Nullable Call trySend(
+            String query, String traceparent, byte[] body, @Nullable Consumer<byte[]> parts) {
         if (closed) {
             return null;
         }
+        if (parts != null || query.contains(SwarmCalls.WAIT)) {
+            channel.requireStreams();
+        }
         long id = ++lastId;
-        CompletableFuture<Frame> result = new CompletableFuture<>() {
-            @Override
-            public boolean cancel(boolean interrupts) {
-                if (remove(id) != null) {
-                    channel.send(CallChannel.CANCEL, id, new byte[0]);
-                }
-                return super.cancel(interrupts);
-            }
-        };
+        Call result = new Call(id, parts);
         pending.put(id, result);
-        channel.send(CallChannel.CALL, id, body, query, traceparent);
+        channel.send(parts == null ? CallChannel.CALL : CallChannel.STREAM, id, body, query, traceparent);
         return result;
     }
 
-    private synchronized @Nullable CompletableFuture<Frame> remove(long id) {
-        return pending.remove(id);
+    private synchronized @Nullable Call find(long id, boolean ends) {
+        return ends ? pending.remove(id) : pending.get(id);
     }
 
     private void read() {
         try (channel) {
             for (Frame frame = channel.read(); !closesIfIdle(frame); frame = channel.read()) {
-                CompletableFuture<Frame> result = remove(frame.id());
-                if (result != null) {
-                    result.complete(frame);
+                boolean ends = frame.kind() != CallChannel.PART;
+                Call call = find(frame.id(), ends);
+                if (call != null && ends) {
+                    call.complete(frame);
+                } else if (call != null && call.parts != null) {
+                    call.parts.accept(frame.body());
                 }
             }
         } catch (IOException e) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.client.common.Value;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -15,8 +16,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -225,20 +228,21 @@ class CallsIT {
     void aLostWorkerMakesTheOutcomeUnknownUnlessTheCallIsIdempotentAndThenReturns() throws Exception {
         Blocking slow = new Blocking();
         try (ConnectionRelay relay = new ConnectionRelay(swarm.port(0));
-                CallWorker near = listed("job", () -> relay.client().calls().serve("job", slow));
-                CallWorker far = serve(1, "job", IncomingCall::body)) {
+                CallWorker near = listed("job", () -> relay.client().calls().serve("job", slow))) {
             FutureTask<MurmurException> lost =
                     inBackground(() -> assertFails("outcome-unknown", true, () -> caller.call("job", "")));
             slow.started.acquire();
-            relay.cutDuring(() -> LocalSwarm.await(() -> instances(swarm.client(0), "job") == 1));
+            relay.cutDuring(() -> LocalSwarm.await(() -> instances(swarm.client(0), "job") == 0));
             assertTrue(String.valueOf(lost.get().getMessage()).contains("worker disconnected"));
 
-            LocalSwarm.await(() -> instances(swarm.client(0), "job") == 2);
+            LocalSwarm.await(() -> instances(swarm.client(0), "job") == 1);
             FutureTask<CallResponse> repeated =
                     inBackground(() -> caller.idempotent().call("job", ""));
             slow.started.acquire();
-            relay.cut();
-            assertEquals("agent-1", repeated.get().agentName());
+            try (CallWorker successor = serve(1, "job", IncomingCall::body)) {
+                relay.cut();
+                assertEquals("agent-1", repeated.get().agentName());
+            }
         }
     }
 
@@ -272,6 +276,70 @@ class CallsIT {
                 }
                 first.get();
             }
+        }
+    }
+
+    @Test
+    void aMapIsLazyKeepsItsOrderAndGoesOnBehindASlowCall() {
+        CountDownLatch others = new CountDownLatch(100);
+        try (CallWorker worker = swarm.client(1).calls().serve("mapped", Map.of(), 2, call -> {
+                    if (call.body().text().equals("0")) {
+                        others.await();
+                    }
+                    others.countDown();
+                    return call.body();
+                });
+                Stream<CallResponse> responses =
+                        caller.map("mapped", Stream.iterate(0, i -> i + 1).map(i -> Value.of("" + i)), 8)) {
+            assertEquals(
+                    IntStream.range(0, 200).mapToObj(i -> "" + i).toList(),
+                    responses.limit(200).map(each -> each.body().text()).toList());
+            assertEquals(
+                    20,
+                    caller.map("mapped", Stream.generate(() -> Value.of("x")).limit(20), 1)
+                            .count());
+        }
+    }
+
+    @Test
+    void aBrokenStreamThrowsAfterItsPartsAndAPlainCallerGetsThemJoined() {
+        try (CallWorker worker = swarm.client(1).calls().serveStream("parts", Map.of(), 1, (call, parts) -> {
+            for (int i = 0; i < 1_000; i++) {
+                parts.send(Value.of(i + " "));
+            }
+            assertEquals("", call.body().text());
+        })) {
+            List<String> all = IntStream.range(0, 1_000).mapToObj(i -> i + " ").toList();
+            assertEquals(
+                    all, caller.waiting().stream("parts", "").map(Value::text).toList());
+            assertEquals(String.join("", all), caller.call("parts", "").body().text());
+            List<String> read = new ArrayList<>();
+            assertFails(
+                    "call-failed", true, () -> caller.stream("parts", "fail").forEach(part -> read.add(part.text())));
+            assertEquals(all, read);
+            assertFails(
+                    "call-failed",
+                    true,
+                    () -> assertEquals(
+                            1, caller.map("parts", Stream.of(Value.of("fail"))).count()));
+        }
+    }
+
+    @Test
+    void aStalledReaderHoldsOnlyItsOwnHandlerAndClosingEndsThat() {
+        AtomicInteger stalledParts = new AtomicInteger();
+        try (CallWorker worker = swarm.client(1).calls().serveStream("endless", Map.of(), 2, (call, parts) -> {
+                    while (true) {
+                        parts.send(Value.of(new byte[1_024]));
+                        stalledParts.addAndGet(call.body().text().length());
+                    }
+                });
+                Stream<Value> stalled = caller.waiting().withTimeout(Duration.ofHours(1)).stream("endless", "x");
+                Stream<Value> other = caller.waiting().stream("endless", "")) {
+            Iterator<Value> parts = stalled.iterator();
+            parts.next();
+            assertEquals(2_000, other.limit(2_000).count());
+            assertTrue(stalledParts.get() < 100, stalledParts::toString);
         }
     }
 }
