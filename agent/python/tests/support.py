@@ -39,12 +39,18 @@ def stopping(process: subprocess.Popen[AnyStr]) -> Iterator[subprocess.Popen[Any
 @contextlib.contextmanager
 def lone_agent(**variables: str) -> Iterator[str]:
     """Runs a swarm of one agent with these `MURMUR_` variables, and yields the address of its API."""
+    with agent_process(**variables) as (api, _):
+        yield api
+
+
+@contextlib.contextmanager
+def agent_process(**variables: str) -> Iterator[tuple[str, subprocess.Popen[str]]]:
     command = [*launcher(), "agent", "--bind", "127.0.0.1:0", "--api", "127.0.0.1:0"]
     env = os.environ | {"MURMUR_SECURITY_KEYS": base64.b64encode(os.urandom(32)).decode()} | variables
     with stopping(subprocess.Popen(command, env=env, stdout=subprocess.PIPE, text=True)) as process:
         started = re.search(r"API at (https?://[\d.:]+)", process.stdout.readline() if process.stdout else "")
         assert started, "the agent did not start"
-        yield started[1]
+        yield started[1], process
 
 
 def eventually(read: Callable[[], T | None]) -> T:

@@ -18,7 +18,7 @@ import murmur
 from murmur import Call, Client
 from murmur._trace import Traced
 from relay import Relay
-from support import CHECKOUT, TIMEOUT, eventually, lone_agent, stopping
+from support import CHECKOUT, TIMEOUT, agent_process, eventually, lone_agent, stopping
 
 MIB = 1 << 20
 TRACE = "4bf92f3577b34da6a3ce929d0e0e4736"
@@ -216,6 +216,50 @@ def test_a_signal_drains_a_worker(
         known(client, name, 0)
         worker.communicate("finished\n", TIMEOUT)
         assert (response.result(TIMEOUT), worker.returncode) == ("finished", 0)
+
+
+def test_a_call_finishes_when_its_worker_and_agent_stop_together(
+    name: str, pool: ThreadPoolExecutor, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    source = f"import murmur\nmurmur.Client().calls.serve({name!r})(lambda _: input('started\\n')).run()"
+    with (
+        agent_process(MURMUR_API_DRAIN="1m") as (api, agent),
+        Client(api) as client,
+        program(client, source, monkeypatch) as worker,
+    ):
+        response = pool.submit(client.calls.call, name, wait=True)
+        assert worker.stdout and worker.stdout.readline() == "started\n"
+        agent.terminate()
+        known(client, name, 0)
+        worker.terminate()
+        worker.communicate("finished\n", TIMEOUT)
+        assert (response.result(TIMEOUT).text, worker.returncode) == ("finished", 0)
+
+
+def test_the_time_in_a_stalled_worker_s_socket_counts(client: Client, name: str, pool: ThreadPoolExecutor) -> None:
+    started, release = queue.Queue[str](), threading.Event()
+
+    @client.calls.serve(name, concurrency=3)
+    async def worker(call: Call) -> str:
+        started.put(call.text[:7])
+        release.wait(TIMEOUT)  # blocks the loop, which then reads nothing
+        return str(call.time_left)
+
+    with worker:
+        pool.submit(when_free, client, name, "stall")
+        assert started.get(timeout=TIMEOUT) == "stall"
+        late = pool.submit(client.calls.call, name, "late", timeout=60)
+        with pytest.raises(murmur.CallTimeout):
+            client.calls.call(name, "expired" * 30_000, timeout=2)
+        release.set()
+        assert float(late.result(TIMEOUT).text) < 59.5
+    assert list(started.queue) == ["late"]
+
+
+@pytest.mark.parametrize("tags", [{"about": "a, b=c"}, {"a=b": "c"}, {"gpu": 1}, {"gpus": [1]}])
+def test_a_tag_that_would_not_arrive_as_given_is_refused(tags: Any) -> None:
+    with pytest.raises((TypeError, ValueError), match="a tag"):
+        Client().calls.serve("llm", tags=tags)
 
 
 def test_closing_the_client_drains_its_workers_before_it_releases_their_locks(
