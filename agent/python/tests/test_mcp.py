@@ -359,7 +359,12 @@ async def test_agents_are_found_and_asked(swarm: Swarm, aclient: murmur.AsyncCli
         assert (await model.call("find_agents", limit=1))["partial"]
         [instance] = (await model.until("items", "find_service", service="murmur-api", limit=1))["items"]
         assert f"http://{instance['address']}:{instance['port']}" in swarm.apis
-        assert "murmur-api" in [each["service"] for each in (await model.call("list_services"))["items"]]
+        assert {"service": "murmur-api", "healthy": 5, "callable": False} in (await model.call("list_services"))[
+            "items"
+        ]
+        async with aclient.calls.serve(name + "-w", tags={"skills": name})(lambda _: ""):
+            [service] = (await model.until("items", "list_services", where=[f"skills={name}"]))["items"]
+            assert (service["service"], service["callable"]) == (name + "-w", True)
         assert "Known services" in (await model.call("find_service", service=name))["note"]
 
         replies = await model.until("items", "ask_agents", query="version", where=where, wait_seconds=10)

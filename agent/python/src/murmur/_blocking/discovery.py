@@ -4,7 +4,7 @@
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Literal
 
-from .._wire import Document, Where, conditions, duration, escape, present, query, to_json
+from .._wire import Document, Where, conditions, duration, escape, extend, present, query, to_json
 from ..state import Change, Put
 from ..swarm import Instance, Member, Nearest, Service
 from .connection import Connection
@@ -97,8 +97,17 @@ class Services:
         target = f"services/{escape(name)}" + _selection(where, healthy, None)
         return Pages(self._connection, target, "instances", Instance._read, allow_partial=partial)
 
-    def nearest(self, name: str, most: int = 100, *, where: Where = None, healthy: bool = True) -> Nearest:
-        return Nearest._read(self._connection.get(f"services/{escape(name)}" + _selection(where, healthy, most)))
+    def nearest(
+        self, name: str, most: int = 100, *, where: Where = None, healthy: bool = True, shuffle: bool = False
+    ) -> Nearest:
+        """With `shuffle`, equally near instances come in random order, which spreads the load."""
+        target = f"services/{escape(name)}" + _selection(where, healthy, most)
+        return Nearest._read(self._connection.get(extend(target, order="shuffled" if shuffle else None)))
+
+    def find(self, where: Where, *, partial: bool = False) -> dict[str, Nearest]:
+        """Returns the healthy instances that meet `where`, by service. It makes one lookup for each service."""
+        found = {each.name: self.nearest(each.name, where=where) for each in self.list(partial=partial)}
+        return {name: nearest for name, nearest in found.items() if nearest.instances}
 
     def watch(self, name: str, most: int = 100, *, where: Where = None, healthy: bool = True) -> Watch[Nearest]:
         target = f"services/{escape(name)}/watch" + _selection(where, healthy, most)

@@ -41,6 +41,7 @@ class ServiceInstances(Listing[ServiceInstance]): ...
 class ServiceName(TypedDict):
     service: str
     healthy: int
+    callable: bool
 
 
 class ServiceNames(Listing[ServiceName]): ...
@@ -93,11 +94,22 @@ class DiscoveryTools:
             mark_partial(result, _UNREACHED)
         return result
 
-    async def list_services(self, limit: Limit = 50) -> ServiceNames:
-        """List the swarm's services. `find_service` shows the workers of one, with their skills."""
-        pages = self.client.services.list(partial=True)
-        result = listing((ServiceName(service=s.name, healthy=s.healthy) for s in await head(pages, limit)), limit, "")
-        if pages.partial:
+    async def list_services(self, where: Where = None, limit: Limit = 50) -> ServiceNames:
+        """List the swarm's services, or those with an instance that meets `where`, such as `skills=code`.
+
+        `call_agent` works only for the `callable` ones. `find_service` shows the instances of one, with their skills.
+        """
+        pages, services, partial = self.client.services.list(partial=True), list[ServiceName](), False
+        async for each in pages:
+            found = await self.client.services.nearest(each.name, where=where)
+            partial |= found.coverage.partial
+            if found.instances or not where:
+                has_worker = any(instance.port == 0 for instance in found.instances)
+                services.append(ServiceName(service=each.name, healthy=each.healthy, callable=has_worker))
+            if len(services) > limit:
+                break
+        result = listing(services, limit, _NARROW)
+        if partial or pages.partial:
             mark_partial(result, _UNREACHED)
         return result
 

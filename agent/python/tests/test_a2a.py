@@ -1,0 +1,81 @@
+"""The manual's recipe for A2A servers, with the official SDK on both sides."""
+
+import contextlib
+import re
+import socket
+import sys
+import threading
+from collections.abc import Iterator
+
+import pytest
+import uvicorn
+from a2a.helpers import new_text_message
+from a2a.server.agent_execution import AgentExecutor, RequestContext
+from a2a.server.events import EventQueue
+from a2a.server.request_handlers import DefaultRequestHandler
+from a2a.server.routes import create_agent_card_routes, create_jsonrpc_routes
+from a2a.server.tasks import InMemoryTaskStore
+from a2a.types import AgentCapabilities, AgentCard, AgentInterface, AgentSkill
+from starlette.applications import Starlette
+
+from murmur import Client
+from support import CHECKOUT, TIMEOUT, eventually
+
+GUIDE = (CHECKOUT / "docs" / "guides" / "a2a.md").read_text(encoding="utf-8")
+REGISTER, ASK = re.findall(r"^```python\n(.*?)^```", GUIDE, re.MULTILINE | re.DOTALL)
+
+
+class Echo(AgentExecutor):
+    def __init__(self, skill: str) -> None:
+        self._skill = skill
+
+    async def execute(self, context: RequestContext, event_queue: EventQueue) -> None:
+        await event_queue.enqueue_event(new_text_message(f"{self._skill}: {context.get_user_input()}"))
+
+    async def cancel(self, context: RequestContext, event_queue: EventQueue) -> None:
+        raise NotImplementedError
+
+
+@contextlib.contextmanager
+def a2a_server(skill: str) -> Iterator[str]:
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        url = f"http://127.0.0.1:{listener.getsockname()[1]}"
+        card = AgentCard(
+            name=skill,
+            skills=[AgentSkill(id=skill), AgentSkill(id="chat")],
+            capabilities=AgentCapabilities(streaming=True),
+            supported_interfaces=[AgentInterface(url=url + "/rpc", protocol_binding="JSONRPC", protocol_version="1.0")],
+        )
+        handler = DefaultRequestHandler(Echo(skill), InMemoryTaskStore(), card)
+        app = Starlette(routes=[*create_agent_card_routes(card), *create_jsonrpc_routes(handler, "/rpc")])
+        server = uvicorn.Server(uvicorn.Config(app, log_config=None))
+        (thread := threading.Thread(target=server.run, args=([listener],), daemon=True)).start()
+        try:
+            yield url
+        finally:
+            server.should_exit = True
+            thread.join(TIMEOUT)
+
+
+def test_an_unchanged_server_is_found_by_skill_until_it_stops(
+    clients: list[Client], monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    def run(source: str, client: Client, *arguments: str) -> str:
+        monkeypatch.setenv("MURMUR_API", client.api)
+        monkeypatch.setattr(sys, "argv", ["recipe", *arguments])
+        exec(source, {})
+        return capsys.readouterr().out
+
+    host, caller = clients[:2]
+    with a2a_server("write_poem") as poet, a2a_server("review") as critic:
+        for url in (poet, critic):
+            run(REGISTER, host, url)
+        eventually(lambda: len(caller.services.nearest("a2a").instances) == 2)
+        for skill in ("write_poem", "review"):
+            assert run(ASK, caller, skill, "starlings") == f"{skill}: starlings\n"
+        chosen = {caller.services.nearest("a2a", 1, shuffle=True).instances[0].id for _ in range(40)}
+        assert len(chosen) == 2
+        assert list(caller.services.find({"skills": "write_poem"})) == ["a2a"]
+    eventually(lambda: not caller.services.nearest("a2a").instances)
+    for id in chosen:
+        host.services.deregister("a2a", id=id)
