@@ -5798,7 +5798,7 @@ paths:
           $ref: "#/components/responses/Problem"
     put:
       operationId: putServicesByService
-      summary: Registers or replaces a service at this agent.
+      summary: "Registers or replaces a service at this agent. `Murmur-Replaced` has the address and port of a replaced instance, if they differ."
       parameters:
         - name: service
           in: path
@@ -8049,7 +8049,6 @@ components:
         - callerName
         - proven
         - timeoutMillis
-        - clockMillis
       properties:
         id:
           type: string
@@ -8076,7 +8075,7 @@ components:
         clockMillis:
           type: integer
           format: int64
-          description: "the agent's monotonic clock at the start of that time, which shows how late the event is read"
+          description: "the agent's monotonic clock at the start of that time, which shows how late the event is read; release 0.4 omits it"
         traceparent:
           type: string
           description: its W3C trace context; absent if it has none
@@ -10012,7 +10011,6 @@ components:
       type: object
       required:
         - id
-        - clockMillis
       properties:
         id:
           type: string
@@ -10020,7 +10018,7 @@ components:
         clockMillis:
           type: integer
           format: int64
-          description: the agent's monotonic clock
+          description: the agent's monotonic clock; release 0.4 omits it
     Written:
       description: The entries that a batch wrote.
       type: object

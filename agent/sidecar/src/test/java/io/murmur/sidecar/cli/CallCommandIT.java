@@ -18,6 +18,8 @@ import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Launched;
 import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.TestSwarm;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -108,6 +110,50 @@ class CallCommandIT {
                 command.destroy();
             }
             worker.next("cancel", CancelledCallDocument.class);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aStreamPrintsEachPartAtOnceAndItsExitCodeTellsHowItEnded() throws Exception {
+        assertEquals(2, call("echo x --wait --stream --json").expect(0).lines().count());
+        call("nothing x --wait --stream --timeout 500ms").expectError(1);
+        try (Events worker = api.events("/v1/calls/poet", null)) {
+            worker.next("ready", WorkerDocument.class);
+            for (int code : List.of(5, 6)) {
+                Process command =
+                        process("call", "poet", "x", "--wait", "--stream").start();
+                try {
+                    String response = "/v1/call-responses/"
+                            + worker.next("call", IncomingCallDocument.class).id();
+                    api.post(response + "?part=0", "a");
+                    assertEquals('a', command.getInputStream().read());
+                    if (code == 5) {
+                        api.post(response + "?failed=true", "");
+                    } else {
+                        swarm.stop(agent);
+                    }
+                    assertEquals(code, command.waitFor());
+                } finally {
+                    command.destroy();
+                }
+            }
+        }
+    }
+
+    @Test
+    void theMistakesWithARegisteredServerAreExplained() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"))) {
+            String register =
+                    "service register web --port %1$d --check tcp://127.0.0.1:%1$d".formatted(server.getLocalPort());
+            for (int i = 0; i < 2; i++) {
+                assertEquals("", CommandRun.at(agent, register.split(" ", -1)).err());
+            }
+            String warnings = CommandRun.at(agent, (register + " --address 127.0.0.2").split(" ", -1))
+                    .err();
+            assertTrue(warnings.contains("replaced the instance at 127.0.0.1:"), warnings);
+            assertTrue(warnings.contains("lookups give 127.0.0.2:"), warnings);
+            assertTrue(call("web x").expectError(1).contains("registered instances take no calls"));
         }
     }
 }

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 @Tag("slow")
 class EarlierCalleeIT {
+
     @Test
     void inAFlatSwarm(@TempDir Path folder) throws Exception {
         assertExchangesCalls(folder, MixedAgents.FLAT, 2);
@@ -48,6 +49,36 @@ class EarlierCalleeIT {
         }
     }
 
+    private static void assertStreams(Requests old, Requests current) throws Exception {
+        try (Events worker = current.events("/v1/calls/parts", null)) {
+            worker.next("ready", WorkerDocument.class);
+            awaitInstances(old, "parts", 1);
+            var joined = inBackground(() -> old.post("/v1/calls?service=parts", ""));
+            String response = "/v1/call-responses/"
+                    + worker.next("call", IncomingCallDocument.class).id();
+            String first = "a".repeat(50_000);
+            current.post(response + "?part=0", first);
+            current.post(response + "?part=1", "b");
+            current.post(response, "c");
+            assertEquals(first + "bc", joined.get().body());
+        }
+        try (Events worker = old.events("/v1/calls/whole", null)) {
+            worker.next("ready", WorkerDocument.class);
+            var events = inBackground(() -> current.post("/v1/call-streams?service=whole&wait=true", ""));
+            old.post(
+                    "/v1/call-responses/"
+                            + worker.next("call", IncomingCallDocument.class).id(),
+                    "all");
+            assertEquals(
+                    List.of("event: part", "data: {\"body\":\"all\"}", "event: end"),
+                    events.get()
+                            .body()
+                            .lines()
+                            .filter(line -> line.startsWith("event") || line.contains("body"))
+                            .toList());
+        }
+    }
+
     private static void assertExchangesCalls(Path folder, String topology, int size) throws Exception {
         MixedAgents.oldClassPath();
         try (OtlpReceiver receiver = new OtlpReceiver();
@@ -68,6 +99,7 @@ class EarlierCalleeIT {
                 assertCalls(agents.api(agent), agents.api(0), "old" + agent);
                 assertCalls(agents.api(0), agents.api(agent), "new" + agent);
             }
+            assertStreams(agents.api(0), agents.api(size - 1));
             agents.leave(0); // which exports its last metrics
             assertFalse(receiver.sum(MurmurMetrics.WIRE_REFUSALS.name()).isEmpty());
             assertEquals(

@@ -16,12 +16,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** An API request. It holds no buffers of the connection, so it may be retained. */
 public final class ApiRequest {
     private static final int PARAMETERS_MAX = 64;
+
+    /** The routes that enforce a token's limits. Any other write could get round them. */
+    private static final Pattern LIMITED_PATHS =
+            Pattern.compile("/v1/(calls|call-streams|call-channels|call-responses|workers)(/.*)?");
 
     private final Caller caller;
     private final String method;
@@ -34,6 +40,8 @@ public final class ApiRequest {
 
     /** Asks the connection to watch for a disconnect. */
     Supplier<CompletableFuture<Void>> disconnect = CompletableFuture::new;
+
+    Consumer<ApiRequest> audit = _ -> {};
 
     private ApiRequest(
             Caller caller,
@@ -79,6 +87,7 @@ public final class ApiRequest {
     ApiRequest withRoute(Route route) {
         ApiRequest bound = new ApiRequest(caller, method, path, parameters, headers, body, route);
         bound.disconnect = disconnect;
+        bound.audit = audit;
         return bound;
     }
 
@@ -98,6 +107,11 @@ public final class ApiRequest {
         return disconnect.get();
     }
 
+    /** Adds a {@link #framed} request to the audit log, without blocking. */
+    public void audit(ApiRequest framed) {
+        audit.accept(framed);
+    }
+
     public Caller caller() {
         return caller;
     }
@@ -108,9 +122,18 @@ public final class ApiRequest {
         if (!caller.role().includes(needed)) {
             throw new ApiException(lacks(needed));
         }
+        if (privileged && caller.isLimited() && !LIMITED_PATHS.matcher(path).matches()) {
+            throw beyondLimits("write anything else");
+        }
         if (privileged && (method.equals("GET") || method.equals("HEAD"))) {
             RequestGuard.checkPrivilegedGet(headers, caller.equals(Caller.DEVELOPER));
         }
+    }
+
+    /** Returns the refusal of an action that the limits of the caller's token exclude. */
+    public ApiException beyondLimits(String action) {
+        return new ApiException(Problem.of(
+                ProblemKind.ROLE, caller.name() + " is limited to " + caller.limits() + ", and may not " + action));
     }
 
     private Problem lacks(AccessRole needed) {
@@ -184,7 +207,12 @@ public final class ApiRequest {
     /** Returns the value of a parameter, or null if the client did not send it. */
     @Nullable
     public String sent(Parameter parameter) {
-        List<String> values = parameters.get(parameter.name());
+        return sent(parameter.name());
+    }
+
+    @Nullable
+    String sent(String name) {
+        List<String> values = parameters.get(name);
         return values == null || values.isEmpty() ? null : values.getFirst();
     }
 

@@ -14,12 +14,15 @@ import jdk.net.UnixDomainPrincipal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of the audit log. It contains no values, and only those parameters that identify an entry.
+ * One line of the audit log. It contains no values, and only those parameters that identify an entry or a callee.
  *
  * @param time when the request completed
  * @param name the caller's token name or local user; null if unknown
  * @param address the caller's address; {@code unix} for the Unix socket
  * @param path as sent, including the key
+ * @param service the one that is called; null if the request names none
+ * @param agent the one that is called; null if the request names none
+ * @param serve the service of a worker that uses frames; null for other requests
  * @param scope null if the request did not specify one
  * @param writers null if the key has no restricted writers
  * @param prefixes the prefixes of a bulk delete; null for other requests
@@ -33,6 +36,9 @@ record AuditRecord(
         String address,
         String method,
         String path,
+        @Nullable String service,
+        @Nullable String agent,
+        @Nullable String serve,
         @Nullable String scope,
         @Nullable String writers,
         @Nullable List<String> prefixes,
@@ -64,6 +70,9 @@ record AuditRecord(
                 remote == null ? "unix" : remote.getAddress().getHostAddress() + ":" + remote.getPort(),
                 request.method(),
                 request.path(),
+                request.sent("service"),
+                request.sent("agent"),
+                request.sent("serve"),
                 request.sent(Parameter.SCOPE),
                 request.sent(Parameter.WRITERS),
                 request.sent(Parameter.PREFIX) == null ? null : request.all(Parameter.PREFIX),

@@ -12,6 +12,7 @@ import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -26,6 +27,7 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +44,13 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     private final ServerContext server;
     private final RequestAssembler assembler;
+
+    /** Whether the listener was full, so that this connection only gets a probe answered. */
+    private final boolean surplus;
+
+    /** Whether the last request's token still grants what it did. */
+    private BooleanSupplier authorised = () -> true;
+
     private @Nullable ChangeStream watch;
     private boolean responsePending;
 
@@ -58,7 +67,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     private record DateHeader(long second, String text) {}
 
-    HttpConnection(ServerContext server, RequestAssembler assembler) {
+    HttpConnection(ServerContext server, RequestAssembler assembler, boolean surplus) {
+        this.surplus = surplus;
         this.server = server;
         this.assembler = assembler;
     }
@@ -75,17 +85,34 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         Tracing tracing = Tracing.start(server, usesTls(context), http, target);
         boolean valid =
                 http.decoderResult().isSuccess() && http.protocolVersion().majorVersion() == 1;
-        boolean keepAlive = valid && HttpUtil.isKeepAlive(http);
+        boolean keepAlive = valid && !surplus && HttpUtil.isKeepAlive(http);
         boolean http10 = http.protocolVersion().compareTo(HttpVersion.HTTP_1_1) < 0;
         Exchange exchange = new Exchange(http.method().equals(HttpMethod.HEAD), http10, keepAlive, tracing);
         responsePending = true;
         try {
             server.guard().check(http, target);
             requireTls(context);
-            Caller known = server.access().caller(http.headers());
+            if (surplus && !target.path().startsWith(Route.HEALTH)) {
+                throw new ApiException(Problem.of(
+                        ProblemKind.CONNECTIONS,
+                        Listener.CONNECTIONS_MAX + " are open; nothing was done, so retry with fewer at once"));
+            }
+            HttpHeaders headers = http.headers();
+            Caller known = server.access().caller(headers);
+            authorised = () -> server.access().caller(headers).equals(known);
             Caller caller = server.guard().isDevelopment() && known.equals(Caller.TRUSTED) ? Caller.DEVELOPER : known;
             ApiRequest request = ApiRequest.of(caller, http, target);
             request.disconnect = () -> watchForDisconnect(context);
+            if (server.access().auditLog() != null) {
+                request.audit = framed -> server.threads()
+                        .execute(
+                                framed,
+                                () -> AuditRecord.add(
+                                        server.access().auditLog(),
+                                        context.channel(),
+                                        framed,
+                                        ApiResponse.noContent()));
+            }
             start(context, request, exchange);
         } catch (ApiException e) {
             write(context, ApiResponse.problem(e.problem()), exchange);
@@ -252,7 +279,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     /** Starts a stream. The span ends here, because the length of a stream is not API latency. */
     private void watch(ChannelHandlerContext context, ApiResponse response, Stream stream, Exchange exchange) {
         try {
-            server.watchers().add(context.channel(), stream.isWatch());
+            server.watchers().add(context.channel(), stream.isWatch(), authorised);
         } catch (ApiException e) {
             stream.discard();
             write(context, ApiResponse.problem(e.problem()), exchange);
@@ -270,6 +297,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         var _ = context.write(message, context.voidPromise());
         watch = stream.start(context.channel());
         assembler.close(context);
+        if (!authorised.getAsBoolean()) { // a reload came while the handler ran
+            close(context);
+        }
     }
 
     @Override

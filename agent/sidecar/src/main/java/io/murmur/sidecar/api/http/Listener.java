@@ -25,12 +25,18 @@ import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** Accepts connections on one address, with its own event loop. */
 final class Listener implements AutoCloseable {
     /** Leaves file descriptors for the store and the agent's other sockets. */
-    private static final int CONNECTIONS_MAX = 1_024;
+    static final int CONNECTIONS_MAX = 1_024;
+
+    /** So many more are accepted briefly, for a probe or a refusal. Others wait in the kernel's backlog. */
+    private static final int SURPLUS_MAX = 256;
+
+    private static final int SURPLUS_SECONDS = 5;
 
     /** The maximum size of the request line, and of all headers together. */
     static final int LINE_BYTES_MAX = 8_192;
@@ -41,6 +47,7 @@ final class Listener implements AutoCloseable {
     private final EventLoopGroup loop;
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final Channel channel;
+    private final Semaphore places = new Semaphore(CONNECTIONS_MAX);
 
     /**
      * Starts listening on a TCP address.
@@ -78,11 +85,7 @@ final class Listener implements AutoCloseable {
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel connection) {
-                        connections.add(connection);
-                        if (connections.size() > CONNECTIONS_MAX) {
-                            var _ = connection.close();
-                        }
-                        connect(connection.pipeline(), server, idleTimeout);
+                        connect(connection.pipeline(), server, idleTimeout, !admit(connection));
                     }
                 });
         ChannelFuture bound = bootstrap.bind(address).await();
@@ -93,7 +96,29 @@ final class Listener implements AutoCloseable {
         channel = bound.channel();
     }
 
-    private static void connect(ChannelPipeline connection, ServerContext server, Duration idleTimeout) {
+    /** Returns whether the connection has a place within the limit. */
+    private boolean admit(Channel connection) {
+        connections.add(connection);
+        Runnable throttle =
+                () -> connection.parent().config().setAutoRead(connections.size() < CONNECTIONS_MAX + SURPLUS_MAX);
+        throttle.run();
+        Runnable close = () -> {
+            var _ = connection.close();
+        };
+        var expiry = places.tryAcquire() ? null : loop.schedule(close, SURPLUS_SECONDS, TimeUnit.SECONDS);
+        var _ = connection.closeFuture().addListener(_ -> {
+            if (expiry == null) {
+                places.release();
+            } else {
+                expiry.cancel(false);
+            }
+            throttle.run();
+        });
+        return expiry == null;
+    }
+
+    private static void connect(
+            ChannelPipeline connection, ServerContext server, Duration idleTimeout, boolean surplus) {
         Access access = server.access();
         RequestAssembler assembler = new RequestAssembler(
                 server.bodyBytesMax(),
@@ -106,7 +131,7 @@ final class Listener implements AutoCloseable {
                 .addLast(new HttpServerCodec(LINE_BYTES_MAX, LINE_BYTES_MAX, LINE_BYTES_MAX))
                 .addLast(assembler)
                 .addLast(new IdleStateHandler(true, 0, 0, idleTimeout.toMillis(), TimeUnit.MILLISECONDS))
-                .addLast(new HttpConnection(server, assembler));
+                .addLast(new HttpConnection(server, assembler, surplus));
     }
 
     /** Returns the address of the TCP socket. */

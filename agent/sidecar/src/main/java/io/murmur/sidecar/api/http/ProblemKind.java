@@ -16,7 +16,7 @@ public enum ProblemKind {
     ROLE(
             403,
             "Insufficient role",
-            "The caller's role is lower than [the request requires](../operate/access.md#tokens)."),
+            "The caller's role is lower than [the request requires](../operate/access.md#tokens), or its token is limited to other services."),
     HOST(403, "Host name not allowed", "`Host` is not an IP address, `localhost` or one of `api.hosts`."),
     KEY_OWNER(403, "The key belongs to another agent", "The key has writers, and this agent is not one of them."),
     RESERVED(
@@ -115,6 +115,10 @@ public enum ProblemKind {
             "The swarm has 1,024 counters, or the counter has 16,384 writers in this period."),
     ELEMENTS(429, "Too many elements", "The set or map already has 100,000 elements. Remove some first."),
     AGGREGATES(429, "Too many aggregates", "The swarm already has 8 aggregates, or the agent reports 16 values."),
+    CONNECTIONS(
+            429,
+            "Too many connections",
+            "1,024 connections are open. The request had no effect. Retry after `Retry-After`."),
     WATCHERS(429, "Too many watches", "`api.watchersMax` watches are already open."),
     CONTENDED(
             429,
@@ -185,6 +189,7 @@ public enum ProblemKind {
             ADDRESS_SIZE,
             CODING,
             BODIES,
+            CONNECTIONS,
             HEADER_SIZE,
             INTERNAL,
             VERSION));

@@ -84,7 +84,10 @@ final class RequestGuard {
                 Problem.of(ProblemKind.BODY_SIZE, "the limit is " + bodyBytesMax + " bytes");
             case RequestAssembler.UnauthenticatedException _ ->
                 TokenAuthenticator.unauthorised(request.headers().get(HttpHeaderNames.AUTHORIZATION));
-            case BodyBudget.ExhaustedException _ -> Problem.of(ProblemKind.BODIES, "retry later");
+            case BodyBudget.ExhaustedException _ ->
+                Problem.of(
+                        ProblemKind.BODIES,
+                        "other requests' bodies fill the memory for uploads; nothing was done, so retry with fewer at once, or give the agent a larger heap");
             default -> Problem.badRequest("malformed HTTP");
         };
     }
@@ -115,7 +118,11 @@ final class RequestGuard {
     }
 
     private static boolean fromBrowser(HttpHeaders headers) {
-        return headers.contains(HttpHeaderNames.ACCEPT_LANGUAGE) || hasBrowsersAgent(headers);
+        // A page can set the language, but no Sec- header, and browsers send these two only together.
+        boolean node = headers.get(HttpHeaderNames.ACCEPT_LANGUAGE, "").equals("*")
+                && headers.contains("Sec-Fetch-Mode")
+                && !headers.contains(SITE);
+        return (headers.contains(HttpHeaderNames.ACCEPT_LANGUAGE) && !node) || hasBrowsersAgent(headers);
     }
 
     private static boolean hasBrowsersAgent(HttpHeaders headers) {

@@ -126,12 +126,12 @@ public final class Servers implements AutoCloseable {
     }
 
     /**
-     * Reloads changed token and certificate files, and closes all watches if the tokens changed. Call it periodically
+     * Reloads changed token and certificate files, and closes the streams of changed tokens. Call it periodically
      * from one thread.
      */
     public void poll() {
         if (access.poll()) {
-            watchers.closeAll();
+            watchers.closeUnauthorised();
         }
     }
 

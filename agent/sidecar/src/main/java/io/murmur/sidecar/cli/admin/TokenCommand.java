@@ -6,6 +6,7 @@ import io.murmur.disk.Readers;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.OutputFile;
 import io.murmur.sidecar.trust.access.AccessRole;
+import io.murmur.sidecar.trust.access.Caller;
 import io.murmur.sidecar.trust.access.Tokens;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -13,6 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -44,13 +48,32 @@ public final class TokenCommand implements Callable<Integer> {
             description = "The tokens file (default: murmur.tokens in the current directory).")
     private Path file = Path.of("murmur.tokens");
 
+    @Option(
+            names = "--serve",
+            paramLabel = "SERVICE",
+            description =
+                    "Limit a write token: it may serve this service. Repeatable. A limited token writes nothing else.")
+    private List<String> serves = new ArrayList<>();
+
+    @Option(
+            names = "--call",
+            paramLabel = "SERVICE",
+            description = "Limit a write token: it may call this service. Repeatable.")
+    private List<String> calls = new ArrayList<>();
+
     @Override
     public Integer call() {
         if (!Tokens.isValidName(name)) {
             throw new Failure(Failure.MISUSE, "NAME must be at most 64 letters, digits or any of . _ @ -");
         }
+        Caller caller = new Caller(name, role(), Set.copyOf(serves), Set.copyOf(calls));
+        if (!Tokens.hasValidLimits(caller)) {
+            throw new Failure(
+                    Failure.MISUSE,
+                    "--serve and --call need the role write, and each one name of lower-case letters, digits and dashes");
+        }
         String token = Tokens.generate(new SecureRandom());
-        add(Tokens.line(name, role(), token));
+        add((Tokens.line(name, role(), token) + " " + caller.limits()).strip());
         spec.commandLine()
                 .getErr()
                 .println("murmur: save this token, it will not be shown again; its hash is in " + file);

@@ -113,9 +113,9 @@ public final class Client {
         return text(requireSuccess(send("POST", path, body, Map.of(), TIMEOUT.plus(wait))));
     }
 
-    /** Sends a POST, and returns the bytes of its response. {@code headers} gets each header that it names. */
-    public byte[] post(String path, byte[] body, Duration wait, Map<String, String> headers) {
-        Response response = send("POST", path, body, Map.of(), TIMEOUT.plus(wait));
+    /** Sends a request, and returns the bytes of its response. {@code headers} gets each header that it names. */
+    public byte[] exchange(String method, String path, byte[] body, Duration wait, Map<String, String> headers) {
+        Response response = send(method, path, body, Map.of(), TIMEOUT.plus(wait));
         headers.replaceAll((name, _) -> response.header(name));
         return requireSuccess(response);
     }
@@ -155,7 +155,15 @@ public final class Client {
     public InputStream stream(String path, String lastId, Duration idleTimeout) {
         Duration timeout = base.startsWith("unix:") ? Duration.ZERO : idleTimeout;
         Map<String, String> headers = lastId.isEmpty() ? Map.of() : Map.of("Last-Event-ID", lastId);
-        Response response = send("GET", path, null, headers, timeout);
+        return opened(send("GET", path, null, headers, timeout));
+    }
+
+    /** Sends a POST whose response streams for up to {@code wait}. The caller must close it. */
+    public InputStream postForStream(String path, byte[] body, Duration wait) {
+        return opened(send("POST", path, body, Map.of(), TIMEOUT.plus(wait)));
+    }
+
+    private InputStream opened(Response response) {
         if (response.status() != 200) {
             throw failure(response.status(), read(response));
         }
@@ -168,11 +176,7 @@ public final class Client {
      * @throws IOException only if {@code out} fails
      */
     public long download(String path, OutputStream out) throws IOException {
-        Response response = send("POST", path, new byte[0], Map.of(), DOWNLOAD_TIMEOUT);
-        if (response.status() != 200) {
-            throw failure(response.status(), read(response));
-        }
-        try (InputStream body = response.body()) {
+        try (InputStream body = opened(send("POST", path, new byte[0], Map.of(), DOWNLOAD_TIMEOUT))) {
             long length = 0;
             for (byte[] chunk = readChunk(body); chunk.length > 0; chunk = readChunk(body)) {
                 out.write(chunk);

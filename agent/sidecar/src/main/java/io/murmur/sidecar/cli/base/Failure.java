@@ -33,7 +33,7 @@ public final class Failure extends RuntimeException {
      * Converts an error response. Without a quorum the ledger has not rejected the request, so scripts get a different
      * exit code.
      */
-    Failure(Problem problem) {
+    public Failure(Problem problem) {
         this(
                 Stream.of("no-quorum", "outcome-unknown")
                                 .anyMatch(kind -> type(kind).equals(problem.type()))

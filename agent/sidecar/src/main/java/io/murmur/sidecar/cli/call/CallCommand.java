@@ -3,15 +3,21 @@ package io.murmur.sidecar.cli.call;
 import io.murmur.protocol.call.CallRequest;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.EventStream;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.cli.base.StepTimeout;
+import io.murmur.sidecar.feature.call.CallDocuments.PartDocument;
+import java.io.IOException;
+import java.io.InputStream;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +82,15 @@ public final class CallCommand extends ApiCommand {
     @Option(names = "--idempotent", description = "Let the call go to another instance although it may have run.")
     private boolean idempotent;
 
+    @Option(names = "--wait", description = "Wait for a worker with a free place, within --timeout.")
+    private boolean waits;
+
+    @Option(
+            names = "--stream",
+            description =
+                    "Print each part of the response as it arrives. Only exit code 0 means that it is complete. With --json, print a line for each part, then one with the callee.")
+    private boolean streams;
+
     /** What {@code --json} prints. The body is in Base64 unless it is UTF-8. */
     public record ResponseDocument(
             String agent,
@@ -89,17 +104,45 @@ public final class CallCommand extends ApiCommand {
         if (wait.isZero() || wait.toNanos() > CallRequest.TIMEOUT_NANOS_MAX) {
             throw new Failure(Failure.MISUSE, "--timeout must be 1ms to 1h");
         }
-        String path = "/v1/calls?timeout=" + Client.escaped(timeout) + "&idempotent=" + idempotent + callee()
-                + Client.repeated("where", where);
+        String path =
+                (streams ? "/v1/call-streams" : "/v1/calls") + "?timeout=" + Client.escaped(timeout) + "&idempotent="
+                        + idempotent + callee() + Client.repeated("where", where) + (waits ? "&wait=true" : "");
         byte[] request = request();
         Client client = client();
         var _ = client.get("/v1/access"); // an agent that is unreachable now has certainly not got the call
         Map<String, String> headers = new HashMap<>(Map.of(AGENT_ID, "", AGENT_NAME, ""));
         try {
-            print(client.post(path, request, wait, headers), headers);
+            if (streams) {
+                follow(client.postForStream(path, request, wait));
+            } else {
+                print(client.exchange("POST", path, request, wait, headers), headers);
+            }
             return 0;
         } catch (Failure failure) {
             throw explained(failure);
+        }
+    }
+
+    private void follow(InputStream events) {
+        try {
+            EventStream.follow(events, 1, (type, data) -> {
+                if (type.equals("error")) {
+                    throw new Failure(Json.read(data, Problem.class));
+                }
+                if (json()) {
+                    out().println(data);
+                } else if (type.equals("part")) {
+                    PartDocument part = Json.read(data, PartDocument.class);
+                    String text = part.body();
+                    out().printRaw(
+                                    text != null
+                                            ? text.getBytes(StandardCharsets.UTF_8)
+                                            : Base64.getDecoder().decode(Objects.requireNonNull(part.bodyBase64())));
+                }
+                return type.equals("end");
+            });
+        } catch (IOException | IllegalArgumentException e) {
+            throw new Failure(Failure.UNREACHABLE, "the stream ended within an event");
         }
     }
 

@@ -21,7 +21,15 @@ import io.murmur.sidecar.feature.service.ServiceDocuments.ServiceDocument;
 import io.murmur.sidecar.feature.service.ServiceDocuments.ServicesDocument;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -143,6 +151,8 @@ public final class ServiceCommand extends ApiCommand {
             })
     static final class Register extends ApiCommand {
         private static final String TCP = "tcp://";
+        private static final String REPLACED = "Murmur-Replaced";
+        private static final String LOOPBACK_URL = "\\w+://(127\\.|localhost|\\[::1]).*";
 
         @Mixin
         private InstanceOptions service = new InstanceOptions();
@@ -191,8 +201,31 @@ public final class ServiceCommand extends ApiCommand {
                 throw new Failure(Failure.MISUSE, "--every and --within need a --check");
             }
             String path = "/v1/services/" + Client.escaped(service.name);
-            String response = client().put(path, Json.bytes(registration()), Map.of());
-            return show(response, InstanceDocument.class, this::print).healthy() ? 0 : Failure.NEGATIVE;
+            Map<String, String> headers = new HashMap<>(Map.of(REPLACED, ""));
+            byte[] response = client().exchange("PUT", path, Json.bytes(registration()), Duration.ZERO, headers);
+            InstanceDocument instance =
+                    show(new String(response, StandardCharsets.UTF_8), InstanceDocument.class, this::print);
+            if (!"".equals(headers.get(REPLACED))) {
+                warn("this replaced the instance at " + headers.get(REPLACED) + "; to keep both, give each an --id");
+            }
+            if (instance.healthy() && check != null && check.matches(LOOPBACK_URL) && refusesHere(instance)) {
+                warn("the check passes on loopback, but lookups give " + endpoint(instance)
+                        + ", which refuses connections; let the server listen there, or set --address");
+            }
+            return instance.healthy() ? 0 : Failure.NEGATIVE;
+        }
+
+        /** Tries only this machine's addresses: a firewall could be what refuses another. */
+        private static boolean refusesHere(InstanceDocument instance) {
+            try (Socket socket = new Socket()) {
+                InetAddress host = InetAddress.ofLiteral(instance.address());
+                if (host.isLoopbackAddress() || NetworkInterface.getByInetAddress(host) != null) {
+                    socket.connect(new InetSocketAddress(host, instance.port()), 1_000);
+                }
+                return false;
+            } catch (IOException e) {
+                return e instanceof ConnectException;
+            }
         }
 
         private void print(InstanceDocument instance, PrintWriter out) {

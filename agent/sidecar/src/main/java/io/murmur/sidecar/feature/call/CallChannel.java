@@ -16,9 +16,11 @@ import io.murmur.sidecar.feature.call.OpenCalls.Response;
 import io.murmur.sidecar.feature.call.Workers.Attachment;
 import io.murmur.telemetry.FeatureSignals;
 import io.netty.channel.Channel;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,6 +37,7 @@ final class CallChannel implements ApiResponse.Stream {
     private static final int PART = 6;
     private static final int CREDIT = 7;
     private static final int STREAM = 8;
+    private static final int AUDITED_MAX = 256;
 
     private final ApiRequest upgrade;
     private final OpenCalls calls;
@@ -43,6 +46,9 @@ final class CallChannel implements ApiResponse.Stream {
     private final @Nullable Attachment attachment;
     private final long heartbeatNanos;
     private final Map<Long, CallProgress> open = new ConcurrentHashMap<>();
+
+    /** The services, or else agents, that the audit log has for this connection. */
+    private final Set<String> audited = new HashSet<>();
 
     CallChannel(
             ApiRequest upgrade,
@@ -96,11 +102,18 @@ final class CallChannel implements ApiResponse.Stream {
             Optional.ofNullable(open.get(frame.id())).ifPresent(call -> call.consume(cost));
         } else if (frame.kind() == PART && frame.body().length() <= CallRequest.BODY_BYTES_MAX) {
             long id = frame.id();
-            workers.emit(id, frame.body(), cost -> frames.send(new Frame(CREDIT, id, Integer.toString(cost))));
+            workers.emit(
+                    upgrade.caller(),
+                    id,
+                    frame.body(),
+                    cost -> frames.send(new Frame(CREDIT, id, Integer.toString(cost))));
         } else if ((frame.kind() == RESPONSE || frame.kind() == FAILURE)
                 && frame.body().length() <= CallRequest.BODY_BYTES_MAX) {
             var _ = workers.respond(
-                    frame.id(), frame.kind() == RESPONSE ? CallOutcome.OK : CallOutcome.FAILED, frame.body());
+                    upgrade.caller(),
+                    frame.id(),
+                    frame.kind() == RESPONSE ? CallOutcome.OK : CallOutcome.FAILED,
+                    frame.body());
         } else {
             frames.end();
         }
@@ -117,6 +130,12 @@ final class CallChannel implements ApiResponse.Stream {
                     signals.causedByApplication(spec.traceparent()),
                     frame.kind() == STREAM ? part -> frames.send(new Frame(PART, id, List.of(), part)) : null);
             open.put(id, call);
+            if (audited.size() == AUDITED_MAX) {
+                audited.clear();
+            }
+            if (audited.add(spec.service().isEmpty() ? "@" + spec.agent() : spec.service())) {
+                upgrade.audit(request);
+            }
             result = call.result;
         } catch (ApiException e) {
             result = CompletableFuture.failedFuture(e);

@@ -224,9 +224,20 @@ public final class CallRoutes implements Feature {
     }
 
     private Attachment attach(ApiRequest request, String service) throws ApiException {
+        if (!request.caller().mayServe(service)) {
+            throw request.beyondLimits("serve " + service);
+        }
         try {
+            for (String tag : request.all(TAG)) {
+                if (Tags.parse(tag).values().size() > 1) {
+                    throw new ApiException(
+                            Problem.badRequest("a tag's value cannot have an equals sign after a comma: " + tag));
+                }
+            }
             Tags tags = Tags.parse(Tags.join(request.all(TAG)));
-            return workers.attach(service, tags.values(), request.number(CONCURRENCY));
+            Attachment worker = workers.attach(service, tags.values(), request.number(CONCURRENCY));
+            worker.tokenName = request.caller().name();
+            return worker;
         } catch (RegistrationException | IllegalArgumentException e) {
             boolean full = e instanceof RegistrationException refused && refused.reason() == Reason.LIMIT;
             throw new ApiException(Problem.of(full ? SERVICES : BAD_REQUEST, String.valueOf(e.getMessage())));
@@ -243,14 +254,15 @@ public final class CallRoutes implements Feature {
             }
             return emit(request);
         }
-        if (!workers.respond(id(request), outcome, Bytes.of(request.body()))) {
+        if (!workers.respond(request.caller(), id(request), outcome, Bytes.of(request.body()))) {
             throw new ApiException(Problem.of(CALL_ENDED, "respond once, while the worker's stream is open"));
         }
         return ApiResponse.noContent();
     }
 
     private ApiResponse emit(ApiRequest request) throws ApiException {
-        CompletableFuture<Boolean> room = workers.emitAt(id(request), request.number(PART), Bytes.of(request.body()))
+        CompletableFuture<Boolean> room = workers.emitAt(
+                        request.caller(), id(request), request.number(PART), Bytes.of(request.body()))
                 .copy();
         if (!room.isDone()) {
             var _ = request.disconnected().thenRun(() -> room.complete(false));
@@ -264,7 +276,7 @@ public final class CallRoutes implements Feature {
 
     private ApiResponse drainWorker(ApiRequest request) throws ApiException {
         Attachment worker = workers.find(id(request));
-        if (worker == null) {
+        if (worker == null || !worker.isOpenTo(request.caller())) {
             throw new ApiException(Problem.notFound("no worker has the id " + key(request)));
         }
         worker.drain();

@@ -62,6 +62,9 @@ record CallSpec(
         if (!agent.isEmpty() && !where.isEmpty()) {
             throw new ApiException(Problem.badRequest("where selects among agents, so it cannot go with agent"));
         }
+        if (!request.caller().mayCall(service)) {
+            throw request.beyondLimits("call " + (service.isEmpty() ? "an agent without a service" : service));
+        }
         requireSize(body.length());
         return new CallSpec(
                 service,

@@ -98,11 +98,14 @@ final class Callees {
         String conditions = call.where().stream()
                 .map(each -> each.name() + (each.equal() ? "=" : "!=") + each.value())
                 .collect(Collectors.joining(" and "));
+        boolean registered = found.instances(search(call)).stream().anyMatch(each -> each.callPort() == 0);
+        String hint = registered ? "; its registered instances take no calls, so connect to their addresses" : "";
         String scope =
                 found.conclusive() && node.hasJoined() ? "" : " in the part of the swarm that this agent reaches";
         throw new ApiException(Problem.of(
                 ProblemKind.NO_INSTANCE,
-                "no worker serves " + call.service() + (conditions.isEmpty() ? "" : " with " + conditions) + scope));
+                "no worker serves " + call.service() + (conditions.isEmpty() ? "" : " with " + conditions) + scope
+                        + hint));
     }
 
     private static Search search(CallSpec call) {

@@ -12,6 +12,7 @@ import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.feature.service.RegistrationException;
 import io.murmur.sidecar.feature.service.Registrations;
 import io.murmur.sidecar.host.node.Observer;
+import io.murmur.sidecar.trust.access.Caller;
 import io.murmur.telemetry.FeatureSignals;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -69,6 +70,9 @@ public final class Workers implements Observer {
 
         private boolean draining;
 
+        /** The name of the token that attached it; empty if there is none. */
+        volatile String tokenName = "";
+
         private Attachment(String service, Tags tags, int concurrency, Registrations.Held instance) {
             this.selector = selector(tags);
             this.service = service;
@@ -82,6 +86,10 @@ public final class Workers implements Observer {
 
         String service() {
             return service;
+        }
+
+        boolean isOpenTo(Caller caller) {
+            return !caller.isLimited() || (caller.name().equals(tokenName) && caller.mayServe(service));
         }
 
         public void start(Worker ready) {
@@ -155,6 +163,17 @@ public final class Workers implements Observer {
         return attached.get(id);
     }
 
+    /** To a limited token, the calls of other tokens' workers do not exist. */
+    private boolean isOpenTo(Caller caller, long call) {
+        return !caller.isLimited()
+                || (serving.get(call) instanceof ServedCall served
+                        && served.workers.getLast().isOpenTo(caller));
+    }
+
+    synchronized boolean respond(Caller caller, long call, CallOutcome outcome, Bytes body) {
+        return isOpenTo(caller, call) && respond(call, outcome, body);
+    }
+
     /**
      * Responds to a call, which frees its place at the worker. Returns false if no worker has it.
      *
@@ -194,9 +213,9 @@ public final class Workers implements Observer {
     }
 
     /** Sends a part of a response, unless its call has ended. One beyond the window fails the call. */
-    synchronized void emit(long call, Bytes part, IntConsumer onCredit) {
+    synchronized void emit(Caller caller, long call, Bytes part, IntConsumer onCredit) {
         ServedCall served = serving.get(call);
-        if (served == null || served.cancelled) {
+        if (served == null || served.cancelled || !isOpenTo(caller, call)) {
             return;
         }
         CallCommands kernel = Objects.requireNonNull(commands);
@@ -211,13 +230,14 @@ public final class Workers implements Observer {
     }
 
     /** Sends the part with this index, unless it repeats an earlier one. Returns {@link ServedCall#room}. */
-    synchronized CompletableFuture<Boolean> emitAt(long call, int index, Bytes part) throws ApiException {
+    synchronized CompletableFuture<Boolean> emitAt(Caller caller, long call, int index, Bytes part)
+            throws ApiException {
         ServedCall served = serving.get(call);
-        if (served == null) {
+        if (served == null || !isOpenTo(caller, call)) {
             return CompletableFuture.completedFuture(false);
         }
         if (index == served.parts) {
-            emit(call, part, _ -> {});
+            emit(caller, call, part, _ -> {});
         } else if (index != served.parts - 1 && !served.cancelled) {
             throw new ApiException(Problem.badRequest("the next part is " + served.parts + ", not " + index));
         }

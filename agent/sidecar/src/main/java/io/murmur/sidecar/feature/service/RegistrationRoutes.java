@@ -5,6 +5,7 @@ import static io.murmur.sidecar.api.http.ProblemKind.NOT_FOUND;
 import static io.murmur.sidecar.api.http.ProblemKind.REACH;
 import static io.murmur.sidecar.api.http.ProblemKind.SERVICES;
 
+import io.murmur.config.HostPort;
 import io.murmur.config.ServiceSpec;
 import io.murmur.config.text.ConfigException;
 import io.murmur.config.text.EncodingException;
@@ -38,7 +39,8 @@ public record RegistrationRoutes(Registrations registrations, Entries entries) i
     public List<Route> routes() {
         return List.of(
                 Route.put("/v1/services/{service}", this::register)
-                        .summary("Registers or replaces a service at this agent.")
+                        .summary(
+                                "Registers or replaces a service at this agent. `Murmur-Replaced` has the address and port of a replaced instance, if they differ.")
                         .parameters(Applications.APPLICATION)
                         .requestBody(RegistrationDocument.class)
                         .responds(InstanceDocument.class)
@@ -69,6 +71,7 @@ public record RegistrationRoutes(Registrations registrations, Entries entries) i
 
     private ApiResponse register(ApiRequest request) throws ApiException {
         ServiceSpec service = read(request);
+        Instance before = find(service);
         String application = request.text(Applications.APPLICATION);
         entries.awaitWrite(registrations.change(application, service.label(), () -> {
             try {
@@ -77,12 +80,25 @@ public record RegistrationRoutes(Registrations registrations, Entries entries) i
                 throw toApiException(e);
             }
         }));
-        for (Instance instance : registrations.localInstances()) {
-            if (instance.spec().label().equals(service.label())) {
-                return ApiResponse.json(200, InstanceDocument.of(instance));
-            }
+        Instance instance = find(service);
+        if (instance == null) {
+            throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the service was deregistered concurrently"));
         }
-        throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the service was deregistered concurrently"));
+        ApiResponse response = ApiResponse.json(200, InstanceDocument.of(instance));
+        return before == null || place(before).equals(place(instance))
+                ? response
+                : response.withHeader("Murmur-Replaced", place(before));
+    }
+
+    private @Nullable Instance find(ServiceSpec service) {
+        return registrations.localInstances().stream()
+                .filter(each -> each.spec().label().equals(service.label()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static String place(Instance instance) {
+        return new HostPort(instance.spec().address(), instance.spec().port()).toString();
     }
 
     private static ServiceSpec read(ApiRequest request) throws ApiException {

@@ -1,11 +1,16 @@
 package io.murmur.sidecar.trust.access;
 
+import java.util.Set;
+import java.util.TreeSet;
+
 /**
  * The sender of a request.
  *
  * @param name the name of its token or local user; empty if unknown
+ * @param serves the services that a limited token may serve
+ * @param calls those that it may call; both are empty if there is no limit
  */
-public record Caller(String name, AccessRole role) {
+public record Caller(String name, AccessRole role, Set<String> serves, Set<String> calls) {
     /** Any caller of a listener that restricts nobody. */
     public static final Caller TRUSTED = new Caller("", AccessRole.ADMIN);
 
@@ -14,4 +19,29 @@ public record Caller(String name, AccessRole role) {
 
     /** A caller without a valid token, at an API that requires one. */
     public static final Caller ANONYMOUS = new Caller("", AccessRole.ANONYMOUS);
+
+    public Caller(String name, AccessRole role) {
+        this(name, role, Set.of(), Set.of());
+    }
+
+    public boolean isLimited() {
+        return !serves.isEmpty() || !calls.isEmpty();
+    }
+
+    public boolean mayServe(String service) {
+        return !isLimited() || serves.contains(service);
+    }
+
+    public boolean mayCall(String service) {
+        return !isLimited() || calls.contains(service);
+    }
+
+    /** Returns the limits as the token file has them. */
+    public String limits() {
+        return (field("serve=", serves) + " " + field("call=", calls)).strip();
+    }
+
+    private static String field(String prefix, Set<String> services) {
+        return services.isEmpty() ? "" : prefix + String.join(",", new TreeSet<>(services));
+    }
 }

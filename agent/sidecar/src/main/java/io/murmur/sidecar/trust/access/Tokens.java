@@ -21,9 +21,11 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The tokens that the API accepts. Their file has one line per token: name, role and SHA-256 hash.
+ * The tokens that the API accepts. Their file has one line per token: name, role, SHA-256 hash and any limits.
  *
  * <p>A single round of a fast hash is enough because a token is 256 random bits. Slow hashes are for passwords, which
  * people choose.
@@ -34,7 +36,9 @@ public final class Tokens {
 
     private static final int SECRET_BYTES = 32;
     private static final Pattern NAME = Pattern.compile("[\\w.@-]{1,64}");
-    private static final Pattern LINE = Pattern.compile("(\\S+)\\s+(read|write|admin)\\s+([0-9a-fA-F]{64})");
+    private static final Pattern SERVICE = Pattern.compile("[a-z0-9-]{1,63}");
+    private static final Pattern LINE = Pattern.compile(
+            "(\\S+)\\s+(read|write|admin)\\s+([0-9a-fA-F]{64})(?:\\s+serve=(\\S+))?(?:\\s+call=(\\S+))?");
     private static final Set<PosixFilePermission> WRITABLE_BY_OTHERS =
             Set.of(PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_WRITE);
 
@@ -67,10 +71,28 @@ public final class Tokens {
                 throw new IOException(file + ":" + (i + 1)
                         + ": expected NAME ROLE HASH, as `murmur token` writes it, with the role read, write or admin");
             }
-            Caller caller = new Caller(parts.group(1), AccessRole.parse(parts.group(2)));
+            Caller caller = new Caller(
+                    parts.group(1),
+                    AccessRole.parse(parts.group(2)),
+                    services(parts.group(4)),
+                    services(parts.group(5)));
+            if (!hasValidLimits(caller)) {
+                throw new IOException(file + ":" + (i + 1)
+                        + ": serve= and call= need the role write, and service names with commas between them");
+            }
             known.add(new Known(caller, parts.group(3).toLowerCase(Locale.ROOT)));
         }
         return new Tokens(List.copyOf(known));
+    }
+
+    private static Set<String> services(@Nullable String list) {
+        return list == null ? Set.of() : Set.copyOf(List.of(list.split(",", -1)));
+    }
+
+    public static boolean hasValidLimits(Caller caller) {
+        return (!caller.isLimited() || caller.role() == AccessRole.WRITE)
+                && Stream.concat(caller.serves().stream(), caller.calls().stream())
+                        .allMatch(SERVICE.asMatchPredicate());
     }
 
     private static List<String> lines(Path file) throws IOException {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class GuardsIT {
     /** A new resource must be added here, or else require the role admin for every change. */
     private static final String FOR_PROGRAMS =
-            "/v1/(aggregates|application|call-channels|call-responses|calls|censuses|counters|entries|events"
+            "/v1/(aggregates|application|call-channels|call-responses|call-streams|calls|censuses|counters|entries|events"
                     + "|ledger|locks|maps|maxima|minima|queries|query-responses|questions|services"
                     + "|sessions|sets|tags|workers)(/.*)?";
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.trust.access.AccessRole;
 import io.murmur.sidecar.trust.access.Tokens;
@@ -16,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -167,5 +169,39 @@ class TokensIT {
     private String startError(Path tokens) {
         return String.valueOf(assertThrows(IllegalArgumentException.class, () -> start(tokens))
                 .getMessage());
+    }
+
+    @Test
+    void aFullListenerRefusesRequestsAndAnswersProbes() throws Exception {
+        List<RawClient> open = new ArrayList<>();
+        try {
+            while (open.size() < Listener.CONNECTIONS_MAX + 400) {
+                open.add(new RawClient(api.address()));
+            }
+            for (RawClient surplus : open.subList(Listener.CONNECTIONS_MAX, open.size())) {
+                surplus.send("PUT /v1/entries/a HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer " + writer
+                        + "\r\n\r\n");
+                assertEquals(429, surplus.reply().code());
+                surplus.close();
+            }
+            assertEquals(200, code("", "GET", "/v1/health/live"));
+        } finally {
+            for (RawClient each : open) {
+                each.close();
+            }
+        }
+        Eventually.until(() -> code(reader, "GET", "/v1/entries/a") == 404);
+    }
+
+    @Test
+    void nodeMayUseAnyHostNameButAPageCannotPoseAsIt() throws Exception {
+        Requests exposed = Requests.to(swarm.start("api: {exposed: true}"));
+        String node = "Sec-Fetch-Mode: cors\r\n";
+        for (String more : List.of(node, "", node + "Sec-Fetch-Site: same-origin\r\n")) {
+            try (RawClient wire = new RawClient(exposed.address())) {
+                wire.send("GET /v1/version HTTP/1.1\r\nHost: murmur\r\nAccept-Language: *\r\n" + more + "\r\n");
+                assertEquals(more.equals(node) ? 200 : 403, wire.reply().code());
+            }
+        }
     }
 }

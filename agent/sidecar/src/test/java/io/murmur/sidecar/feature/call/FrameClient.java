@@ -34,6 +34,9 @@ public final class FrameClient implements AutoCloseable {
     private final DataInputStream in;
     private final OutputStream out;
 
+    /** The worker's, or 0. */
+    long id;
+
     FrameClient(InputStream in, OutputStream out) {
         this.in = new DataInputStream(in);
         this.out = out;
@@ -67,7 +70,9 @@ public final class FrameClient implements AutoCloseable {
         }
         int status = Integer.parseInt(head.substring(9, 12));
         if (status == 101) {
-            assertEquals(READY, read().kind());
+            Frame ready = read();
+            assertEquals(READY, ready.kind());
+            id = ready.id();
         }
         return status;
     }
