@@ -101,12 +101,15 @@ final class Caller {
         return new Attempt(context, call, callee, link);
     }
 
-    void receive(long from, CallMessage message) {
-        Link link = links.get(from);
+    void receive(Peer from, CallMessage message) {
+        Link link = links.get(from.id());
         if (link == null) {
             return;
         }
         if (message instanceof Opened(long token, long session) && token == link.token) {
+            if (session == link.session && link.isSilent) {
+                link.peer = from;
+            }
             link.session = session;
             onHeard(link);
             if (session == 0) {

@@ -150,7 +150,7 @@ public final class Calls {
         } else if (message instanceof About about && about.fromCaller()) {
             responder.receive(from, about);
         } else {
-            caller.receive(from.id(), message);
+            caller.receive(from, message);
         }
     }
 

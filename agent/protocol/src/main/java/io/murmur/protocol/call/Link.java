@@ -2,7 +2,6 @@ package io.murmur.protocol.call;
 
 import io.murmur.protocol.call.CallContext.Peer;
 import io.murmur.protocol.call.CallMessage.Open;
-import io.murmur.protocol.roster.Member;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -22,6 +21,7 @@ final class Link {
     /** An agent has at most this many services. */
     private static final int BREAKERS_MAX = 64;
 
+    /** Its address can change during a call. */
     Peer peer;
 
     /** Identifies this link in Open, so that a repeated Open gets the same session. */
@@ -42,6 +42,9 @@ final class Link {
 
     /** The Opens that the callee has not responded to, since it last sent anything. */
     int unanswered;
+
+    /** Whether a poll has had no response since the callee last sent anything. */
+    boolean isSilent;
 
     private long freshUntilNanos;
     private long nextOpenNanos;
@@ -65,15 +68,13 @@ final class Link {
         freshUntilNanos = context.local.nowNanos() - context.local.lagNanos() + FRESH_NANOS;
         unanswered = 0;
         nextOpenNanos = 0;
+        isSilent = false;
     }
 
     /** Notes that a poll got no response. Further calls wait until the callee responds again. */
     void onSilent() {
         freshUntilNanos = 0;
-        Member member = context.local.roster().find(peer.id());
-        if (member != null && member.status().live()) {
-            peer = new Peer(peer.id(), member.address()); // it may have moved
-        }
+        isSilent = true;
     }
 
     /** Asks for a session, unless the last request may still get its response. */

@@ -59,7 +59,8 @@ final class Responder {
             session = null;
         }
         if (session == null && (sessions.size() < SESSIONS_MAX || evict())) {
-            session = new Session(from, token, context.secret() << 1);
+            session =
+                    new Session(from, token, context.secret() << 1, local.self().address());
         }
         if (session != null) {
             session.heardNanos = local.nowNanos();
@@ -259,6 +260,13 @@ final class Responder {
                 forget(session);
                 all.remove();
                 continue;
+            }
+            if (nowNanos - session.heardNanos >= LINGER_NANOS
+                    && nowNanos >= session.announceNanos
+                    && !session.openedAt.equals(local.self().address())) {
+                // The caller may be polling the former address, and only members of this group learn the new one.
+                session.announceNanos = nowNanos + CallContext.SECOND;
+                context.send(session.peer, new Opened(session.token, session.id));
             }
             for (IncomingCall call : session.slots.values()) {
                 if (nowNanos >= call.deadlineNanos || nowNanos - call.heardNanos >= ORPHAN_NANOS) {

@@ -2,6 +2,7 @@ package io.murmur.protocol.call;
 
 import io.murmur.protocol.call.CallContext.Peer;
 import io.murmur.protocol.call.CallMessage.CallId;
+import io.murmur.protocol.roster.Address;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,12 @@ final class Session {
     final long id;
     final Map<Integer, IncomingCall> slots = new LinkedHashMap<>(2);
     long heardNanos;
+
+    /** This agent's address when the session began. */
+    final Address openedAt;
+
+    /** When the caller may next be told of a new address. */
+    long announceNanos;
 
     /** One call. Its request arrives, it runs, its response is sent, and then it is closed. A stream is sent while it runs. */
     static final class IncomingCall {
@@ -48,7 +55,8 @@ final class Session {
         }
     }
 
-    Session(Peer peer, long token, long id) {
+    Session(Peer peer, long token, long id, Address openedAt) {
+        this.openedAt = openedAt;
         this.peer = peer;
         this.token = token;
         this.id = id;
