@@ -15,8 +15,9 @@ from typing import Any, Literal, Self, TypeAlias
 from ._async.connection import AsyncConnection
 from ._async.runtime import finish
 from ._async.watch import AsyncFeed, AsyncWatch
-from ._clock import AgentClock, backoff
+from ._clock import AgentClock
 from ._endpoint import Endpoint
+from ._parts import PartChannel, PartSender
 from ._trace import background
 from ._wire import ServerEvent, Value, query
 from .calls import Call, to_body
@@ -35,12 +36,19 @@ _replaced: dict[signal.Signals, Any] = {}
 class _Run:
     """Runs the function for one call, and sends the parts that it yields."""
 
-    def __init__(self, connection: AsyncConnection, function: Function, id: str, call: Call) -> None:
-        self._connection, self._function, self._id, self._call = connection, function, id, call
+    def __init__(self, channel: Callable[[], PartChannel], function: Function, id: str, call: Call) -> None:
+        self._channel, self._function, self._id, self._call = channel, function, id, call
         self._loop = asyncio.get_running_loop()
-        self.parts = 0
+        self.parts: PartSender | None = None
 
     async def response(self) -> bytes:
+        try:
+            return await self._produce()
+        finally:
+            if self.parts:
+                await self.parts.close()
+
+    async def _produce(self) -> bytes:
         on_loop = inspect.iscoroutinefunction(self._function) or inspect.isasyncgenfunction(self._function)
         result = self._start() if on_loop else await _thread(self._start)
         if not isinstance(result, AsyncIterator):
@@ -62,23 +70,8 @@ class _Run:
         return b""
 
     async def _send(self, part: Value) -> None:
-        """The agent holds the request while the reader is behind, and ignores a repeated part."""
-        target, body, pauses = f"call-responses/{self._id}?part={self.parts}", to_body(part, "part"), backoff()
-        self.parts += 1
-        while not self._call.cancelled:
-            traced = background.set(True)  # a span for each part would flood the trace
-            try:
-                await self._connection.attempt("POST", target, body, (), self._connection.timeout)
-                return
-            except (Unavailable, OutcomeUnknown):
-                await asyncio.sleep(next(pauses))
-            except MurmurError as error:
-                if error.kind != "call-ended":
-                    raise CallFailed(f"the worker's agent refused a part: {error}") from error
-                self._call._cancelled.set()
-            finally:
-                background.reset(traced)
-        raise CallFailed("the call was cancelled")
+        self.parts = self.parts or PartSender(self._channel(), int(self._id, 16), self._call)
+        await self.parts.send(to_body(part, "part"))
 
 
 class _Serving(AsyncFeed[None]):
@@ -91,6 +84,7 @@ class _Serving(AsyncFeed[None]):
         self._function = function
         self._id: str | None = None
         self._clock = AgentClock()
+        self._parts: PartChannel | None = None
         # A function can outlast the stream that delivered its call, and the agent then no longer counts it.
         self._places = asyncio.Semaphore(max(concurrency, 1))
         self._calls: dict[str, tuple[Call, asyncio.Task[_Response]]] = {}
@@ -116,7 +110,14 @@ class _Serving(AsyncFeed[None]):
             self.disconnected()
             if drain:
                 drain.cancel()
+            if self._parts:
+                self._parts.task.cancel()
         await asyncio.gather(*self._responding)
+
+    def _part_channel(self) -> PartChannel:
+        if not self._parts or self._parts.failure:
+            self._parts = PartChannel(self._connection)
+        return self._parts
 
     async def _drain(self) -> None:
         """The agent ends the stream when every call has its response."""
@@ -159,7 +160,7 @@ class _Serving(AsyncFeed[None]):
 
     async def _work(self, id: str, call: Call) -> _Response:
         background.set(False)
-        run = _Run(self._connection, self._function, id, call)
+        run = _Run(self._part_channel, self._function, id, call)
         try:
             async with self._places:
                 with call.trace():

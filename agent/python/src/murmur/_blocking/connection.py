@@ -174,15 +174,16 @@ class Connection:
 
     @contextmanager
     def stream(
-        self, target: str, method: str = "GET", body: bytes = b"", idle: float | None = None
+        self, target: str, method: str = "GET", body: bytes = b"", idle: float | None = None, upgrade: bytes = b""
     ) -> Iterator[httpx.Response]:
-        """Opens a stream of server-sent events, on a connection of its own."""
+        """Opens a stream of server-sent events or of another protocol, on a connection of its own."""
         idle = idle or max(self.timeout, _WATCH_IDLE_SECONDS)
-        request = self._request(method, target, body, (), min(self.timeout, idle), idle)
+        headers = [(b"Connection", b"upgrade"), (b"Upgrade", upgrade)] if upgrade else []
+        request = self._request(method, target, body, headers, min(self.timeout, idle), idle)
         try:
             with httpx.HTTPTransport(**self.endpoint.transport_options) as transport:
                 response = transport.handle_request(request)
-                if response.status_code != 200:
+                if response.status_code != (101 if upgrade else 200):
                     raise read_problem(response.status_code, response.read())
                 yield response
         except httpx.TransportError as error:

@@ -37,6 +37,7 @@ final class CallChannel implements ApiResponse.Stream {
     private static final int PART = 6;
     private static final int CREDIT = 7;
     private static final int STREAM = 8;
+    private static final int SYNC = 9;
     private static final int AUDITED_MAX = 256;
 
     private final ApiRequest upgrade;
@@ -97,6 +98,8 @@ final class CallChannel implements ApiResponse.Stream {
             call(frames, frame);
         } else if (frame.kind() == CANCEL) {
             Optional.ofNullable(open.get(frame.id())).ifPresent(call -> call.result.cancel(false));
+        } else if (frame.kind() == SYNC) {
+            frames.send(new Frame(SYNC, frame.id()));
         } else if (frame.kind() == CREDIT) {
             int cost = Integer.parseInt(frame.text(0));
             Optional.ofNullable(open.get(frame.id())).ifPresent(call -> call.consume(cost));

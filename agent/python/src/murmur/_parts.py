@@ -1,0 +1,96 @@
+"""Sends a worker's parts as frames on one connection. A request for each would take most of the worker's CPU."""
+
+import asyncio
+import contextlib
+import contextvars
+import struct
+from typing import Any
+
+from ._async.connection import AsyncConnection
+from .calls import Call
+from .errors import CallFailed
+
+_HEAD = struct.Struct(">IBQB")
+_READY, _PART, _CREDIT, _SYNC = 5, 6, 7, 9
+_WINDOW, _PART_COST = 16_384, 64
+
+
+class PartChannel:
+    """A lost connection fails its streams, because it is unknown which of their parts arrived."""
+
+    def __init__(self, connection: AsyncConnection) -> None:
+        self.senders: dict[int, PartSender] = {}
+        self.failure = ""
+        self._frames = asyncio.Queue[bytes]()
+        self.task = asyncio.create_task(self._run(connection), context=contextvars.Context())
+
+    def send(self, kind: int, id: int, body: bytes = b"") -> None:
+        self._frames.put_nowait(_HEAD.pack(_HEAD.size - 4 + len(body), kind, id, 0) + body)
+
+    async def _run(self, connection: AsyncConnection) -> None:
+        try:
+            upgrade = connection.stream("call-channels", "POST", upgrade=b"murmur-calls/1")
+            async with upgrade as response, asyncio.TaskGroup() as tasks:
+                for direction in self._write, self._read:
+                    tasks.create_task(direction(response.extensions["network_stream"]))
+        except* Exception as errors:
+            self.failure = f"the worker cannot send parts: {str(errors.exceptions[0]) or 'its connection was lost'}"
+
+    async def _write(self, socket: Any) -> None:
+        while True:
+            first = await self._frames.get()
+            await socket.write(first + b"".join(self._frames.get_nowait() for _ in range(self._frames.qsize())))
+
+    async def _read(self, socket: Any) -> None:
+        data = b""
+        while more := await socket.read(4096):
+            data += more
+            while len(data) >= (end := 4 + int.from_bytes(data[:4])):
+                (_, kind, id, _), text, data = _HEAD.unpack_from(data), data[_HEAD.size + 2 : end], data[end:]
+                if kind == _READY and not text:
+                    raise ConnectionError("its agent needs release 0.5")
+                if kind in (_CREDIT, _SYNC) and (sender := self.senders.get(id)):
+                    sender.receive(kind, text)
+        raise ConnectionError
+
+
+class PartSender:
+    """The parts of one call."""
+
+    def __init__(self, channel: PartChannel, id: int, call: Call) -> None:
+        self._channel, self._id, self._call = channel, id, call
+        self._unsent, self._synced, self._changed = 0, False, asyncio.Event()
+        channel.senders[id] = self
+
+    async def send(self, body: bytes) -> None:
+        self._check()
+        self._channel.send(_PART, self._id, body)
+        self._unsent += _PART_COST + len(body)
+        await asyncio.sleep(0)  # lets it go out, even if the generator never awaits
+        while self._unsent >= _WINDOW:
+            await self._wait()
+
+    async def close(self) -> None:
+        """Waits until the agent has all parts, so that the response cannot overtake them."""
+        try:
+            self._channel.send(_SYNC, self._id)
+            while not self._synced:
+                await self._wait()
+        finally:
+            del self._channel.senders[self._id]
+
+    def receive(self, kind: int, text: bytes) -> None:
+        self._synced |= kind == _SYNC
+        self._unsent -= int(text or 0)
+        self._changed.set()
+
+    def _check(self) -> None:
+        if self._call.cancelled or self._channel.failure:
+            raise CallFailed(self._channel.failure or "the call was cancelled")
+
+    async def _wait(self) -> None:
+        self._check()
+        self._changed.clear()
+        with contextlib.suppress(TimeoutError):
+            async with asyncio.timeout(0.2):  # a cancellation does not interrupt a thread's generator
+                await self._changed.wait()
