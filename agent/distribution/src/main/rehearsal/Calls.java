@@ -22,19 +22,30 @@ final class Calls {
             for (int agent = 0; agent < 2; agent++) {
                 SwarmCalls calls = MurmurClient.at(words[1 + agent]).calls();
                 calls.serve("echo" + agent, Map.of(), 2 * CALLERS, IncomingCall::body);
+                calls.serveStream("parts" + agent, Map.of(), 1, Calls::repeat);
+                String source = "parts" + (1 - agent);
+                Runnable stream = () -> calls.waiting().stream(source, "token").forEach(_ -> {});
+                callers.execute(() -> until(endNanos, stream));
                 String other = "echo" + (1 - agent);
                 for (int caller = 0; caller < CALLERS; caller++) {
-                    callers.execute(() -> call(calls, other, endNanos));
+                    callers.execute(() -> until(endNanos, () -> calls.call(other, new byte[1_024])));
                 }
             }
         }
         System.exit(0);
     }
 
-    private static void call(SwarmCalls calls, String service, long endNanos) {
+    private static void repeat(IncomingCall call, SwarmCalls.Parts parts) throws InterruptedException {
+        for (int part = 0; part < 100; part++) {
+            parts.send(call.body());
+            Thread.sleep(1);
+        }
+    }
+
+    private static void until(long endNanos, Runnable call) {
         while (System.nanoTime() - endNanos < 0) {
             try {
-                calls.call(service, new byte[1_024]);
+                call.run();
             } catch (MurmurException e) {
                 // the worker may not have started yet
             }

@@ -9,7 +9,7 @@ import threading
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from datetime import datetime
 from pathlib import Path
 from urllib.parse import quote
@@ -18,6 +18,29 @@ from cluster import CHART, PATIENCE, ROOT, ClusterTest, Pod, bearer, network_of
 from support import folder_in, program, request, stop, until, write
 
 SIDECARS = "--selector=murmur/sidecar"
+# A worker over plain HTTP, which records each run as a key. On SIGTERM it drains.
+WORKER = r"""
+api=http://127.0.0.1:7947/v1
+send() {
+    (printf '%s /v1/%s HTTP/1.0\r\nHost: localhost\r\nContent-Length: 1\r\n\r\nx' "$@"; sleep 1) |
+        busybox nc 127.0.0.1 7947
+}
+field() { value=${line#*\"$1\":\"}; echo "${value%%\"*}"; }
+trap 'send DELETE "workers/$(busybox cat /dev/shm/worker)"; wait' TERM
+wget -qO- "$api/calls/job?concurrency=4" | while read -r line; do
+    case $line in
+        *body*) (send PUT "entries/$(field body).$(field id)"; sleep 19
+            wget -qO- --post-data "$(field body)" "$api/call-responses/$(field id)") & ;;
+        *clockMillis*) field id >/dev/shm/worker ;;
+    esac
+done &
+wait
+"""
+WORKER_POD = {
+    "terminationGracePeriodSeconds": 75,
+    "containers": [{"name": "app", "command": ["/bin/sh", "-c", WORKER]}],
+}
+WORKERS = {"spec": {"replicas": 3, "template": {"spec": WORKER_POD}}}
 
 
 @contextmanager
@@ -142,6 +165,32 @@ class RolloutsTest(ClusterTest):
             self.assert_kept(self.swarm(22), held)
         self.assert_always_live()
         print(f"{len(self.acknowledged)} writes; ", end="")
+
+    def test_long_calls_survive_a_rolling_update(self) -> None:
+        issuer, *_ = self.install_sidecars(0)
+        self.kubectl("patch", "deployment", "shop", "--patch", json.dumps(WORKERS))
+        before = {pod.name for pod in self.swarm(5)}
+        responses: list[tuple[int, str]] = []
+
+        def call() -> None:
+            name = next(self.names)
+            try:
+                status, text = issuer.http("calls?service=job&wait=true", "POST", name)
+            except (OSError, http.client.HTTPException) as error:
+                status, text = 0, repr(error)
+            responses.append((status, text.removeprefix(name)))
+
+        with ExitStack() as callers:
+            for number in range(6):
+                callers.enter_context(repeating(call, 0.1 + number / 2))
+            until(lambda: responses)
+            with timed("rolling update"):
+                self.kubectl("rollout", "restart", "deployment", "shop")
+                until(lambda: len(before & {pod.name for pod in self.pods()}) == 2, PATIENCE, 2)
+        self.assertEqual({(200, "")}, set(responses))
+        runs = [key.split(".")[0] for key in keys(issuer)]
+        self.assertEqual((len(responses), len(responses)), (len(runs), len(set(runs))))
+        print(f"{len(responses)} calls; ", end="")
 
     def test_sidecars_with_a_tenth_of_a_core_cause_no_false_death(self) -> None:
         self.install_sidecars(0, "--set agent.resources.limits.cpu=100m")

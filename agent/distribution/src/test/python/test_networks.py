@@ -79,10 +79,13 @@ class InternetTest(WorkspaceTest):
     def router(self, number: int, flags: str = "") -> Machine:
         return self.machine("router").plug(self.internet, f"198.18.{number}.").translate(flags)
 
+    def init(self, first: Machine, *options: str) -> str:
+        first.start("init", *options)
+        return str(until(lambda: re.findall(r"^murmur join (\S+)\n", first.log.read_text(), re.MULTILINE))[0])
+
     def form(self, machines: list[Machine], *init: str, in_turn: bool = False) -> None:
         first, *others = machines
-        first.start("init", "--config", "echo.yaml", *init)
-        (token,) = until(lambda: re.findall(r"^murmur join (\S+)\n", first.log.read_text(), re.MULTILINE))
+        token = self.init(first, "--config", "echo.yaml", *init)
         began = time.monotonic()
         for count, machine in enumerate(others, 2):
             machine.start("join", token, "--config", "echo.yaml")

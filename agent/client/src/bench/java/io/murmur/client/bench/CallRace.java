@@ -18,7 +18,8 @@ import java.util.concurrent.Future;
 
 /**
  * Measures calls between two installed agents: {@code LAUNCHER nats} beside request and reply across two routed NATS
- * servers, {@code LAUNCHER lossy} over a bad link, or {@code LAUNCHER cold OTHER} in new agents beside another build.
+ * servers, {@code LAUNCHER lossy} over a bad link, {@code LAUNCHER streams}, or {@code LAUNCHER cold|warm OTHER}
+ * beside another build.
  */
 public final class CallRace {
     private static final byte[] BODY = new byte[1_024];
@@ -36,6 +37,13 @@ public final class CallRace {
                 new Processes(Path.of(args[0]).toAbsolutePath().toString())) {
             if (args[1].equals("lossy")) {
                 LossyLink.measure(processes);
+            } else if (args[1].equals("streams")) {
+                StreamDelay.measure(processes);
+            } else if (args[1].equals("warm")) {
+                try (Processes other =
+                        new Processes(Path.of(args[2]).toAbsolutePath().toString())) {
+                    race(List.of(murmur(processes), murmur(other)));
+                }
             } else if (args[1].equals("cold")) {
                 raceCold(List.of(args[0], args[2]));
             } else {
