@@ -121,7 +121,10 @@ public final class EmbeddedAgent implements AutoCloseable {
         });
     }
 
-    /** Stops the program, notifies the other members, saves the agent's state, and releases its sockets and threads. */
+    /**
+     * Stops the program, waits up to {@code api.drain} for the calls of the API's clients, notifies the other members,
+     * saves the agent's state, and releases its sockets and threads.
+     */
     @Override
     public void close() {
         if (closed.compareAndSet(false, true)) {

@@ -88,7 +88,8 @@ class ContractIT {
                         "/v1/(census.*|questions.*|locks.*|voters.*|epoch.*|post-quantum.*|revocations|authority.*|join-tokens|enrolments|issuers|delegations|ledger.*|sessions)");
         boolean hasNoKeyFile = request.equals("POST /v1/keys");
         int status = response.statusCode() == 204 ? 200 : response.statusCode();
-        int otherwise = request.matches("POST /v1/(key-permits|calls|call-channels)") ? 400 : 200; // incomplete
+        // these requests are incomplete
+        int otherwise = request.matches("POST /v1/(key-permits|calls|call-(channels|streams))") ? 400 : 200;
         int missing = path.matches("/v1/(query|call)-responses/.*") ? 410 : 404;
         assertEquals(
                 isMissing ? missing : hasNoKeyFile ? 409 : otherwise, status, () -> request + ": " + response.body());
