@@ -208,7 +208,7 @@ class AsyncCalls:
                     raise
                 raise CallTimeout(f"{error}; the call may have run", error.kind) from error.__cause__
             except Unavailable as error:
-                if refused := wait and not response and error.kind in ("calls", "bodies"):
+                if refused := wait and not response and error.kind in ("calls", "bodies", "connections"):
                     connecting = None
                     continue
                 if error.kind != "unreachable":
