@@ -15,6 +15,7 @@ import io.murmur.telemetry.FeatureSignals;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -120,10 +121,10 @@ public final class OpenCalls implements Observer {
     @Override
     public void event(Event event) {
         // Other numbers are those of a program's calls, or of cancelled ones.
-        if (event instanceof Completed ended && open.get(ended.number()) instanceof CallProgress call) {
-            call.onEnded(ended);
-        } else if (event instanceof CallEvent.Parts next && open.get(next.number()) instanceof CallProgress call) {
-            call.onParts(next.parts());
+        if (event instanceof Completed ended) {
+            Optional.ofNullable(open.get(ended.number())).ifPresent(call -> call.onEnded(ended));
+        } else if (event instanceof CallEvent.Parts next) {
+            Optional.ofNullable(open.get(next.number())).ifPresent(call -> call.onParts(next.parts()));
         }
     }
 

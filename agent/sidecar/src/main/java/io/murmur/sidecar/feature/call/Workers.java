@@ -84,10 +84,6 @@ public final class Workers implements Observer {
             return id;
         }
 
-        String service() {
-            return service;
-        }
-
         boolean isOpenTo(Caller caller) {
             return !caller.isLimited() || (caller.name().equals(tokenName) && caller.mayServe(service));
         }
@@ -165,9 +161,9 @@ public final class Workers implements Observer {
 
     /** To a limited token, the calls of other tokens' workers do not exist. */
     private boolean isOpenTo(Caller caller, long call) {
+        ServedCall served = serving.get(call);
         return !caller.isLimited()
-                || (serving.get(call) instanceof ServedCall served
-                        && served.workers.getLast().isOpenTo(caller));
+                || (served != null && served.workers.getLast().isOpenTo(caller));
     }
 
     synchronized boolean respond(Caller caller, long call, CallOutcome outcome, Bytes body) {
@@ -270,7 +266,8 @@ public final class Workers implements Observer {
 
     private synchronized void cancel(long call) {
         ServedCall served = serving.get(call);
-        if (served != null && served.workers.getLast().worker instanceof Worker worker) {
+        Worker worker = served == null ? null : served.workers.getLast().worker;
+        if (served != null && worker != null) {
             served.cancelled = true;
             served.signals.cancel();
             served.wake(false);
