@@ -8771,6 +8771,9 @@ components:
         bodyBase64:
           type: string
           description: "the part, if it is not"
+        continues:
+          type: boolean
+          description: true if the next event has more of the same part; otherwise absent
     PassportRequest:
       description: An agent's request for a passport.
       type: object

@@ -13,7 +13,7 @@ import pytest
 import murmur
 from murmur import AsyncClient, Call, Client
 from relay import Relay
-from support import CHECKOUT, TIMEOUT
+from support import CHECKOUT, TIMEOUT, lone_agent
 
 
 def test_parts_arrive_in_order_and_once_while_the_function_runs(
@@ -78,6 +78,20 @@ def test_a_stalled_reader_stops_its_generator(client: Client, name: str) -> None
         assert yielded.get(timeout=TIMEOUT) < 32
         with pytest.raises(murmur.OutcomeUnknown):
             list(parts)
+
+
+def test_long_responses_fit_a_small_heap_beside_stalled_readers() -> None:
+    long = b"x" * (1 << 20)
+    with (
+        lone_agent(MURMUR_JAVA_OPTS="-Xmx64m") as api,
+        Client(api, timeout=TIMEOUT) as client,
+        client.calls.serve("parts", concurrency=8)(lambda _: itertools.repeat(long, 8)),
+        client.calls.serve("whole", concurrency=16)(lambda _: long),
+    ):
+        stalled = [client.calls.stream("parts", wait=True, timeout=600) for _ in range(8)]
+        assert all(next(parts).value == long for parts in stalled)
+        assert all(response.value == long for response in client.calls.map("whole", [""] * 16))
+        assert [sum(1 for _ in parts) for parts in stalled] == [7] * 8
 
 
 @pytest.mark.parametrize("how", ["cut", "declined", "grouped"])

@@ -12,7 +12,7 @@ from .errors import CallFailed
 
 _HEAD = struct.Struct(">IBQB")
 _READY, _PART, _CREDIT, _SYNC = 5, 6, 7, 9
-_WINDOW, _PART_COST = 16_384, 64
+_WINDOW, _PART_COST, _FRAGMENT = 16_384, 64, 8_192
 
 
 class PartChannel:
@@ -24,8 +24,9 @@ class PartChannel:
         self._frames = asyncio.Queue[bytes]()
         self.task = asyncio.create_task(self._run(connection), context=contextvars.Context())
 
-    def send(self, kind: int, id: int, body: bytes = b"") -> None:
-        self._frames.put_nowait(_HEAD.pack(_HEAD.size - 4 + len(body), kind, id, 0) + body)
+    def send(self, kind: int, id: int, body: bytes = b"", continues: bool = False) -> None:
+        body = b"\0\x09continues" + body if continues else body
+        self._frames.put_nowait(_HEAD.pack(_HEAD.size - 4 + len(body), kind, id, continues) + body)
 
     async def _run(self, connection: AsyncConnection) -> None:
         try:
@@ -62,9 +63,13 @@ class PartSender:
         self._unsent, self._synced, self._changed = 0, False, asyncio.Event()
         channel.senders[id] = self
 
-    async def send(self, body: bytes) -> None:
+    async def send(self, part: bytes) -> None:
+        for at in range(0, len(part) or 1, _FRAGMENT):
+            await self._send_fragment(part[at : at + _FRAGMENT], at + _FRAGMENT < len(part))
+
+    async def _send_fragment(self, body: bytes, continues: bool) -> None:
         self._check()
-        self._channel.send(_PART, self._id, body)
+        self._channel.send(_PART, self._id, body, continues)
         self._unsent += _PART_COST + len(body)
         await asyncio.sleep(0)  # lets it go out, even if the generator never awaits
         while self._unsent >= _WINDOW:

@@ -27,7 +27,7 @@ from .._wire import (
     to_json,
 )
 from .._worker import AsyncWorker, Function
-from ..calls import CallPart, CallResponse, to_body
+from ..calls import BODY_BYTES_MAX, CallPart, CallResponse, to_body
 from ..errors import CallTimeout, MurmurError, OutcomeUnknown, Unavailable
 from .connection import AsyncConnection
 from .discovery import _tag
@@ -83,11 +83,15 @@ class AsyncCalls:
     ) -> AsyncGenerator[CallPart, None]:
         """Makes a `call` when the iteration starts, and yields its parts. Closing the generator cancels the call."""
         target, parser = "call-streams" + _selection(service, agent, where, idempotent), EventParser()
+        part = bytearray()
         async with self._open(target, request, timeout, wait, streams=True) as response:
             async for chunk in response.aiter_raw():
                 for event in parser.feed(chunk):
                     if event.name == "part":
-                        yield CallPart(read_bytes(event.data, "body"))
+                        part += read_bytes(event.data, "body")
+                        if not event.data.get("continues") or len(part) >= BODY_BYTES_MAX:
+                            yield CallPart(bytes(part))
+                            part.clear()
                     elif event.name == "error":
                         raise read_problem(event.data["status"], to_json(**event.data))
                     elif event.name == "end":

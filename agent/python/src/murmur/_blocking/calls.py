@@ -28,7 +28,7 @@ from .._wire import (
     to_json,
 )
 from .._worker import Function, Worker
-from ..calls import CallPart, CallResponse, to_body
+from ..calls import BODY_BYTES_MAX, CallPart, CallResponse, to_body
 from ..errors import CallTimeout, MurmurError, OutcomeUnknown, Unavailable
 from .connection import Connection
 from .discovery import _tag
@@ -84,11 +84,15 @@ class Calls:
     ) -> Generator[CallPart, None]:
         """Makes a `call` when the iteration starts, and yields its parts. Closing the generator cancels the call."""
         target, parser = "call-streams" + _selection(service, agent, where, idempotent), EventParser()
+        part = bytearray()
         with self._open(target, request, timeout, wait, streams=True) as response:
             for chunk in response.iter_raw():
                 for event in parser.feed(chunk):
                     if event.name == "part":
-                        yield CallPart(read_bytes(event.data, "body"))
+                        part += read_bytes(event.data, "body")
+                        if not event.data.get("continues") or len(part) >= BODY_BYTES_MAX:
+                            yield CallPart(bytes(part))
+                            part.clear()
                     elif event.name == "error":
                         raise read_problem(event.data["status"], to_json(**event.data))
                     elif event.name == "end":

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves calls in the background. Its threads do not keep the JVM running: {@link #join} does. */
 public final class CallWorker implements AutoCloseable {
+    /** A stalled stream holds whole fragments in the agents' memory. */
+    private static final int FRAGMENT_BYTES = 8_192;
+
     private static final System.Logger LOG = System.getLogger(CallWorker.class.getName());
     private static final long RECONNECT_MILLIS = 250;
     private static final int MESSAGE_LENGTH_MAX = 1_000;
@@ -58,6 +62,14 @@ public final class CallWorker implements AutoCloseable {
         @Override
         public void send(Value part) throws InterruptedException {
             byte[] bytes = bytes(part, "a part");
+            int at = 0;
+            for (; bytes.length - at > FRAGMENT_BYTES; at += FRAGMENT_BYTES) {
+                sendFragment(Arrays.copyOfRange(bytes, at, at + FRAGMENT_BYTES), "continues");
+            }
+            sendFragment(Arrays.copyOfRange(bytes, at, bytes.length));
+        }
+
+        private void sendFragment(byte[] bytes, String... texts) throws InterruptedException {
             while (uncredited >= CallChannel.WINDOW && !ended) {
                 credit.acquire();
                 uncredited -= 1 + credit.drainPermits();
@@ -66,7 +78,7 @@ public final class CallWorker implements AutoCloseable {
                 throw new InterruptedException("the call has ended");
             }
             uncredited += bytes.length + CallChannel.PART_COST;
-            channel.send(CallChannel.PART, id, bytes);
+            channel.send(CallChannel.PART, id, bytes, texts);
         }
 
         void end() {

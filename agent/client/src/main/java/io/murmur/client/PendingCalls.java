@@ -24,9 +24,9 @@ final class PendingCalls {
     /** Completes with a call's last frame, or fails if the connection does. Cancelling it cancels the call. */
     final class Call extends CompletableFuture<Frame> {
         private final long id;
-        private final @Nullable Consumer<byte[]> parts;
+        private final @Nullable Consumer<Frame> parts;
 
-        private Call(long id, @Nullable Consumer<byte[]> parts) {
+        private Call(long id, @Nullable Consumer<Frame> parts) {
             this.id = id;
             this.parts = parts;
         }
@@ -52,7 +52,7 @@ final class PendingCalls {
 
     /** @param parts takes those of a stream, and must not block; null for a joined response */
     static Call send(
-            AgentRequests agent, String query, String traceparent, byte[] body, @Nullable Consumer<byte[]> parts) {
+            AgentRequests agent, String query, String traceparent, byte[] body, @Nullable Consumer<Frame> parts) {
         while (true) {
             PendingCalls calls = OPEN.computeIfAbsent(agent.target(), target -> new PendingCalls(agent));
             Call result = calls.trySend(query, traceparent, body, parts);
@@ -64,7 +64,7 @@ final class PendingCalls {
     }
 
     private synchronized @Nullable Call trySend(
-            String query, String traceparent, byte[] body, @Nullable Consumer<byte[]> parts) {
+            String query, String traceparent, byte[] body, @Nullable Consumer<Frame> parts) {
         if (closed) {
             return null;
         }
@@ -90,7 +90,7 @@ final class PendingCalls {
                 if (call != null && ends) {
                     call.complete(frame);
                 } else if (call != null && call.parts != null) {
-                    call.parts.accept(frame.body());
+                    call.parts.accept(frame);
                 }
             }
         } catch (IOException e) {

@@ -1,7 +1,9 @@
 package io.murmur.client;
 
+import io.murmur.client.CallChannel.Frame;
 import io.murmur.client.common.Value;
 import io.murmur.client.internal.Deadline;
+import java.io.ByteArrayOutputStream;
 import java.util.Optional;
 import java.util.Spliterators;
 import java.util.concurrent.BlockingQueue;
@@ -10,7 +12,7 @@ import java.util.function.Consumer;
 
 /** Reads a streamed response. Credit bounds its queue, so the connection's reader never waits for it. */
 final class ResponseParts extends Spliterators.AbstractSpliterator<Value> {
-    private final BlockingQueue<Optional<byte[]>> parts = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Optional<Frame>> parts = new LinkedBlockingQueue<>();
     private final SwarmCalls calls;
     private final Deadline deadline;
     private final PendingCalls.Call call;
@@ -27,18 +29,23 @@ final class ResponseParts extends Spliterators.AbstractSpliterator<Value> {
     @Override
     public boolean tryAdvance(Consumer<? super Value> reader) {
         try {
-            Optional<byte[]> part = calls.take(parts, deadline);
-            if (part.isEmpty()) {
-                parts.add(part); // a further read ends in the same way
-                calls.response(call, deadline);
-                return false;
-            }
-            owedCredit += part.get().length + CallChannel.PART_COST;
-            if (owedCredit >= CallChannel.WINDOW / 2) {
-                call.credit(owedCredit);
-                owedCredit = 0;
-            }
-            reader.accept(Value.of(part.get()));
+            ByteArrayOutputStream joined = new ByteArrayOutputStream();
+            Optional<Frame> part;
+            do {
+                part = calls.take(parts, deadline);
+                if (part.isEmpty()) {
+                    parts.add(part); // a further read ends in the same way
+                    calls.response(call, deadline);
+                    return false;
+                }
+                owedCredit += part.get().body().length + CallChannel.PART_COST;
+                if (owedCredit >= CallChannel.WINDOW / 2) {
+                    call.credit(owedCredit);
+                    owedCredit = 0;
+                }
+                joined.writeBytes(part.get().body());
+            } while (!part.get().texts().isEmpty() && joined.size() < CallChannel.BODY_BYTES_MAX);
+            reader.accept(Value.of(joined.toByteArray()));
             return true;
         } catch (RuntimeException e) {
             cancel();

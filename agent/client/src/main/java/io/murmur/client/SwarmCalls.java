@@ -147,7 +147,7 @@ public final class SwarmCalls {
         return Deadline.after(timeout == null ? Duration.ofMinutes(1) : timeout);
     }
 
-    PendingCalls.Call send(String service, byte[] body, Deadline deadline, @Nullable Consumer<byte[]> parts) {
+    PendingCalls.Call send(String service, byte[] body, Deadline deadline, @Nullable Consumer<Frame> parts) {
         if (body.length > CallChannel.BODY_BYTES_MAX) {
             throw new MurmurException(
                     "body-size", 413, "a call has at most 1 MiB, not " + body.length + " bytes", null);

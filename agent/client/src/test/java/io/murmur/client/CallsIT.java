@@ -326,6 +326,19 @@ class CallsIT {
     }
 
     @Test
+    void longPartsKeepTheirBoundaries() {
+        List<String> all = Stream.of(8_192, 0, 8_193, 1 << 20).map("x"::repeat).toList();
+        try (CallWorker worker = swarm.client(1).calls().serveStream("long", Map.of(), 1, (call, parts) -> {
+            for (String part : all) {
+                parts.send(Value.of(part));
+            }
+        })) {
+            assertEquals(
+                    all, caller.waiting().stream("long", "").map(Value::text).toList());
+        }
+    }
+
+    @Test
     void aStalledReaderHoldsOnlyItsOwnHandlerAndClosingEndsThat() {
         AtomicInteger stalledParts = new AtomicInteger();
         try (CallWorker worker = swarm.client(1).calls().serveStream("endless", Map.of(), 2, (call, parts) -> {

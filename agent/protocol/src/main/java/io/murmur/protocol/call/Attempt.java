@@ -145,7 +145,7 @@ final class Attempt {
         }
     }
 
-    private void onSegment(@Nullable List<Bytes> parts) {
+    private void onSegment(@Nullable List<Fragment> parts) {
         if (parts == null) {
             end(CallOutcome.UNKNOWN, Bytes.NONE, true);
             return;
@@ -153,8 +153,8 @@ final class Attempt {
         dropTransfers();
         state = State.STALLED;
         int cost = 0;
-        for (Bytes part : parts) {
-            cost += StreamParts.cost(part);
+        for (Fragment part : parts) {
+            cost += part.cost();
         }
         unread += cost;
         context.hold(cost);

@@ -46,7 +46,7 @@ public final class Breaker {
     }
 
     static boolean isFailure(CallOutcome outcome) {
-        return outcome == CallOutcome.FAILED || outcome == CallOutcome.UNKNOWN;
+        return outcome == CallOutcome.FAILED || outcome == CallOutcome.UNKNOWN || outcome == CallOutcome.TIMED_OUT;
     }
 
     private void pause(long nowNanos) {

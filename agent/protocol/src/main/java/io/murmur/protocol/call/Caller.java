@@ -32,7 +32,8 @@ final class Caller {
     }
 
     void start(long number, CallRequest request) {
-        if (open.size() >= OPEN_MAX || !context.hasRoom(bytes(request), true)) {
+        boolean isLong = request.body().length() >= CallMessage.PART_BYTES;
+        if (open.size() >= OPEN_MAX || !context.hasRoom(bytes(request), isLong)) {
             context.local.observe(new Completed(
                     number, CallOutcome.OVERLOADED, request.callees().getFirst(), Bytes.NONE, 0));
             return;

@@ -51,7 +51,7 @@ public final class Calls {
         return attempt != null && attempt.isAccepted();
     }
 
-    /** Notes that the application has read parts of this {@linkplain StreamParts#cost cost}. */
+    /** Notes that the application has read parts of this {@linkplain Fragment#cost cost}. */
     public void consume(long number, int cost) {
         Attempt attempt = caller.attemptOf(number);
         if (attempt != null) {
@@ -64,11 +64,16 @@ public final class Calls {
      * Adds a part to the response of a received call. The host must keep to {@linkplain StreamParts the window}. The next
      * {@link #flush} sends it, so that parts share datagrams.
      */
-    public void emit(long id, Bytes part) {
-        if (part.length() > CallRequest.BODY_BYTES_MAX) {
+    public void emit(long id, Fragment part) {
+        if (part.bytes().length() > CallRequest.BODY_BYTES_MAX) {
             throw new IllegalArgumentException("a part has at most " + CallRequest.BODY_BYTES_MAX + " bytes");
         }
         responder.emit(id, part);
+    }
+
+    /** Returns whether a response of this length would fit now. */
+    public boolean hasRoomFor(int bytes) {
+        return context.hasRoom(bytes, false);
     }
 
     /** Returns whether a caller may still lack the response to a call that has run. */

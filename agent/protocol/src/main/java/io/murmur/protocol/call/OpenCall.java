@@ -59,7 +59,7 @@ final class OpenCall {
     }
 
     /** Another run would repeat these parts, so this one is the last. */
-    void onParts(List<Bytes> parts) {
+    void onParts(List<Fragment> parts) {
         runsMax = runs + 1;
         untried.clear();
         local.observe(new CallEvent.Parts(number, parts));

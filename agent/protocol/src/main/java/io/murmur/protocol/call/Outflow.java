@@ -52,14 +52,14 @@ final class Outflow {
         return joined + more.length() < CallMessage.PART_BYTES || context.hasRoom(more.length(), false);
     }
 
-    void add(Bytes part) {
+    void add(Fragment part) {
         hasRun = true;
         if (parts == null) {
             parts = new StreamParts(!id.streams());
         }
         parts.add(part);
         if (!id.streams()) {
-            credit(StreamParts.cost(part));
+            credit(part.cost());
         }
         advance();
     }

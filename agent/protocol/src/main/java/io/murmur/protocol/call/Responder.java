@@ -183,9 +183,9 @@ final class Responder {
         }
     }
 
-    void emit(long id, Bytes part) {
+    void emit(long id, Fragment part) {
         IncomingCall call = running.get(id);
-        if (call != null && admit(call, part)) {
+        if (call != null && admit(call, part.bytes())) {
             response(call).add(part);
         }
     }

@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The parts of a response that a worker has produced, and the callee has not sent yet.
  *
- * <p>Each hop of a stream has the same flow control: the sender stops once the {@link #cost} of its parts without
+ * <p>Each hop of a stream has the same flow control: the sender stops once the cost of its parts without
  * credit reaches {@link #WINDOW}, and the receiver gives credit when it has passed on half of that.
  */
 public final class StreamParts {
     public static final int WINDOW = 16 << 10;
 
-    /** Also bounds the number of parts in a window. */
-    private static final int PART_COST = 64;
+    /** Set in the length of a fragment that continues. */
+    private static final int CONTINUES = 1 << 31;
 
     /** The first byte of a segment that holds parts. Any other segment is the last, and starts with an outcome. */
     static final int MORE = 0x80;
@@ -33,16 +33,14 @@ public final class StreamParts {
         this.joined = joined;
     }
 
-    public static int cost(Bytes part) {
-        return PART_COST + part.length();
-    }
-
-    void add(Bytes part) {
+    void add(Fragment part) {
         if (joined) {
-            buffer.bytes(part);
+            buffer.bytes(part.bytes());
         } else {
-            (cost == 0 ? buffer.u8(MORE) : buffer).u32(part.length()).bytes(part);
-            cost += cost(part);
+            (cost == 0 ? buffer.u8(MORE) : buffer)
+                    .u32(part.bytes().length() | (part.continues() ? CONTINUES : 0))
+                    .bytes(part.bytes());
+            cost += part.cost();
         }
     }
 
@@ -55,16 +53,19 @@ public final class StreamParts {
     }
 
     /** Returns the parts of a segment, or null if it is malformed or exceeds the window. */
-    static @Nullable List<Bytes> read(Bytes segment) {
+    static @Nullable List<Fragment> read(Bytes segment) {
         RecordReader from = new RecordReader(segment);
         from.check(from.u8() == MORE);
-        List<Bytes> parts = new ArrayList<>(1);
-        for (int cost = 0; from.remaining() > 0 && cost < WINDOW; cost += cost(parts.getLast())) {
-            int length = from.u32();
-            if (length < 0 || length > CallRequest.BODY_BYTES_MAX) {
+        List<Fragment> parts = new ArrayList<>(1);
+        for (int cost = 0;
+                from.remaining() > 0 && cost < WINDOW;
+                cost += parts.getLast().cost()) {
+            int head = from.u32();
+            int length = head & ~CONTINUES;
+            if (length > CallRequest.BODY_BYTES_MAX) {
                 return null;
             }
-            parts.add(from.bytes(length));
+            parts.add(new Fragment(from.bytes(length), head != length));
         }
         return from.isComplete() ? parts : null;
     }

@@ -48,10 +48,10 @@ class CallFormatTest {
         assertFormat(
                 "0f05" + "0000000000000002" + "8002" + "0000000000000003" + "00000004" + "0000041d" + "0001" + "2a",
                 new CallMessage.Part(new CallId(2, 2, 3, 4), false, 1_053, 1, Bytes.of(new byte[] {42})));
-        List<Bytes> parts = List.of(Bytes.of(new byte[] {42}), Bytes.NONE);
+        List<Fragment> parts = List.of(new Fragment(Bytes.of(new byte[] {42}), true), new Fragment(Bytes.NONE, false));
         StreamParts segment = new StreamParts(false);
         parts.forEach(segment::add);
-        assertEquals("80" + "00000001" + "2a" + "00000000", hex(segment.toBytes()));
+        assertEquals("80" + "80000001" + "2a" + "00000000", hex(segment.toBytes()));
         assertEquals(parts, StreamParts.read(segment.toBytes()));
     }
 

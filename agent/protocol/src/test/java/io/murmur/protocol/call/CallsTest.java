@@ -138,6 +138,16 @@ class CallsTest {
     }
 
     @Test
+    void aHangingCalleeLosesItsCallsEvenToBusyOnes() {
+        calls.service = "job";
+        calls.behaviour = agent -> agent == 1 ? null : CallOutcome.BUSY;
+        for (int i = 0; i < 20; i++) {
+            calls.await(calls.start(0, body(10), SECOND, false, 1, 2));
+        }
+        assertEquals(5, calls.runs.size());
+    }
+
+    @Test
     void aRestartedCalleeDoesNotRunARequestAgain() {
         calls.behaviour = _ -> null;
         long number = calls.start(0, body(10), 60 * SECOND, false, 1);

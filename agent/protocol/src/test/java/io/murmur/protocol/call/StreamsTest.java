@@ -28,7 +28,7 @@ class StreamsTest {
         final CallSwarm calls;
         final long number;
         final Run run;
-        final List<Bytes> sent = new ArrayList<>();
+        final List<Fragment> sent = new ArrayList<>();
         int read;
 
         Flow(CallSwarm calls, boolean streams) {
@@ -41,8 +41,9 @@ class StreamsTest {
             run = calls.runs.getLast();
         }
 
-        boolean offer(Bytes part) {
-            int unsent = sent.stream().mapToInt(StreamParts::cost).sum()
+        boolean offer(Bytes bytes) {
+            Fragment part = new Fragment(bytes, bytes.length() % 2 == 0);
+            int unsent = sent.stream().mapToInt(Fragment::cost).sum()
                     - calls.credit.getOrDefault(run.call().id(), 0);
             if (unsent < StreamParts.WINDOW) {
                 sent.add(part);
@@ -51,13 +52,13 @@ class StreamsTest {
             return unsent < StreamParts.WINDOW;
         }
 
-        List<Bytes> received() {
+        List<Fragment> received() {
             return calls.parts.getOrDefault(number, List.of());
         }
 
         void read() {
             while (read < received().size()) {
-                int cost = StreamParts.cost(received().get(read++));
+                int cost = received().get(read++).cost();
                 act(0, kernel -> kernel.consume(number, cost));
             }
         }

@@ -49,7 +49,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     private final boolean surplus;
 
     /** Whether the last request's token still grants what it did. */
-    private BooleanSupplier authorised = () -> true;
+    private volatile BooleanSupplier authorised = () -> true;
+
+    /** Whether a change of its token closes this connection, because it has had a request that can wait long. */
+    private boolean revocable;
 
     private @Nullable ChangeStream watch;
     private boolean responsePending;
@@ -128,6 +131,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         CompletableFuture<Void> future = new CompletableFuture<>();
         context.executor().execute(() -> {
             disconnect = future;
+            if (!revocable) {
+                revocable = true;
+                server.watchers().track(context.channel(), () -> authorised.getAsBoolean());
+            }
             assembler.releaseBudget();
             if (context.channel().isActive()) {
                 assembler.readAhead(context);
@@ -279,7 +286,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     /** Starts a stream. The span ends here, because the length of a stream is not API latency. */
     private void watch(ChannelHandlerContext context, ApiResponse response, Stream stream, Exchange exchange) {
         try {
-            server.watchers().add(context.channel(), stream.isWatch(), authorised);
+            if (stream.isWatch()) {
+                server.watchers().add(context.channel());
+            }
+            server.watchers().track(context.channel(), authorised);
         } catch (ApiException e) {
             stream.discard();
             write(context, ApiResponse.problem(e.problem()), exchange);

@@ -17,16 +17,18 @@ final class Watchers {
     }
 
     /** Counts a connection until it closes. Throws if the limit is reached. */
-    void add(Channel connection, boolean counted, BooleanSupplier authorised) throws ApiException {
-        if (counted && open.incrementAndGet() > max) {
+    void add(Channel connection) throws ApiException {
+        if (open.incrementAndGet() > max) {
             open.decrementAndGet();
             throw new ApiException(Problem.of(ProblemKind.WATCHERS, "the limit is " + max + " (api.watchersMax)"));
         }
+        var _ = connection.closeFuture().addListener(_ -> open.decrementAndGet());
+    }
+
+    /** Makes a connection subject to {@link #closeUnauthorised}. */
+    void track(Channel connection, BooleanSupplier authorised) {
         connections.put(connection, authorised);
-        var _ = connection.closeFuture().addListener(closed -> {
-            connections.remove(connection);
-            open.addAndGet(counted ? -1 : 0);
-        });
+        var _ = connection.closeFuture().addListener(_ -> connections.remove(connection));
     }
 
     /** Closes the streams whose token is revoked or changed. */

@@ -3,6 +3,7 @@ package io.murmur.sidecar.feature.call;
 import io.murmur.protocol.call.CallEvent.Received;
 import io.murmur.protocol.call.CallOutcome;
 import io.murmur.protocol.call.CallRequest;
+import io.murmur.protocol.call.Fragment;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
@@ -108,7 +109,7 @@ final class CallChannel implements ApiResponse.Stream {
             workers.emit(
                     upgrade.caller(),
                     id,
-                    frame.body(),
+                    new Fragment(frame.body(), !frame.texts().isEmpty()),
                     cost -> frames.send(new Frame(CREDIT, id, Integer.toString(cost))));
         } else if ((frame.kind() == RESPONSE || frame.kind() == FAILURE)
                 && frame.body().length() <= CallRequest.BODY_BYTES_MAX) {
@@ -131,7 +132,10 @@ final class CallChannel implements ApiResponse.Stream {
             CallProgress call = calls.call(
                     spec,
                     signals.causedByApplication(spec.traceparent()),
-                    frame.kind() == STREAM ? part -> frames.send(new Frame(PART, id, List.of(), part)) : null);
+                    frame.kind() == STREAM
+                            ? part -> frames.send(new Frame(
+                                    PART, id, part.continues() ? List.of("continues") : List.of(), part.bytes()))
+                            : null);
             open.put(id, call);
             if (audited.size() == AUDITED_MAX) {
                 audited.clear();

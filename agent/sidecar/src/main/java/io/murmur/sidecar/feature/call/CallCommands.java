@@ -4,9 +4,12 @@ import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.call.Calls;
 import io.murmur.sidecar.host.node.Node;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Passes commands to the kernel in order. Those that queue up share one input, and so one system call. Thread-safe. */
 final class CallCommands {
@@ -24,6 +27,13 @@ final class CallCommands {
     void submit(Consumer<Calls> command) {
         queue.add(command);
         schedule();
+    }
+
+    /** Asks the kernel after the earlier commands, and blocks. Returns false if it does not respond within a second. */
+    boolean ask(Predicate<Calls> question) {
+        CompletableFuture<Boolean> answer = new CompletableFuture<>();
+        submit(calls -> answer.complete(question.test(calls)));
+        return answer.completeOnTimeout(false, 1, TimeUnit.SECONDS).join();
     }
 
     private void schedule() {

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.feature.call;
 
 import io.murmur.protocol.call.CallEvent.Received;
-import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.call.Fragment;
 import io.murmur.sidecar.api.http.Encodings;
 import org.jspecify.annotations.Nullable;
 
@@ -22,13 +22,17 @@ public final class CallDocuments {
      *
      * @param body the part, if it is UTF-8
      * @param bodyBase64 the part, if it is not
+     * @param continues true if the next event has more of the same part; otherwise absent
      */
     public record PartDocument(
-            @Nullable String body, @Nullable String bodyBase64) {
-        static PartDocument of(Bytes part) {
-            byte[] bytes = part.toArray();
+            @Nullable String body,
+            @Nullable String bodyBase64,
+            @Nullable Boolean continues) {
+        static PartDocument of(Fragment part) {
+            byte[] bytes = part.bytes().toArray();
             String text = Encodings.utf8OrNull(bytes);
-            return new PartDocument(text, text == null ? Encodings.base64(bytes) : null);
+            return new PartDocument(
+                    text, text == null ? Encodings.base64(bytes) : null, part.continues() ? Boolean.TRUE : null);
         }
     }
 
@@ -65,7 +69,7 @@ public final class CallDocuments {
             @Nullable Long clockMillis,
             @Nullable String traceparent) {
         static IncomingCallDocument of(Received call, long clockMillis) {
-            PartDocument body = PartDocument.of(call.body());
+            PartDocument body = PartDocument.of(new Fragment(call.body(), false));
             return new IncomingCallDocument(
                     Encodings.hex(call.id()),
                     body.body,

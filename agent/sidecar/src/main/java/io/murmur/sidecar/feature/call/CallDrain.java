@@ -1,9 +1,8 @@
 package io.murmur.sidecar.feature.call;
 
+import io.murmur.protocol.call.Calls;
 import io.murmur.sidecar.host.node.Node;
 import java.lang.System.Logger.Level;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** Finishes the running calls of an agent that stops, within {@code api.drain}. */
@@ -15,11 +14,11 @@ record CallDrain(Node node, OpenCalls calls, Workers workers) {
         long endNanos = node.nowNanos() + bound.nanos();
         workers.stop();
         if (running() > 0) {
-            log(Level.INFO, "waiting up to " + bound + " (api.drain) for running calls: " + running());
+            log(Level.INFO, "waiting up to " + bound + " (api.drain) for open calls: " + running());
         }
         await(() -> workers.running() == 0, endNanos);
         calls.stop(); // not earlier, because a worker may need calls of its own to finish
-        await(() -> running() == 0 && !isDelivering(), endNanos);
+        await(() -> running() == 0 && !calls.commands().ask(Calls::isDelivering), endNanos);
         if (running() > 0) {
             log(Level.WARNING, "ending the calls that did not finish within api.drain: " + running());
         }
@@ -29,12 +28,6 @@ record CallDrain(Node node, OpenCalls calls, Workers workers) {
 
     private int running() {
         return workers.running() + calls.count();
-    }
-
-    private boolean isDelivering() {
-        CompletableFuture<Boolean> delivering = new CompletableFuture<>();
-        calls.commands().submit(kernel -> delivering.complete(kernel.isDelivering()));
-        return delivering.completeOnTimeout(false, 1, TimeUnit.SECONDS).join();
     }
 
     private void await(BooleanSupplier done, long endNanos) {

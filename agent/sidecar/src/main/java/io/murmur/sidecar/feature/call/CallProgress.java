@@ -4,6 +4,7 @@ import io.murmur.protocol.call.CallEvent.Completed;
 import io.murmur.protocol.call.CallOutcome;
 import io.murmur.protocol.call.CallRequest;
 import io.murmur.protocol.call.Callee;
+import io.murmur.protocol.call.Fragment;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Problem;
@@ -44,7 +45,7 @@ final class CallProgress {
     private final long deadlineNanos;
 
     /** Takes the parts of the response, on the agent's event loop. Null unless the call streams. */
-    private final @Nullable Consumer<Bytes> reader;
+    private final @Nullable Consumer<Fragment> reader;
 
     private final Set<Callee> tried = new HashSet<>(0);
 
@@ -60,7 +61,7 @@ final class CallProgress {
     private long waitUntilNanos;
     private int runsLeft;
 
-    CallProgress(Started agent, long number, CallSpec spec, CallSignals signals, @Nullable Consumer<Bytes> reader) {
+    CallProgress(Started agent, long number, CallSpec spec, CallSignals signals, @Nullable Consumer<Fragment> reader) {
         this.agent = agent;
         this.number = number;
         this.spec = spec;
@@ -102,7 +103,7 @@ final class CallProgress {
         }
     }
 
-    void onParts(List<Bytes> parts) {
+    void onParts(List<Fragment> parts) {
         runsLeft = 0;
         parts.forEach(Objects.requireNonNull(reader));
     }
@@ -183,7 +184,7 @@ final class CallProgress {
         CallOutcome outcome = ended.outcome();
         if (outcome == CallOutcome.OK) {
             if (reader != null && ended.body().length() > 0) {
-                reader.accept(ended.body());
+                reader.accept(new Fragment(ended.body(), false));
             }
             result.complete(new Response(ended.callee().id(), name, reader == null ? ended.body() : Bytes.NONE));
             return;
@@ -226,7 +227,9 @@ final class CallProgress {
             case UNSUPPORTED -> Problem.of(ProblemKind.CALLEE_RELEASE, "upgrade " + name + " to release 0.4 or later");
             case UNREACHABLE -> Problem.of(ProblemKind.CALLEE_UNREACHABLE, name + " did not respond");
             case OVERLOADED ->
-                Problem.of(ProblemKind.CALLS, "they are too many or too large; retry when some have ended");
+                Problem.of(
+                        ProblemKind.CALLS,
+                        "this agent's open calls are too many or too large; retry when some have ended");
             case TIMED_OUT ->
                 Problem.of(ProblemKind.CALL_TIMEOUT, "no response from " + name + "; the call may have run");
             case UNKNOWN -> unknown(name, message.isEmpty() ? "it stopped responding, or has restarted" : message);

@@ -22,6 +22,7 @@ import static io.murmur.sidecar.api.http.ProblemKind.WATCHERS;
 
 import io.murmur.config.Tags;
 import io.murmur.protocol.call.CallOutcome;
+import io.murmur.protocol.call.Fragment;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.Feature;
@@ -89,6 +90,7 @@ public final class CallRoutes implements Feature {
     private final Semaphore connections = new Semaphore(CONNECTIONS_MAX);
     private final Node node;
     private final CallCommands commands;
+    private final ResponseGate longResponses;
     private final OpenCalls calls;
     private final Workers workers;
     private final FeatureSignals signals;
@@ -96,6 +98,7 @@ public final class CallRoutes implements Feature {
     private CallRoutes(Node node, OpenCalls calls, Workers workers, FeatureSignals signals) {
         this.node = node;
         this.commands = new CallCommands(node);
+        this.longResponses = new ResponseGate(commands);
         this.calls = calls;
         this.workers = workers;
         this.signals = signals;
@@ -254,7 +257,10 @@ public final class CallRoutes implements Feature {
             }
             return emit(request);
         }
-        if (!workers.respond(request.caller(), id(request), outcome, Bytes.of(request.body()))) {
+        long call = id(request);
+        if (!longResponses.send(
+                request.body().length,
+                () -> workers.respond(request.caller(), call, outcome, Bytes.of(request.body())))) {
             throw new ApiException(Problem.of(CALL_ENDED, "respond once, while the worker's stream is open"));
         }
         return ApiResponse.noContent();
@@ -262,7 +268,10 @@ public final class CallRoutes implements Feature {
 
     private ApiResponse emit(ApiRequest request) throws ApiException {
         CompletableFuture<Boolean> room = workers.emitAt(
-                        request.caller(), id(request), request.number(PART), Bytes.of(request.body()))
+                        request.caller(),
+                        id(request),
+                        request.number(PART),
+                        new Fragment(Bytes.of(request.body()), false))
                 .copy();
         if (!room.isDone()) {
             var _ = request.disconnected().thenRun(() -> room.complete(false));

@@ -1,8 +1,8 @@
 package io.murmur.sidecar.feature.call;
 
 import io.murmur.protocol.call.CallEvent.Received;
+import io.murmur.protocol.call.Fragment;
 import io.murmur.protocol.call.StreamParts;
-import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.feature.call.Workers.Attachment;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,9 +44,9 @@ final class ServedCall {
         return unsent >= StreamParts.WINDOW;
     }
 
-    void add(Bytes part, IntConsumer listener) {
+    void add(Fragment part, IntConsumer listener) {
         parts++;
-        unsent += StreamParts.cost(part);
+        unsent += part.cost();
         onCredit = listener;
     }
 

@@ -5,6 +5,7 @@ import io.murmur.protocol.call.Breaker;
 import io.murmur.protocol.call.CallEvent;
 import io.murmur.protocol.call.CallEvent.Received;
 import io.murmur.protocol.call.CallOutcome;
+import io.murmur.protocol.call.Fragment;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.ApiException;
@@ -37,6 +38,9 @@ public final class Workers implements Observer {
     public static final int CONCURRENCY_MAX = 1_024;
 
     private static final int MESSAGE_BYTES_MAX = 4_096;
+
+    /** A caller's cancellation at its deadline can arrive this long before the deadline here. */
+    private static final long DEADLINE_SKEW_NANOS = 100_000_000;
 
     /** The requests that are kept for another worker, in case theirs declines them. */
     private static final int RETAINED_BYTES_MAX = 4 << 20;
@@ -209,7 +213,7 @@ public final class Workers implements Observer {
     }
 
     /** Sends a part of a response, unless its call has ended. One beyond the window fails the call. */
-    synchronized void emit(Caller caller, long call, Bytes part, IntConsumer onCredit) {
+    synchronized void emit(Caller caller, long call, Fragment part, IntConsumer onCredit) {
         ServedCall served = serving.get(call);
         if (served == null || served.cancelled || !isOpenTo(caller, call)) {
             return;
@@ -226,7 +230,7 @@ public final class Workers implements Observer {
     }
 
     /** Sends the part with this index, unless it repeats an earlier one. Returns {@link ServedCall#room}. */
-    synchronized CompletableFuture<Boolean> emitAt(Caller caller, long call, int index, Bytes part)
+    synchronized CompletableFuture<Boolean> emitAt(Caller caller, long call, int index, Fragment part)
             throws ApiException {
         ServedCall served = serving.get(call);
         if (served == null || !isOpenTo(caller, call)) {
@@ -268,6 +272,9 @@ public final class Workers implements Observer {
         ServedCall served = serving.get(call);
         Worker worker = served == null ? null : served.workers.getLast().worker;
         if (served != null && worker != null) {
+            if (served.deadlineNanos - System.nanoTime() < DEADLINE_SKEW_NANOS) {
+                served.workers.getLast().breaker.onOutcome(CallOutcome.TIMED_OUT, System.nanoTime());
+            }
             served.cancelled = true;
             served.signals.cancel();
             served.wake(false);

@@ -90,6 +90,18 @@ class LimitedTokensIT {
     }
 
     @Test
+    void revokingATokenCancelsItsOpenCalls() throws Exception {
+        try (FrameClient worker = open("?serve=llm", server)) {
+            var _ = Calling.inBackground(() -> send(planner, "POST", "/v1/calls?service=llm&wait=true&timeout=1h"));
+            long id = worker.next(FrameClient.CALL).id();
+            Path changed = Files.copy(file, file.resolveSibling("changed"));
+            Files.writeString(changed, Files.readString(file).replace("planner", "#"));
+            Files.move(changed, file, StandardCopyOption.ATOMIC_MOVE);
+            assertEquals(id, worker.next(FrameClient.CANCEL).id());
+        }
+    }
+
+    @Test
     void aCallIsUntouchedByAnotherTokenAndByChangesToThatToken() throws Exception {
         try (FrameClient worker = open("?serve=llm", server);
                 FrameClient caller = open("", planner);
