@@ -10,7 +10,8 @@ from pathlib import Path
 from typing import Any
 
 from machines import Machine
-from support import BARE, MODULE, program, run, stop, until, write
+from measure.system import stop, write
+from support import BARE, MODULE, program, run, until
 from test_networks import InternetTest, reachability
 
 PYTHON = MODULE.parent / "python"

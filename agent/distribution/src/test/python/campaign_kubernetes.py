@@ -15,7 +15,8 @@ from pathlib import Path
 from urllib.parse import quote
 
 from cluster import CHART, PATIENCE, ROOT, ClusterTest, Pod, bearer, network_of
-from support import folder_in, program, request, stop, until, write
+from measure.system import request, stop, write
+from support import folder_in, program, until
 
 SIDECARS = "--selector=murmur/sidecar"
 # A worker over plain HTTP, which records each run as a key. On SIGTERM it drains.

@@ -14,21 +14,8 @@ from typing import Any, ClassVar
 
 from container import FULL, SLIM
 from machines import CLONE_NEWNET
-from support import (
-    MODULE,
-    SOURCES,
-    Word,
-    WorkspaceTest,
-    built,
-    folder_in,
-    program,
-    request,
-    require_isolation,
-    run,
-    swarm_key,
-    until,
-    write,
-)
+from measure.system import Word, request, swarm_key, write
+from support import MODULE, SOURCES, WorkspaceTest, built, folder_in, program, require_isolation, run, until
 
 ROOT = MODULE.parents[1]
 CHART = SOURCES / "helm/murmur"

@@ -6,7 +6,8 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from support import Word, built, run
+from measure.system import Word
+from support import built, run
 
 FULL, SLIM = "murmur-[0-9]*.oci.tar", "murmur-slim-*.oci.tar"
 

@@ -18,7 +18,8 @@ from contextlib import ExitStack, closing
 from pathlib import Path
 from typing import Any
 
-from support import BARE, Word, run
+from measure.system import Word
+from support import BARE, run
 
 CLONE_NEWNET = 0x40000000
 TUNSETIFF = 0x400454CA

@@ -5,7 +5,8 @@ import json
 import statistics
 import time
 
-from support import WorkspaceTest, built, request, run, swarm_key, until
+from measure.system import request, swarm_key
+from support import WorkspaceTest, built, run, until
 
 AGENTS = 10
 UPDATES = 30

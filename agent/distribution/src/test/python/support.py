@@ -1,10 +1,8 @@
-"""Helpers for the package tests: files, processes, HTTP and waiting."""
+"""Helpers for the package tests: files, processes and waiting."""
 
-import base64
 import http.client
 import os
 import shutil
-import ssl
 import subprocess
 import tempfile
 import time
@@ -12,7 +10,8 @@ import unittest
 from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import ClassVar, TypeVar
-from urllib.parse import urlsplit
+
+from measure.system import Word, stop, write
 
 MODULE = Path(__file__).resolve().parents[3]
 SOURCES = MODULE / "src/main"
@@ -20,7 +19,6 @@ SOURCES = MODULE / "src/main"
 BARE = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin"}
 
 T = TypeVar("T")
-Word = str | Path
 
 
 def built(pattern: str) -> Path:
@@ -50,17 +48,6 @@ def require_isolation() -> None:
         raise unittest.SkipTest("needs root, unshare and ip")
 
 
-def swarm_key() -> str:
-    return base64.b64encode(os.urandom(32)).decode()
-
-
-def write(path: Path, text: str, mode: int = 0o600) -> Path:
-    path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_text(text, encoding="utf-8")
-    path.chmod(mode)
-    return path
-
-
 def run(*words: Word, env: Mapping[str, str] | None = None, stdin: str = "", code: int = 0) -> str:
     """Runs a command that must exit with `code`. Returns its output, followed by its errors if `code` is not 0."""
     done = subprocess.run(
@@ -83,29 +70,6 @@ def until(attempt: Callable[[], T], seconds: float = 90, pause: float = 0.25) ->
             if time.monotonic() > deadline:
                 raise
         time.sleep(pause)
-
-
-def request(
-    url: str,
-    method: str = "GET",
-    body: str | None = None,
-    headers: Mapping[str, str] | None = None,
-    authority: Path | None = None,
-) -> tuple[int, str]:
-    """Returns the status and body of a response. It uses no proxy."""
-    parts = urlsplit(url)
-    connection = (
-        http.client.HTTPSConnection(parts.netloc, timeout=30, context=ssl.create_default_context(cafile=authority))
-        if parts.scheme == "https"
-        else http.client.HTTPConnection(parts.netloc, timeout=30)
-    )
-    try:
-        path = f"{parts.path}?{parts.query}" if parts.query else parts.path
-        connection.request(method, path, body.encode() if body else None, dict(headers or {}))
-        response = connection.getresponse()
-        return response.status, response.read().decode(errors="replace")
-    finally:
-        connection.close()
 
 
 def certificate(name: str, *key_options: str) -> None:
@@ -131,15 +95,6 @@ def on_bridge(address: str, *words: Word) -> list[Word]:
 def beside(process: subprocess.Popen[bytes], *words: Word) -> list[Word]:
     """Returns a command that runs `words` in the network namespace of a process."""
     return ["nsenter", "--target", str(process.pid), "--net", *words]
-
-
-def stop(process: subprocess.Popen[bytes]) -> int:
-    process.terminate()
-    try:
-        return process.wait(40)
-    except subprocess.TimeoutExpired:
-        process.kill()
-        return process.wait()
 
 
 class WorkspaceTest(unittest.TestCase):

@@ -9,20 +9,8 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import ClassVar
 
-from support import (
-    MODULE,
-    Word,
-    WorkspaceTest,
-    built,
-    certificate,
-    program,
-    request,
-    run,
-    stop,
-    swarm_key,
-    until,
-    write,
-)
+from measure.system import Word, request, stop, swarm_key, write
+from support import MODULE, WorkspaceTest, built, certificate, program, run, until
 
 ADA = "https://127.0.0.1:18947"
 BEN = "https://127.0.0.1:18957"

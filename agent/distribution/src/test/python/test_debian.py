@@ -9,20 +9,8 @@ from pathlib import Path
 
 import yaml
 
-from support import (
-    SOURCES,
-    Word,
-    WorkspaceTest,
-    built,
-    folder_in,
-    on_bridge,
-    program,
-    require_isolation,
-    run,
-    stop,
-    until,
-    write,
-)
+from measure.system import Word, stop, write
+from support import SOURCES, WorkspaceTest, built, folder_in, on_bridge, program, require_isolation, run, until
 
 USER_DATA = SOURCES / "cloud-init/user-data.yaml"
 CONFIG = "etc/murmur/murmur.yaml"

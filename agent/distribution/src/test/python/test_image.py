@@ -7,7 +7,8 @@ from typing import ClassVar
 import yaml
 
 from container import SLIM, Container, Image
-from support import SOURCES, WorkspaceTest, program, require_isolation, run, stop, swarm_key, until
+from measure.system import stop, swarm_key
+from support import SOURCES, WorkspaceTest, program, require_isolation, run, until
 
 
 class ImageTest(WorkspaceTest):

@@ -7,7 +7,8 @@ import time
 from pathlib import Path
 from typing import ClassVar
 
-from support import WorkspaceTest, beside, built, on_bridge, run, stop, until
+from measure.system import stop
+from support import WorkspaceTest, beside, built, on_bridge, run, until
 
 ISSUER = "10.244.0.2"
 ADDRESSES = (f"10.244.0.{host}" for host in range(3, 255))

@@ -11,7 +11,8 @@ from pathlib import Path
 import yaml
 
 from cluster import CHART, PATIENCE, ROOT, ClusterTest, Json, Pod, application, bearer, network_of
-from support import SOURCES, Word, WorkspaceTest, program, request, run, swarm_key, until, write
+from measure.system import Word, request, swarm_key, write
+from support import SOURCES, WorkspaceTest, program, run, until
 
 # Every value that is off or empty by default.
 EVERY_VALUE = """

@@ -14,7 +14,8 @@ from functools import partial
 from pathlib import Path
 
 from machines import Machine
-from support import WorkspaceTest, built, program, require_isolation, run, stop, swarm_key, until, write
+from measure.system import stop, swarm_key, write
+from support import WorkspaceTest, built, program, require_isolation, run, until
 
 LONG = "NETWORKS_LONG" in os.environ
 CALLS = itertools.count()

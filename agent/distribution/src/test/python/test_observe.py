@@ -7,7 +7,8 @@ from typing import Any, ClassVar
 
 import yaml
 
-from support import MODULE, SOURCES, WorkspaceTest, built, program, request, run, stop, until, write
+from measure.system import request, stop, write
+from support import MODULE, SOURCES, WorkspaceTest, built, program, run, until
 
 ROOT = MODULE.parents[1]
 RULES = ROOT / "telemetry-schema/rules/murmur.rules.yaml"

@@ -8,7 +8,8 @@ from pathlib import Path
 from zipfile import ZipFile
 
 from container import Image
-from support import MODULE, SOURCES, WorkspaceTest, program, run, write
+from measure.system import write
+from support import MODULE, SOURCES, WorkspaceTest, program, run
 
 ROOT = MODULE.parents[1]
 RELEASE = ROOT / "target/release"

@@ -3,7 +3,8 @@
 import json
 from pathlib import Path
 
-from support import request, run, until, write
+from measure.system import request, write
+from support import run, until
 from tree_swarm import FOUNDERS, VOTERS, Agent, Swarm, equal, names, whole
 
 

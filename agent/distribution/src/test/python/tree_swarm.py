@@ -8,7 +8,8 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from support import Word, program, request, run, stop, swarm_key, until, write
+from measure.system import Word, request, stop, swarm_key, write
+from support import program, run, until
 
 # The last agents join different groups, so these do too.
 FOUNDERS = 12, 13, 14

@@ -10,8 +10,8 @@ from typing import Any
 from measure.agents import await_agreement
 from measure.builds import Build, Skipped, Unmeasured
 from measure.swarm import Agent, machine, wait_for
+from measure.system import request, stop
 from measure.table import Sample
-from support import request, stop
 
 PREFIX = "held/"
 BATCH = 100

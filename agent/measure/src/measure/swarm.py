@@ -14,7 +14,7 @@ from typing import Any, TypeVar
 from urllib.parse import quote
 
 from measure.builds import Build, Skipped, Unmeasured, output
-from support import Word, request, stop, swarm_key, write
+from measure.system import Word, request, stop, swarm_key, write
 
 T = TypeVar("T")
 

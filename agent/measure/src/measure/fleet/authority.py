@@ -6,7 +6,7 @@ from pathlib import Path
 
 from measure.builds import Unmeasured, output
 from measure.fleet.jars import Host
-from support import Word, request, write
+from measure.system import Word, request, write
 
 USES = 50_000
 """Of the one token. Churn takes one for each new agent."""

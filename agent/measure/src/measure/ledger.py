@@ -17,8 +17,8 @@ from statistics import mean
 
 from measure.builds import ROOT, Build, Skipped, output
 from measure.swarm import Agent, swarm, wait_for
+from measure.system import request, stop
 from measure.table import Sample
-from support import request, stop
 
 CLIENTS = (1, 64)
 TURN_SECONDS = 5

@@ -10,9 +10,9 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-from support import MODULE, Word
+from measure.system import Word
 
-ROOT = MODULE.parents[1]
+ROOT = Path(__file__).resolve().parents[4]
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "murmur"
 DEBIAN_CONFIG = "agent/distribution/src/main/debian/murmur.yaml"
 

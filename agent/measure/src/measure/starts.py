@@ -4,8 +4,8 @@ import time
 
 from measure.builds import Build
 from measure.swarm import Agent, free_address, machine, wait_for
+from measure.system import request, stop
 from measure.table import Sample
-from support import request, stop
 
 
 def starts(build: Build) -> Sample:

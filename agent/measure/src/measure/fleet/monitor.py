@@ -10,7 +10,7 @@ from typing import Any
 
 from measure.fleet import health, network
 from measure.fleet.fleet import API_PORT, SEEDS, Fleet, clock
-from support import request
+from measure.system import request
 
 SAMPLE_SECONDS = 0.25
 STEADY_SECONDS = 3

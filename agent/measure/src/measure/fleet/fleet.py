@@ -18,7 +18,7 @@ from measure.fleet.authority import Authority
 from measure.fleet.health import AgentState, parse_state
 from measure.fleet.jars import Host
 from measure.fleet.jvm import Jvm, Response, seconds_of
-from support import swarm_key
+from measure.system import swarm_key
 
 SEEDS = range(3)
 """These agents are never replaced, and serve the API."""
