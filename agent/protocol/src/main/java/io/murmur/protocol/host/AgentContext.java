@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * outgoing datagram passes through its {@link SendLimiter}.
  */
 public final class AgentContext {
+    private static final int DRAWS_MAX = 64;
+
     /** A request that has waited this long for the agent gets no response, because its sender has given up. */
     public static final long STALE_NANOS = 1_000_000_000L;
 
@@ -186,7 +188,29 @@ public final class AgentContext {
 
     /** Returns a random live member other than this agent, or null if there is none. */
     public @Nullable Member randomPeer() {
-        return peers() > 0 ? RandomPeer.of(roster, id, random) : null;
+        if (peers() <= 0) {
+            return null;
+        }
+        for (int attempt = 0; attempt < DRAWS_MAX; attempt++) {
+            Member member = roster.draw(random.nextLong());
+            if (isPeer(member)) {
+                return member;
+            }
+        }
+        // after a partition, random draws may hit only dead members
+        int slots = roster.slots();
+        int first = random.nextInt(slots);
+        for (int i = 0; i < slots; i++) {
+            Member member = roster.at((first + i) % slots);
+            if (isPeer(member)) {
+                return member;
+            }
+        }
+        return null;
+    }
+
+    private boolean isPeer(@Nullable Member member) {
+        return member != null && member.id() != id && member.status().live();
     }
 
     // --- state -----------------------------------------------------------------------------------------------------

@@ -7,13 +7,18 @@ import io.murmur.protocol.roster.Sums;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes one datagram directly into a buffer of the host. A message is either appended in full, or rejected without
  * changing the datagram. One instance is reused for all datagrams of a thread.
  */
-public final class DatagramWriter extends FieldWriter {
+public final class DatagramWriter {
+    private static final byte[] EMPTY = {};
+
+    private byte[] bytes = EMPTY;
+    private int position;
     private ByteBuffer view = ByteBuffer.wrap(bytes);
     private int start;
     private int limit;
@@ -408,5 +413,53 @@ public final class DatagramWriter extends FieldWriter {
         sized(part);
         carriesEntries = true;
         flagUpdates();
+    }
+
+    private void u8(int value) {
+        bytes[position++] = (byte) value;
+    }
+
+    private void u16(int value) {
+        DatagramLayout.u16(bytes, position, value);
+        position += 2;
+    }
+
+    private void i32(int value) {
+        DatagramLayout.i32(bytes, position, value);
+        position += 4;
+    }
+
+    private void u64(long value) {
+        DatagramLayout.u64(bytes, position, value);
+        position += 8;
+    }
+
+    private void address(Address address) {
+        u64(address.high());
+        u64(address.low());
+        u16(address.port());
+    }
+
+    private void hash(Hash hash) {
+        hash.write(bytes, position);
+        position += Hash.BYTES;
+    }
+
+    private static byte[] utf8(String text) {
+        return text.isEmpty() ? EMPTY : text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Writes a string of at most 255 bytes, prefixed with a one-byte length. */
+    private void text(byte[] text) {
+        u8(text.length);
+        System.arraycopy(text, 0, bytes, position, text.length);
+        position += text.length;
+    }
+
+    /** Writes bytes, prefixed with a two-byte length. */
+    private void sized(Bytes content) {
+        u16(content.length());
+        content.copyTo(bytes, position);
+        position += content.length();
     }
 }

@@ -42,10 +42,13 @@ import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +79,10 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
     private final ViewPublisher views = new ViewPublisher(leadership);
     private final DeferredWork deferred = new DeferredWork(clock, this::verifySeals);
     private final SealWorker seals = new SealWorker();
-    private final Continuations continuations;
+
+    /** The timers without a delay that traced commands have set. They finish those commands' work, in their traces. */
+    private final Map<Long, BiFunction<Agent, Long, Boolean>> continuations = new HashMap<>();
+
     private @Nullable Toolkit tools;
     private int retainedSealsMax;
     private boolean draining;
@@ -99,7 +105,6 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
             throws InterruptedException {
         this.protocols = protocols;
         this.traces = traces;
-        this.continuations = new Continuations(traces);
         TransportConfig transport = config.transport();
         int mtu = transport.mtu().intBytes();
         this.observer = observer;
@@ -357,11 +362,20 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
             return;
         }
         var _ = lag.onOverdue(lateNanos);
-        Runnable timer = () -> input(lateNanos, () -> continuations.fire(running, time.now(running), token));
+        Runnable timer = () -> input(lateNanos, () -> fire(running, time.now(running), token));
         if (Timer.kind(token) == Timer.SUSPICION && !deferred.isEmpty()) {
             deferred.add(timer); // the member's response may already be in the queue
         } else {
             timer.run();
+        }
+    }
+
+    private void fire(Agent running, long nowNanos, long token) {
+        BiFunction<Agent, Long, Boolean> continuation = continuations.isEmpty() ? null : continuations.remove(token);
+        if (continuation == null) {
+            running.fire(nowNanos, token);
+        } else {
+            var _ = continuation.apply(running, nowNanos);
         }
     }
 
@@ -460,7 +474,12 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
     @Override
     public void schedule(long delayNanos, long token) {
         timers.add(delayNanos, token);
-        continuations.scheduled(delayNanos, token);
+        if (delayNanos == 0 && traces.tracer().hasCaller()) {
+            continuations.put(token, traces.bind((running, now) -> {
+                running.fire(now, token);
+                return true;
+            }));
+        }
     }
 
     @Override
