@@ -83,6 +83,20 @@ final class Applicant {
         void send(Address to, JoinRequest request);
     }
 
+    /** What the latest attempt is for. Each one chooses anew from the passport on disk, which an operator may replace. */
+    private enum State {
+        /** Needs nothing, and watches the passport's file. */
+        SETTLED,
+        /** Has no passport to renew, and needs a first one. */
+        ENROLLING,
+        /** Presents a passport that is due. */
+        RENEWING,
+        /** Presents the join token, because the passport has lapsed. Alternates with RENEWING. */
+        REENROLLING,
+        /** Has a current passport, but may have missed a key rotation. */
+        CHECKING_KEYS
+    }
+
     /** A request without the swarm's key, and where it went. */
     private record Exchange(SealedBox box, JoinSeal seal, JoinRequest request, Set<Address> asked) {}
 
@@ -102,7 +116,7 @@ final class Applicant {
 
     private volatile long nonce;
     private volatile @Nullable Exchange exchange;
-    private boolean usesToken;
+    private State state = State.SETTLED;
     private int attempts;
     private int startAttempts = START_ATTEMPTS;
     private int waitTicks;
@@ -147,6 +161,7 @@ final class Applicant {
             clearTrouble();
             Credential credential = held.get();
             if (credential != null && doubtsKeys(credential)) {
+                state = State.CHECKING_KEYS;
                 backOff(KEYS_RETRY_TICKS_MAX);
                 askForKeys(credential);
             } else {
@@ -203,9 +218,9 @@ final class Applicant {
                     + " swarm.id");
         }
         awaited = null;
-        usesToken = false;
         Credential own = environment.issueOwn();
         Credential credential = held.get();
+        state = credential == null ? State.ENROLLING : State.RENEWING;
         if (own != null) {
             backOff(retryTicksMax());
             held.save(own);
@@ -222,10 +237,10 @@ final class Applicant {
             backOff(retryTicksMax());
             // Only the issuers know whether they still renew a passport that has lapsed.
             JoinToken token = trust.hasLapsed(credential) && attempts % 3 == 0 ? tokenIfAny() : null;
-            usesToken = token != null;
             if (token == null) {
                 renew(credential);
             } else {
+                state = State.REENROLLING;
                 enrol(token);
             }
         }
@@ -421,6 +436,7 @@ final class Applicant {
     }
 
     private void finish() {
+        state = State.SETTLED;
         attempts = 0;
         awaited = null;
         waitTicks = POLL_TICKS;
@@ -439,7 +455,7 @@ final class Applicant {
             LOG.log(Logger.Level.DEBUG, "cannot check the swarm''s keys: {0}", cause);
             return;
         }
-        boolean renews = credential != null && !usesToken;
+        boolean renews = credential != null && state != State.REENROLLING;
         String reason = (renews ? "cannot renew the passport: " : "cannot enrol: ") + cause;
         if (credential != null && held.isValid() && !held.hasUsed(credential, 0.5)) {
             if (logged.put(cause, true) == null) {
