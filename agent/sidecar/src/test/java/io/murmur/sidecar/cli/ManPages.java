@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Generates the man pages that the packages install. */
+/** Generates the man pages that the packages install. {@code assemble} compiles this file by itself, so no jar has it. */
 public final class ManPages {
     private ManPages() {}
 
