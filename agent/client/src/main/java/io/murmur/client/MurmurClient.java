@@ -229,14 +229,7 @@ public final class MurmurClient {
      * it is cheap to poll; {@link #findMembers} searches the whole swarm.
      */
     public List<SwarmMember> members() {
-        try {
-            return SwarmMember.listOf(requests.get("/v1/members?group=true"));
-        } catch (MurmurException e) {
-            if (!e.kind().equals("bad-request")) {
-                throw e;
-            }
-            return SwarmMember.listOf(requests.get("/v1/members")); // release 0.2 knows only its group
-        }
+        return SwarmMember.listOf(requests.get("/v1/members?group=true"));
     }
 
     /** Returns a search for the members of the whole swarm. */
