@@ -12,15 +12,29 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the watermarks of peers. Each state has one, up to which its tombstones are dropped; {@link Retention} decides
- * when it rises.
+ * Judges the watermarks of peers. Each state has one, up to which its tombstones are dropped. Each group raises its
+ * own, so another group's affects only swarm-scoped entries, and only if this agent lacks nothing of its own group up
+ * to it.
  *
- * <p>An agent that returns from an outage finds a higher watermark. Entries below it that only this agent has may have
- * been deleted in the meantime, so it removes them before it adopts the watermark. That destroys data if the watermark
- * is a lie, so a peer's watermark has no effect until the {@link WatermarkFollower} has confirmed it.
+ * <p><b>States.</b> A deleted key is a <i>tombstone</i>, and is <i>collected</i> when the watermark passes it. A peer's
+ * higher watermark is a <i>hint</i>, is <i>confirmed</i> by a poll of the {@link WatermarkFollower}, and is
+ * <i>adopted</i> once the agent has set aside the older entries that the witnesses lack.
  *
- * <p>Each group raises its own watermark, which covers all of its entries. Another group's watermark therefore affects
- * only swarm-scoped entries, and only if this agent lacks nothing of its own group up to it.
+ * <p><b>Invariants.</b>
+ * <ol>
+ * <li>A tombstone waits for absent members: {@link Retention} collects only after a whole retention period without an
+ *     absence ({@code TombstonesTest}). The wait ends early when the absence is forgotten, or under {@link Pressure}
+ *     ({@code RetentionTest}).
+ * <li>A collected key does not return: a merge refuses entries up to the watermark from a peer with a lower one, and
+ *     that peer removes them before it adopts the watermark ({@code TombstonesTest}).
+ * <li>A false watermark destroys nothing: an entry is removed only if a quorum of {@link Witnesses} lacks it, and the
+ *     agent selects them itself ({@code FalseWatermarkTest}).
+ * <li>A write that the swarm never saw is not taken for deleted: {@link Rescue} puts back what is newer than the
+ *     {@link History} that both share ({@code RescueTest}).
+ * </ol>
+ *
+ * <p><b>Assumptions.</b> At most a third of the agents lie; where the witnesses are a sample, 3 holds only with high
+ * probability. Rescue judges by time, so 2 and 4 rely on clocks within the drift limit.
  */
 final class Watermarks {
     private static final long NANOS_PER_MILLI = 1_000_000L;

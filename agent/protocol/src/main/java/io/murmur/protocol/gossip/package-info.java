@@ -1,12 +1,24 @@
 /**
- * Push-pull gossip: rumour mongering and anti-entropy (Demers et al. 1987; Karp et al. 2000).
+ * Push-pull gossip: rumour mongering and anti-entropy (Demers et al. 1987; Karp et al. 2000). Start with
+ * {@link Gossip}, which runs the rounds. {@code EntryMerger} merges what arrives, and {@code Watermarks} explains
+ * deletions.
  *
- * <p>{@link io.murmur.protocol.gossip.Gossip} runs the rounds. {@link io.murmur.protocol.gossip.PeerSelector} selects the
- * peers, and {@link io.murmur.protocol.gossip.Spread} derives the fanout and hop limits.
- * {@link io.murmur.protocol.gossip.RumourQueue} queues the entries to send, and
- * {@link io.murmur.protocol.gossip.EntryMerger} merges those that arrive. {@link io.murmur.protocol.gossip.Repair}
- * compares Merkle tries when the lineage does not cover a difference. {@link io.murmur.protocol.gossip.Watermarks}
- * collects tombstones.
+ * <p><b>States.</b> An entry in the {@code RumourQueue} is <i>fresh</i> until it is first sent, and leaves after a
+ * bounded number of rounds or when it is superseded. An agent is <i>returning</i> after a start or a long time without
+ * a match, <i>in sync</i> while it has recently matched a peer, and <i>synchronised</i> for the rest of its run once it
+ * has had its peers' state ({@code Synchronisation}).
+ *
+ * <p><b>Invariants.</b>
+ * <ol>
+ * <li>Order and duplicates do not matter, and above the watermark no version goes back: for each key, a merge keeps the
+ *     maximum of a total order ({@code StateProperties}).
+ * <li>Equal roots mean equal states, because a root hashes all entries and the watermark ({@code StateProperties}).
+ * <li>Connected agents converge even if every rumour is lost: rounds back off but go on comparing roots, and the
+ *     descent of {@code Repair} is stateless, so any later round can repeat it ({@code RepairTest}).
+ * </ol>
+ *
+ * <p><b>Assumptions.</b> Hashes do not collide, and the state fits every agent's limits. An agent that is alone, starts
+ * together with its peers or makes no progress for 30 s may count as synchronised without the whole state.
  */
 @NullMarked
 package io.murmur.protocol.gossip;

@@ -1,13 +1,25 @@
 /**
- * Membership and failure detection: SWIM (Das, Gupta, Motivala 2002) with Lifeguard (Dadgar, Phillips, Currey 2018).
+ * Membership and failure detection: SWIM (Das, Gupta, Motivala 2002) with Lifeguard (Dadgar, Phillips, Currey 2018). A
+ * <i>claim</i> is SWIM's membership update. Start with {@link Membership}, which applies claims to the roster.
+ * {@code SwarmDiscovery} joins the swarm and heals partitions.
  *
- * <p>A <i>claim</i> is SWIM's membership update. {@link io.murmur.protocol.membership.Membership} applies claims to the
- * roster. {@link io.murmur.protocol.membership.Prober} probes members, and
- * {@link io.murmur.protocol.membership.Suspicions} gives suspects time to refute.
- * {@link io.murmur.protocol.membership.ClaimQueue} is the broadcast queue, and
- * {@link io.murmur.protocol.membership.RosterSync} repairs what broadcasts missed.
- * {@link io.murmur.protocol.membership.SwarmDiscovery} joins the swarm and heals partitions.
- * {@link io.murmur.protocol.membership.DuplicateDetector} detects copied identities.
+ * <p><b>States.</b> A failed probe turns an ALIVE member SUSPECT, and an unrefuted suspicion turns it DEAD. It is LEFT
+ * once it says so, or is dismissed or replaced while dead. Only a later incarnation leads back to ALIVE.
+ *
+ * <p><b>Invariants.</b>
+ * <ol>
+ * <li>A stale claim never undoes a newer one: a listed member changes only by a later incarnation, or by a more severe
+ *     status in the same one ({@code ClaimsTest}).
+ * <li>A member can refute any claim, because incarnations wrap around and none is the highest ({@code ClaimsTest}).
+ * <li>A third party cannot remove or move a member that responds: {@code ClaimVerifier} first checks such a claim with
+ *     this agent's own probes ({@code FalseClaimsTest}).
+ * <li>Every agent learns of a death: {@code Prober} visits each member once per cycle, {@code ClaimQueue} gossips the
+ *     result, and {@code RosterSync} repairs what gossip missed ({@code FailureDetectionTest}).
+ * </ol>
+ *
+ * <p><b>Assumptions.</b> DEAD means unreachable, so the member may still run. An identity belongs to one agent;
+ * {@code DuplicateDetector} finds copies. Unless the host proves senders, a claim from a member's address counts as its
+ * own.
  */
 @NullMarked
 package io.murmur.protocol.membership;

@@ -11,6 +11,23 @@
  *
  * <p>Relays bound the fan-out in a large group. A candidate's {@link Poll} and a leader's {@link HeartbeatRounds}
  * address {@link Slices} of the members, each through a {@link Relay}. {@link ElectionQueue} enforces the send limit.
+ *
+ * <p><b>States.</b> A follower becomes a pre-candidate after its election timeout, a candidate with a quorum of
+ * pre-votes, and the leader with a quorum of votes. A leader steps down when its lease expires.
+ *
+ * <p><b>Invariants.</b>
+ * <ol>
+ * <li>A term has at most one leader: quorums intersect, and a member votes once per term and persists the vote first.
+ *     One that has lost its hard state abstains ({@code ElectionSafetyScenarioTest}, {@code ElectionDiskTest}).
+ * <li>At most one leader acts at a time: a quorum votes for no rival during the lease, and the leader's own count ends
+ *     first, because it starts when the heartbeat is sent and is shortened for drift ({@code ElectionLeaseTest}).
+ * <li>Reconfiguration preserves both: consecutive quorums intersect ({@code ElectorateProperties}), a step begins only
+ *     once a quorum has the previous one, and voters reject a candidate with an older configuration.
+ * </ol>
+ *
+ * <p><b>Assumptions.</b> Founders share one configuration, hosts persist the hard state or report its loss, and clock
+ * rates stay within the configured drift. {@code ElectionGuard} protects a live leader from liars, but the election is
+ * not Byzantine fault-tolerant.
  */
 @NullMarked
 package io.murmur.hierarchical.tree.election;
