@@ -229,7 +229,14 @@ public final class MurmurClient {
      * it is cheap to poll; {@link #findMembers} searches the whole swarm.
      */
     public List<SwarmMember> members() {
-        return SwarmMember.listOf(requests.get("/v1/members?group=true"));
+        try {
+            return SwarmMember.listOf(requests.get("/v1/members?group=true"));
+        } catch (MurmurException e) {
+            if (!e.kind().equals("bad-request")) {
+                throw e;
+            }
+            return SwarmMember.listOf(requests.get("/v1/members")); // release 0.2 knows only its group
+        }
     }
 
     /** Returns a search for the members of the whole swarm. */

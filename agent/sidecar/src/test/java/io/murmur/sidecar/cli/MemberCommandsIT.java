@@ -119,6 +119,14 @@ class MemberCommandsIT {
     }
 
     @Test
+    void doctorExaminesAnOldAgent() {
+        serveOldRoster();
+        assertEquals(
+                "all is well: ada is in a swarm of 2; 1 dead, see `murmur members`",
+                run("doctor").expect(0).lines().findFirst().orElseThrow());
+    }
+
+    @Test
     void forgetWorksAtAnOldAgent() {
         serveOldRoster();
         responses.put("DELETE /v1/members/cleo-id", member("cleo", "left"));

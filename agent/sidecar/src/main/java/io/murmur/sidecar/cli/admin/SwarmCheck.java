@@ -7,6 +7,8 @@ import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.feature.admin.HealthDocuments.HealthDocument;
 import io.murmur.sidecar.feature.admin.HealthDocuments.VersionDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.LegacyDocument;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.SwarmDocument;
 import io.murmur.sidecar.feature.swarm.NetworkDocuments.NetworkDocument;
 import io.murmur.sidecar.feature.swarm.NetworkDocuments.PathsDocument;
@@ -27,8 +29,19 @@ record SwarmCheck(
     private static final int NAMED_MAX = 3;
 
     static SwarmCheck of(Client client, VersionDocument agent, HealthDocument health) {
-        SwarmDocument swarm = Json.read(client.getFresh("/v1/swarm", Duration.ZERO), SwarmDocument.class);
-        return new SwarmCheck(agent, health, swarm, paths(client));
+        try {
+            return new SwarmCheck(
+                    agent,
+                    health,
+                    Json.read(client.getFresh("/v1/swarm", Duration.ZERO), SwarmDocument.class),
+                    paths(client));
+        } catch (Failure failure) {
+            if (!failure.is("not-found")) {
+                throw failure;
+            }
+            return new SwarmCheck(
+                    agent, health, ofRoster(Json.read(client.get("/v1/members"), MembersDocument.class)), null);
+        }
     }
 
     private static @Nullable PathsDocument paths(Client client) {
@@ -37,6 +50,14 @@ record SwarmCheck(
         } catch (Failure busy) {
             return null; // the other findings still hold
         }
+    }
+
+    /** An agent of release 0.2 knows only its roster. */
+    private static SwarmDocument ofRoster(MembersDocument roster) {
+        List<MemberDocument> dead =
+                roster.members().stream().filter(MemberDocument::isDead).toList();
+        return new SwarmDocument(
+                dead.size(), dead, false, List.of(), List.of(), CoverageDocument.ofRoster(roster.live(), false), null);
     }
 
     /**
