@@ -155,6 +155,13 @@
       </dependency>
       <dependency>
         <groupId>io.murmur</groupId>
+        <artifactId>murmur-sidecar</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.murmur</groupId>
         <artifactId>murmur-hierarchical</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -204,6 +204,11 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>io.murmur</groupId>
+          <artifactId>murmur-protocol</artifactId>
+          <type>test-jar</type>
+        </dependency>
         <!-- The example is simulated before it is embedded. -->
         <dependency>
           <groupId>io.murmur</groupId>

@@ -1,6 +1,6 @@
 package io.murmur.client;
 
-import static io.murmur.client.LocalSwarm.await;
+import static io.murmur.protocol.testing.Eventually.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -39,7 +39,7 @@ class ApplicationIT {
             assertEquals("new", murmur.entries().get("key").orElseThrow().text());
 
             app.close();
-            await(() ->
+            until(() ->
                     murmur.tags().get().isEmpty() && murmur.entries().get("key").isEmpty());
             assertThrows(IllegalStateException.class, () -> app.put("key", "late"));
         }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.client.common.Value;
+import io.murmur.protocol.testing.Eventually;
+import io.murmur.protocol.testing.TcpRelay;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -67,7 +69,7 @@ class CallsIT {
     private CallWorker listed(String service, Supplier<CallWorker> start) {
         int before = instances(swarm.client(0), service);
         CallWorker worker = start.get();
-        LocalSwarm.await(() -> instances(swarm.client(0), service) > before);
+        Eventually.until(() -> instances(swarm.client(0), service) > before);
         return worker;
     }
 
@@ -139,7 +141,7 @@ class CallsIT {
     void aCallerThatStillListsAReplacedWorkerNeverReachesOneWithOtherTags() {
         SwarmCalls callee = swarm.client(1).calls();
         for (int i = 0; i < 2; i++) {
-            LocalSwarm.await(() -> instances(swarm.client(0), "replaced") == 0);
+            Eventually.until(() -> instances(swarm.client(0), "replaced") == 0);
             listed("replaced", () -> callee.serve("replaced", Map.of("v", "old"), 1, IncomingCall::body))
                     .close();
             try (CallWorker next = callee.serve("replaced", Map.of("v", "new"), 1, IncomingCall::body)) {
@@ -181,14 +183,14 @@ class CallsIT {
         slow.started.acquire();
         assertFails("callee-busy", false, () -> swarm.client(1).calls().call("one", ""));
         try (CallWorker other = serve(2, "one", IncomingCall::body)) {
-            LocalSwarm.await(() -> instances(swarm.client(1), "one") == 2);
+            Eventually.until(() -> instances(swarm.client(1), "one") == 2);
             assertEquals("agent-2", swarm.client(1).calls().call("one", "").agentName());
         }
         FutureTask<Boolean> closed = inBackground(() -> {
             busy.close();
             return true;
         });
-        LocalSwarm.await(() -> instances(swarm.client(0), "one") == 0);
+        Eventually.until(() -> instances(swarm.client(0), "one") == 0);
         slow.release.countDown();
         assertEquals("first", first.get().body().text());
         assertTrue(closed.get());
@@ -198,7 +200,7 @@ class CallsIT {
     void aDeadlineAnInterruptAndADisconnectEachCancelTheHandler() throws Exception {
         Blocking slow = new Blocking();
         try (CallWorker worker = listed("slow", () -> swarm.client(1).calls().serve("slow", Map.of(), 3, slow));
-                ConnectionRelay relay = new ConnectionRelay(swarm.port(0))) {
+                TcpRelay relay = new TcpRelay(swarm.port(0))) {
             FutureTask<CallResponse> interrupted = inBackground(() -> caller.call("slow", ""));
             slow.started.acquire();
             interrupted.cancel(true);
@@ -207,7 +209,7 @@ class CallsIT {
             FutureTask<MurmurException> cut = inBackground(() -> assertFails(
                     "outcome-unknown",
                     true,
-                    () -> relay.client()
+                    () -> MurmurClient.at(relay.address())
                             .calls()
                             .withTimeout(Duration.ofHours(1))
                             .call("slow", "")));
@@ -227,15 +229,16 @@ class CallsIT {
     @Test
     void aLostWorkerMakesTheOutcomeUnknownUnlessTheCallIsIdempotentAndThenReturns() throws Exception {
         Blocking slow = new Blocking();
-        try (ConnectionRelay relay = new ConnectionRelay(swarm.port(0));
-                CallWorker near = listed("job", () -> relay.client().calls().serve("job", slow))) {
+        try (TcpRelay relay = new TcpRelay(swarm.port(0));
+                CallWorker near = listed(
+                        "job", () -> MurmurClient.at(relay.address()).calls().serve("job", slow))) {
             FutureTask<MurmurException> lost =
                     inBackground(() -> assertFails("outcome-unknown", true, () -> caller.call("job", "")));
             slow.started.acquire();
-            relay.cutDuring(() -> LocalSwarm.await(() -> instances(swarm.client(0), "job") == 0));
+            relay.cutDuring(() -> Eventually.until(() -> instances(swarm.client(0), "job") == 0));
             assertTrue(String.valueOf(lost.get().getMessage()).contains("worker disconnected"));
 
-            LocalSwarm.await(() -> instances(swarm.client(0), "job") == 1);
+            Eventually.until(() -> instances(swarm.client(0), "job") == 1);
             FutureTask<CallResponse> repeated =
                     inBackground(() -> caller.idempotent().call("job", ""));
             slow.started.acquire();
@@ -253,7 +256,7 @@ class CallsIT {
             MurmurClient far = tree.farthest();
             try (CallWorker worker =
                     far.calls().serve("echo", Map.of("skills", "search,code"), 1, IncomingCall::body)) {
-                LocalSwarm.await(() -> instances(tree.client(0), "echo") == 1);
+                Eventually.until(() -> instances(tree.client(0), "echo") == 1);
                 SwarmCalls calls = tree.client(0).calls();
                 String name = calls.where("skills=code").call("echo", "").agentName();
                 assertEquals(far.version().name(), name);
@@ -266,7 +269,7 @@ class CallsIT {
                 FutureTask<CallResponse> first = inBackground(
                         () -> tree.client(0).calls().atAgent("agent-0").call("pool", ""));
                 slow.started.acquire();
-                LocalSwarm.await(() -> IntStream.range(1, 6).allMatch(i -> instances(tree.client(i), "pool") == 2));
+                Eventually.until(() -> IntStream.range(1, 6).allMatch(i -> instances(tree.client(i), "pool") == 2));
                 try {
                     assertEquals(
                             far.version().name(),

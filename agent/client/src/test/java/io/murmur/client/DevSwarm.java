@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.murmur.client.common.Watch;
 import io.murmur.client.internal.Request;
+import io.murmur.protocol.testing.TcpRelay;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -86,8 +87,8 @@ final class DevSwarm implements AutoCloseable {
         return MurmurClient.at(apis.get(agent).toString()).withRetries(10);
     }
 
-    ConnectionRelay relay(int agent) throws IOException {
-        return new ConnectionRelay(apis.get(agent).getPort());
+    TcpRelay relay(int agent) throws IOException {
+        return new TcpRelay(apis.get(agent).getPort());
     }
 
     /** Sends a request for which the client has no method. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Eventually;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -161,7 +162,7 @@ class EntriesIT {
         assertEquals("its own", own.list("mo").findFirst().orElseThrow().text());
 
         SwarmEntries elsewhere = swarm.farthest().entries().writtenBy("agent-0");
-        LocalSwarm.await(() -> has(elsewhere, "mood"));
+        Eventually.until(() -> has(elsewhere, "mood"));
         MurmurException error = assertThrows(MurmurException.class, () -> elsewhere.put("mood", "false"));
         assertEquals("key-owner", error.kind());
         assertEquals(Optional.empty(), elsewhere.get("nothing"));

@@ -1,7 +1,7 @@
 package io.murmur.client;
 
 import static io.murmur.client.DevSwarm.first;
-import static io.murmur.client.LocalSwarm.await;
+import static io.murmur.protocol.testing.Eventually.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -25,6 +25,7 @@ import io.murmur.client.service.AgentChoice;
 import io.murmur.client.service.Instance;
 import io.murmur.client.service.Registration;
 import io.murmur.client.service.Services;
+import io.murmur.protocol.testing.TcpRelay;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -71,9 +72,10 @@ class GossipFeaturesIT {
 
     @Test
     void anAdditionWhoseResponseIsLostCountsOnce() throws IOException {
-        try (ConnectionRelay relay = swarm.relay(0)) {
+        try (TcpRelay relay = swarm.relay(0)) {
             relay.loseNextResponse();
-            assertEquals(5, relay.client().values().counter(name).add(5));
+            assertEquals(
+                    5, MurmurClient.at(relay.address()).values().counter(name).add(5));
             assertEquals(5, here.values().counter(name).get());
         }
     }
@@ -84,8 +86,9 @@ class GossipFeaturesIT {
         List<String> elements =
                 IntStream.range(100, 360).mapToObj(i -> "a&b/ " + i).toList();
         elements.forEach(set::add);
-        try (ConnectionRelay relay = swarm.relay(0);
-                Watch<Change<String>> watch = relay.client().values().set(name).watch()) {
+        try (TcpRelay relay = swarm.relay(0);
+                Watch<Change<String>> watch =
+                        MurmurClient.at(relay.address()).values().set(name).watch()) {
             assertEquals(new Change.Snapshot<>(elements), watch.iterator().next());
             relay.cutDuring(() -> set.remove(elements.getFirst()));
             assertEquals(
@@ -149,7 +152,7 @@ class GossipFeaturesIT {
             assertEquals(Set.of(0.25), figures.quantiles().keySet());
         }
         there.aggregates().withdraw(name);
-        await(() -> aggregates.get(name).count() == 1);
+        until(() -> aggregates.get(name).count() == 1);
         aggregates.withdraw(name);
         aggregates.delete(name);
         aggregates.delete(name);
@@ -170,8 +173,8 @@ class GossipFeaturesIT {
             assertEquals(
                     List.of("one", 8080, here.version().name()), List.of(found.id(), found.port(), found.agentName()));
             assertEquals(List.of(), here.services().find(name, "version=3").instances());
-            await(() -> here.services().instances(name).count() == 1);
-            await(() -> here.services().list().anyMatch(new Services.Summary(name, 1, 1)::equals));
+            until(() -> here.services().instances(name).count() == 1);
+            until(() -> here.services().list().anyMatch(new Services.Summary(name, 1, 1)::equals));
             here.services().deregister(web);
             here.services().deregister(web);
             first(watch, one -> one.instances().isEmpty());
@@ -183,7 +186,7 @@ class GossipFeaturesIT {
         there.tags().set(name, "yes");
         assertEquals("yes", there.tags().get().get(name));
         AgentChoice choice = here.choose().where(name + "=yes").by("load").forTask("t");
-        await(() -> choice.best(3).agents().stream()
+        until(() -> choice.best(3).agents().stream()
                 .map(AgentChoice.Chosen::id)
                 .toList()
                 .equals(List.of(there.version().id())));
@@ -192,7 +195,7 @@ class GossipFeaturesIT {
         Responder responder =
                 there.queries().serve(name, query -> "re: " + query.payload().text());
         try (responder) {
-            await(() -> tagged.ask(name, "hi", Duration.ofSeconds(5)).responses().stream()
+            until(() -> tagged.ask(name, "hi", Duration.ofSeconds(5)).responses().stream()
                     .map(one -> one.value().text())
                     .toList()
                     .equals(List.of("re: hi")));
@@ -205,13 +208,14 @@ class GossipFeaturesIT {
 
     @Test
     void anEventIsSentAtMostOnceAndSurvivesAReconnect() throws IOException {
-        try (ConnectionRelay sender = swarm.relay(0);
-                ConnectionRelay receiver = swarm.relay(0);
-                Watch<Delivery> watch = receiver.client().events().watch(name)) {
+        try (TcpRelay sender = swarm.relay(0);
+                TcpRelay receiver = swarm.relay(0);
+                Watch<Delivery> watch =
+                        MurmurClient.at(receiver.address()).events().watch(name)) {
             sender.loseNextResponse();
             receiver.cutDuring(() -> assertThrows(
                     OutcomeUnknownException.class,
-                    () -> sender.client().events().send(name, "first")));
+                    () -> MurmurClient.at(sender.address()).events().send(name, "first")));
             assertEquals("first", payload(watch));
             here.events().send(name, "second");
             assertEquals("second", payload(watch));
@@ -221,8 +225,8 @@ class GossipFeaturesIT {
     @Test
     @Tag("slow")
     void aWatchReconnectsIfItsConnectionFallsSilent() throws IOException {
-        try (ConnectionRelay relay = swarm.relay(0);
-                Watch<Delivery> watch = relay.client()
+        try (TcpRelay relay = swarm.relay(0);
+                Watch<Delivery> watch = MurmurClient.at(relay.address())
                         .withIdleTimeout(Duration.ofSeconds(4))
                         .events()
                         .watch(name)) {

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Eventually;
+import io.murmur.protocol.testing.TcpRelay;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -23,8 +25,9 @@ class LeaderIT {
         try (LocalSwarm swarm = LocalSwarm.withLeader(AGENTS)) {
             int leading = acting(swarm);
             GroupLeader before = swarm.client(leading).leader();
-            try (ConnectionRelay relay = new ConnectionRelay(swarm.port(leading));
-                    SwarmWatch<GroupLeader> own = relay.client().watchLeader();
+            try (TcpRelay relay = new TcpRelay(swarm.port(leading));
+                    SwarmWatch<GroupLeader> own =
+                            MurmurClient.at(relay.address()).watchLeader();
                     SwarmWatch<GroupLeader> other =
                             swarm.client((leading + 1) % AGENTS).watchLeader()) {
                 GroupLeader known = next(other, leader -> leader.term() >= before.term() && leader.leader() != null);
@@ -47,10 +50,12 @@ class LeaderIT {
     @Tag("slow")
     void aWatchStopsActingWhenItsAgentHangs() throws Exception {
         try (LocalSwarm swarm = LocalSwarm.withLeader(1)) {
-            LocalSwarm.await(() -> swarm.client(0).swarmLeader().acts());
-            try (ConnectionRelay relay = new ConnectionRelay(swarm.port(0));
-                    SwarmWatch<GroupLeader> group = relay.client().watchLeader();
-                    SwarmWatch<SwarmLeader> top = relay.client().watchSwarmLeader()) {
+            Eventually.until(() -> swarm.client(0).swarmLeader().acts());
+            try (TcpRelay relay = new TcpRelay(swarm.port(0));
+                    SwarmWatch<GroupLeader> group =
+                            MurmurClient.at(relay.address()).watchLeader();
+                    SwarmWatch<SwarmLeader> top =
+                            MurmurClient.at(relay.address()).watchSwarmLeader()) {
                 assertTrue(group.iterator().next().acts());
                 assertTrue(top.iterator().next().acts());
                 relay.setSilent(true);

@@ -1,7 +1,7 @@
 package io.murmur.client;
 
 import static io.murmur.client.DevSwarm.first;
-import static io.murmur.client.LocalSwarm.await;
+import static io.murmur.protocol.testing.Eventually.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,6 +17,7 @@ import io.murmur.client.ledger.Transaction;
 import io.murmur.client.lock.HeldLock;
 import io.murmur.client.lock.LockState;
 import io.murmur.client.lock.Locks;
+import io.murmur.protocol.testing.TcpRelay;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Iterator;
@@ -81,17 +82,24 @@ class LedgerIT {
 
     @Test
     void aWriteWhoseResponseIsLostIsNotRepeated() throws IOException {
-        try (ConnectionRelay relay = swarm.relay(0)) {
+        try (TcpRelay relay = swarm.relay(0)) {
             relay.loseNextResponse();
             OutcomeUnknownException unknown = assertThrows(
-                    OutcomeUnknownException.class, () -> relay.client().ledger().add(name, 1));
+                    OutcomeUnknownException.class,
+                    () -> MurmurClient.at(relay.address()).ledger().add(name, 1));
             assertFalse(unknown.isTemporary());
             relay.loseNextResponse();
-            assertEquals("1", relay.client().ledger().get(name).orElseThrow().text());
+            assertEquals(
+                    "1",
+                    MurmurClient.at(relay.address())
+                            .ledger()
+                            .get(name)
+                            .orElseThrow()
+                            .text());
             relay.loseNextResponse();
             assertTrue(assertThrows(
                             AgentUnreachableException.class,
-                            () -> relay.client().entries().put(name, "x"))
+                            () -> MurmurClient.at(relay.address()).entries().put(name, "x"))
                     .mayHaveBeenApplied());
         }
     }
@@ -107,8 +115,9 @@ class LedgerIT {
         }
         List<LedgerKey> listed = ledger.list(name).toList();
         assertEquals(keys, listed.stream().map(LedgerKey::key).toList());
-        try (ConnectionRelay relay = swarm.relay(2);
-                Watch<Change<LedgerKey>> watch = relay.client().ledger().watch(name)) {
+        try (TcpRelay relay = swarm.relay(2);
+                Watch<Change<LedgerKey>> watch =
+                        MurmurClient.at(relay.address()).ledger().watch(name)) {
             Iterator<Change<LedgerKey>> changes = watch.iterator();
             assertEquals(new Change.Snapshot<>(listed), changes.next());
             long version = ledger.put(name, "new");
@@ -149,8 +158,8 @@ class LedgerIT {
     @Test
     @Tag("slow")
     void aHolderThatIsCutOffNoticesItsLossWithoutAResponse() throws IOException {
-        try (ConnectionRelay relay = swarm.relay(0)) {
-            HeldLock lock = relay.client()
+        try (TcpRelay relay = swarm.relay(0)) {
+            HeldLock lock = MurmurClient.at(relay.address())
                     .withRetries(0)
                     .locks()
                     .withTtl(Duration.ofSeconds(8))
@@ -190,7 +199,7 @@ class LedgerIT {
                             MurmurException.class,
                             () -> locks.withTtl(Duration.ofHours(1)).acquire(name))
                     .kind()));
-            await(() -> locks.get(name).waiting() == 1);
+            until(() -> locks.get(name).waiting() == 1);
             waiter.interrupt();
             waiter.join();
         }
@@ -203,9 +212,10 @@ class LedgerIT {
         HeldLock lock = locks.acquire(name);
         List<LockState> held = locks.list(name).toList();
         assertEquals(lock.token(), held.getFirst().holders().getFirst().token());
-        try (ConnectionRelay relay = swarm.relay(0);
-                Watch<LockState> one = relay.client().locks().watch(name);
-                Watch<Change<LockState>> all = relay.client().locks().watchAll(name)) {
+        try (TcpRelay relay = swarm.relay(0);
+                Watch<LockState> one = MurmurClient.at(relay.address()).locks().watch(name);
+                Watch<Change<LockState>> all =
+                        MurmurClient.at(relay.address()).locks().watchAll(name)) {
             assertEquals(held.getFirst(), one.iterator().next());
             assertEquals(new Change.Snapshot<>(held), all.iterator().next());
             relay.cutDuring(lock::close);

@@ -1,92 +1,52 @@
 package io.murmur.client;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
-
-import io.murmur.config.ConfigReader;
+import io.murmur.protocol.testing.Eventually;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.api.http.ApiServer;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.trust.security.Keyring;
-import java.security.SecureRandom;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Real agents on loopback, each with its API. */
+/** The clients of a {@link TestSwarm}. */
 final class LocalSwarm implements AutoCloseable {
-
-    private static final int GROUP_MAX = 4;
-    private static final int GROUP_MIN = 2;
-    private final Keyring keyring = Keyring.of("client", List.of(Keyring.generate(new SecureRandom())));
+    private final TestSwarm swarm = new TestSwarm();
     private final String topology;
-    private final String settings;
-    private final List<Sidecar> agents = new ArrayList<>();
-    private final List<Sidecar> stopped = new ArrayList<>();
 
-    private LocalSwarm(String topology, String settings) {
-        this.settings = settings;
+    /** Includes stopped agents, so that each keeps its number. */
+    private final List<Sidecar> agents = new ArrayList<>();
+
+    private LocalSwarm(String topology) {
         this.topology = topology;
     }
 
     static LocalSwarm flat(int agents) throws Exception {
-        return new LocalSwarm("flat", "").with(agents);
+        return new LocalSwarm("flat").with(agents);
     }
 
     static LocalSwarm withLeader(int agents) throws Exception {
-        return new LocalSwarm("hierarchical", "").with(agents);
+        return new LocalSwarm("hierarchical").with(agents);
     }
 
     /** Starts a tree with groups of at most four, and waits until it has settled. */
     static LocalSwarm tree(int agents) throws Exception {
-        LocalSwarm swarm = new LocalSwarm(
-                "hierarchical", "tree: {groupMax: %d, groupMin: %d, report: 500ms}".formatted(GROUP_MAX, GROUP_MIN));
-        while (swarm.agents.size() < agents) {
-            swarm.add(0);
-        }
-        await(() -> IntStream.range(0, agents).allMatch(i -> seesSettledTree(swarm.client(i), agents)));
-        return swarm;
-    }
-
-    /** Returns whether an agent lists all agents, and no group is due to split or merge. */
-    private static boolean seesSettledTree(MurmurClient client, int agents) {
-        MemberPage all = client.findMembers().live().page(agents);
-        if (all.coverage().isPartial()
-                || all.coverage().agents() != agents
-                || client.health().members() > GROUP_MAX) {
-            return false;
-        }
-        List<Long> sizes = all.members().stream()
-                .collect(Collectors.groupingBy(SwarmMember::group, Collectors.counting()))
-                .values()
-                .stream()
-                .sorted()
-                .toList();
-        return sizes.size() > 1 && (sizes.get(0) >= GROUP_MIN || sizes.get(0) + sizes.get(1) > GROUP_MAX);
-    }
-
-    /** Polls until a condition holds. Fails after two minutes, or when the test's timeout interrupts it. */
-    static void await(BooleanSupplier condition) {
-        long end = System.nanoTime() + Duration.ofMinutes(2).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertFalse(Thread.interrupted() || System.nanoTime() - end > 0, "timed out");
-            LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
-        }
+        LocalSwarm tree = new LocalSwarm("hierarchical");
+        tree.agents.addAll(tree.swarm.startTree(agents, "{}"));
+        return tree;
     }
 
     /** Starts agents, and waits until they know each other. */
     private LocalSwarm with(int wanted) throws Exception {
         while (agents.size() < wanted) {
-            add(0);
+            add(Ports.free()); // tests restart agents on their ports
         }
         for (int i = 0; i < wanted; i++) {
             MurmurClient client = client(i);
             client.awaitReady(Duration.ofMinutes(1));
-            await(() -> client.health().members() >= wanted);
+            Eventually.until(() -> client.health().members() >= wanted);
         }
         return this;
     }
@@ -97,22 +57,12 @@ final class LocalSwarm implements AutoCloseable {
      * @param port its API port; 0 for any free port
      */
     void add(int port) throws Exception {
-        String seed = agents.isEmpty()
-                ? ""
-                : "127.0.0.1:" + agents.getFirst().node().self().address().port();
-        String configuration = """
-                agent: {name: agent-%d, bind: "127.0.0.1:0", join: [%s]}
-                api: {bind: "127.0.0.1:%d"}
-                swarm: {id: client, topology: %s}
-                %s
-                """.formatted(agents.size(), seed, port, topology, settings);
-        agents.add(Sidecar.start(ConfigReader.read("test", configuration, Map.of()), keyring, "test", List.of()));
+        agents.add(swarm.start("{api: {bind: '127.0.0.1:%d'}, swarm: {topology: %s}}".formatted(port, topology)));
     }
 
     /** Stops an agent without notifying the others. */
     void stop(int agent) {
-        agents.get(agent).close();
-        stopped.add(agents.get(agent));
+        swarm.stop(agents.get(agent));
     }
 
     /** Returns the port of an agent's API. */
@@ -143,6 +93,6 @@ final class LocalSwarm implements AutoCloseable {
 
     @Override
     public void close() {
-        agents.stream().filter(agent -> !stopped.contains(agent)).forEach(Sidecar::close);
+        swarm.close();
     }
 }

@@ -1,11 +1,12 @@
 package io.murmur.client;
 
-import static io.murmur.client.LocalSwarm.await;
+import static io.murmur.protocol.testing.Eventually.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.client.lock.HeldLock;
 import io.murmur.client.lock.Locks;
+import io.murmur.protocol.testing.TcpRelay;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -55,17 +56,20 @@ class OutagesIT {
     @Test
     void aWaiterOutlastsAnOutageInWhichItsSessionExpires() throws Exception {
         Locks locks = swarm.client(1).locks();
-        try (ConnectionRelay relay = swarm.relay(0)) {
+        try (TcpRelay relay = swarm.relay(0)) {
             HeldLock first = locks.acquire(name);
             CompletableFuture<HeldLock> waiter = CompletableFuture.supplyAsync(
-                    () -> relay.client().locks().withTtl(Duration.ofSeconds(3)).acquire(name),
+                    () -> MurmurClient.at(relay.address())
+                            .locks()
+                            .withTtl(Duration.ofSeconds(3))
+                            .acquire(name),
                     Thread::startVirtualThread);
-            await(() -> locks.get(name).waiting() == 1);
+            until(() -> locks.get(name).waiting() == 1);
             relay.cutDuring(() -> {
                 first.close();
                 // If the waiter's session got the lock, it has to expire.
                 locks.acquire(name).close();
-                await(() -> locks.get(name).waiting() == 0);
+                until(() -> locks.get(name).waiting() == 0);
             });
             try (HeldLock second = waiter.get()) {
                 assertTrue(second.token() > first.token());

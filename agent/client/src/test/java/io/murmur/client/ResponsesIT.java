@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpServer;
 import io.murmur.client.common.Value;
 import io.murmur.client.event.Query;
+import io.murmur.protocol.testing.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -196,10 +196,7 @@ class ResponsesIT {
 
     @Test
     void aClosedPortIsReportedAsUnreachable() throws IOException {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = Ports.free();
         MurmurClient client = MurmurClient.at("127.0.0.1:" + port);
         AgentUnreachableException error = assertThrows(AgentUnreachableException.class, client.withRetries(1)::members);
         assertTrue(String.valueOf(error.getMessage()).contains("nothing was sent"), error.getMessage());

@@ -1,7 +1,7 @@
 package io.murmur.client;
 
 import static io.murmur.client.DevSwarm.first;
-import static io.murmur.client.LocalSwarm.await;
+import static io.murmur.protocol.testing.Eventually.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,6 +11,7 @@ import io.murmur.client.common.Watch;
 import io.murmur.client.vote.Question;
 import io.murmur.client.vote.Voters;
 import io.murmur.client.vote.Votes;
+import io.murmur.protocol.testing.TcpRelay;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -36,8 +37,8 @@ class VotesIT {
 
     @Test
     void aWatchDeliversAResultThatWasDecidedWhileItWasDisconnected() throws IOException {
-        try (ConnectionRelay relay = swarm.relay(0);
-                Watch<Question> watch = relay.client().votes().watch()) {
+        try (TcpRelay relay = swarm.relay(0);
+                Watch<Question> watch = MurmurClient.at(relay.address()).votes().watch()) {
             String id = votes.propose(text, HOUR, "blue", "green").id();
             assertTrue(first(watch, question -> question.id().equals(id)).awaitsVote());
             assertEquals(Optional.empty(), votes.awaitResult(id, Duration.ofMillis(50)));
@@ -62,17 +63,18 @@ class VotesIT {
 
     @Test
     void aLostResponseRepeatsAVoteButNotAProposal() throws IOException {
-        try (ConnectionRelay relay = swarm.relay(0)) {
+        try (TcpRelay relay = swarm.relay(0)) {
             relay.loseNextResponse();
             assertThrows(
-                    OutcomeUnknownException.class, () -> relay.client().votes().propose(text));
+                    OutcomeUnknownException.class,
+                    () -> MurmurClient.at(relay.address()).votes().propose(text));
             List<Question> asked = votes.list().stream()
                     .filter(question -> question.text().equals(text))
                     .toList();
             assertEquals(1, asked.size());
             String id = asked.getFirst().id();
             relay.loseNextResponse();
-            assertTrue(relay.client().votes().vote(id, "accept"));
+            assertTrue(MurmurClient.at(relay.address()).votes().vote(id, "accept"));
             assertEquals(
                     "answered",
                     assertThrows(MurmurException.class, () -> votes.vote(id, "reject"))
@@ -86,7 +88,7 @@ class VotesIT {
 
     @Test
     void everyAgentIsAVoter() {
-        await(() -> votes.voters().isVoter());
+        until(() -> votes.voters().isVoter());
         try (Watch<Voters> watch = votes.watchVoters()) {
             assertEquals(DevSwarm.SIZE, watch.iterator().next().voters().size());
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.TcpRelay;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -42,8 +43,9 @@ class WatchIT {
     @Tag("slow")
     void aWatchDeliversEachChangeOnceAcrossReconnects() throws Exception {
         try (LocalSwarm swarm = LocalSwarm.flat(1);
-                ConnectionRelay relay = new ConnectionRelay(swarm.port(0));
-                SwarmWatch<EntryChange> watch = relay.client().entries().watch("n/");
+                TcpRelay relay = new TcpRelay(swarm.port(0));
+                SwarmWatch<EntryChange> watch =
+                        MurmurClient.at(relay.address()).entries().watch("n/");
                 ExecutorService writer = Executors.newVirtualThreadPerTaskExecutor()) {
             Iterator<EntryChange> changes = watch.iterator();
             assertEquals(new EntryChange.Reset(), changes.next());
@@ -71,8 +73,9 @@ class WatchIT {
     @Test
     void anAgentRestartResetsTheWatch() throws Exception {
         try (LocalSwarm swarm = LocalSwarm.flat(1);
-                ConnectionRelay relay = new ConnectionRelay(swarm.port(0));
-                SwarmWatch<EntryChange> watch = relay.client().entries().watch("")) {
+                TcpRelay relay = new TcpRelay(swarm.port(0));
+                SwarmWatch<EntryChange> watch =
+                        MurmurClient.at(relay.address()).entries().watch("")) {
             Iterator<EntryChange> changes = watch.iterator();
             assertEquals(new EntryChange.Reset(), changes.next());
             int port = swarm.port(0);

@@ -1,5 +1,6 @@
 package io.murmur.embedded;
 
+import io.murmur.protocol.testing.Eventually;
 import java.security.Security;
 import java.util.List;
 import java.util.Set;
@@ -20,13 +21,13 @@ final class Guest {
                 EmbeddedAgent.builder().bind("127.0.0.1:0").key(key);
         try (EmbeddedAgent ada = builder.name("ada").start();
                 EmbeddedAgent ben = builder.name("ben").seeds(ada.address()).start()) {
-            Agents.await(() -> ada.call(context -> context.put("greeting", "hello")));
-            Agents.await(() -> ben.call(context -> context.get("greeting") != null));
+            Eventually.until(() -> ada.call(context -> context.put("greeting", "hello")));
+            Eventually.until(() -> ben.call(context -> context.get("greeting") != null));
             if (ada.api() != null || !globals().equals(before)) {
                 throw new AssertionError(before + " became " + globals() + ", API " + ada.api());
             }
         }
-        Agents.await(
+        Eventually.read(
                 () -> Thread.getAllStackTraces().keySet().stream()
                         .filter(thread -> !threads.contains(thread))
                         .map(Thread::getName)

@@ -1,6 +1,6 @@
 package io.murmur.embedded;
 
-import static io.murmur.embedded.Agents.await;
+import static io.murmur.protocol.testing.Eventually.until;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +15,7 @@ import io.murmur.program.Question;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.trust.authority.Authority;
@@ -123,9 +124,9 @@ class MemberIT {
                     SwarmFile.REQUEST.read(data.resolve(name + ".request")), name, 1, Duration.ofDays(30)));
             SwarmFile.PASSPORT.replace(data.resolve("own.passport"), passports.getLast());
         }
-        await(() -> voters.stream().map(EmbeddedAgent::health).allMatch(is -> is.ready() && is.members() == 3));
+        until(() -> voters.stream().map(EmbeddedAgent::health).allMatch(is -> is.ready() && is.members() == 3));
         String founding = SwarmFile.FOUNDING.text(authority.found(passports, WeightRule.STAKE, FactorRule.NONE, null));
-        await(() -> api("POST", "/v1/epoch", founding), response -> response.statusCode() < 300);
+        Eventually.read(() -> api("POST", "/v1/epoch", founding), response -> response.statusCode() < 300);
     }
 
     @AfterAll
@@ -139,33 +140,33 @@ class MemberIT {
     }
 
     private void awaitCall(String call) throws Exception {
-        await(() -> recorder.calls, calls -> calls.contains(call));
+        Eventually.read(() -> recorder.calls, calls -> calls.contains(call));
     }
 
     @Test
     void entriesPassInBothDirections() throws Exception {
-        await(() -> api("PUT", "/v1/entries/task/in", "sidecar").statusCode() < 300);
+        until(() -> api("PUT", "/v1/entries/task/in", "sidecar").statusCode() < 300);
         awaitCall("task/in=sidecar");
-        await(() -> voters.getLast().call(agent -> agent.put("task/out", "ben")));
-        await(() -> api("GET", "/v1/entries/task/out", "").body(), body -> body.contains("ben"));
-        await(() -> voters.getLast().call(agent -> agent.get("task/in") != null && agent.delete("task/in")));
+        until(() -> voters.getLast().call(agent -> agent.put("task/out", "ben")));
+        Eventually.read(() -> api("GET", "/v1/entries/task/out", "").body(), body -> body.contains("ben"));
+        until(() -> voters.getLast().call(agent -> agent.get("task/in") != null && agent.delete("task/in")));
         awaitCall("task/in=null");
     }
 
     @Test
     void eventsOfProgramsAndOfTheApiReachTheProgram() throws Exception {
-        await(() -> voters.getLast().call(agent -> agent.publish("deploy", "v2")));
+        until(() -> voters.getLast().call(agent -> agent.publish("deploy", "v2")));
         awaitCall("event deploy v2");
-        await(() -> api("POST", "/v1/events/drain", "now"), response -> response.statusCode() < 300);
+        Eventually.read(() -> api("POST", "/v1/events/drain", "now"), response -> response.statusCode() < 300);
         awaitCall("event drain now");
     }
 
     @Test
     void reportsAddUpWithThoseOfSidecars() throws Exception {
-        await(() -> api("PUT", "/v1/aggregates/queue/value", "1"), response -> response.statusCode() < 300);
+        Eventually.read(() -> api("PUT", "/v1/aggregates/queue/value", "1"), response -> response.statusCode() < 300);
         voters.getFirst().run(agent -> agent.report("queue", 20));
         voters.getLast().run(agent -> agent.report("queue", 300));
-        await(() -> {
+        until(() -> {
             voters.getFirst().run(agent -> agent.aggregate("queue"));
             return recorder.calls.contains("queue sums to 321.0");
         });
@@ -173,7 +174,7 @@ class MemberIT {
 
     @Test
     void programsAskVoteAndLearnTheDecision() throws Exception {
-        await(() -> voters.getLast()
+        until(() -> voters.getLast()
                 .call(agent -> agent.ask("release?", List.of("no", "yes"), Duration.ofMinutes(5)) != null));
         awaitCall("release? yes");
     }
@@ -183,9 +184,9 @@ class MemberIT {
         EmbeddedAgent guest = agents.start(
                 agents.builder("guest").topology(Topology.HIERARCHICAL).set("agent.leave", "2s"));
         long id = Long.parseUnsignedLong(guest.call(Context::id), 16);
-        await(() -> guest.health().ready() && sidecar.node().view().roster().find(id) != null);
+        until(() -> guest.health().ready() && sidecar.node().view().roster().find(id) != null);
         guest.close();
-        await(() -> {
+        until(() -> {
             Member member = sidecar.node().view().roster().find(id);
             return member != null && member.status() == Status.LEFT;
         });

@@ -1,6 +1,5 @@
 package io.murmur.embedded;
 
-import static io.murmur.embedded.Agents.await;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -15,6 +14,7 @@ import io.murmur.program.Program;
 import io.murmur.program.Response;
 import io.murmur.program.Response.Outcome;
 import io.murmur.program.Scope;
+import io.murmur.protocol.testing.Eventually;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.net.InetAddress;
@@ -80,7 +80,9 @@ class ProgramCallsIT {
                 .set("api.bind", "127.0.0.1:0")
                 .program(atAda));
         ben = agents.start(agents.builder("ben").program(atBen));
-        peer = await(() -> ada.call(agent -> Optional.ofNullable(agent.randomPeer(Scope.SWARM))), Optional::isPresent)
+        peer = Eventually.read(
+                        () -> ada.call(agent -> Optional.ofNullable(agent.randomPeer(Scope.SWARM))),
+                        Optional::isPresent)
                 .orElseThrow();
         ben.run(agent -> agent.serve(1));
     }
@@ -176,7 +178,7 @@ class ProgramCallsIT {
                             .set("telemetry.endpoint", endpoint)
                             .program(new Recorder()))
                     .run(agent -> agent.serve(1));
-            Peer callee = await(
+            Peer callee = Eventually.read(
                             () -> caller.call(agent -> Optional.ofNullable(agent.randomPeer(Scope.SWARM))),
                             Optional::isPresent)
                     .orElseThrow();

@@ -1,6 +1,6 @@
 package io.murmur.embedded;
 
-import static io.murmur.embedded.Agents.await;
+import static io.murmur.protocol.testing.Eventually.until;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,9 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.program.Change;
 import io.murmur.program.Context;
 import io.murmur.program.Program;
+import io.murmur.protocol.testing.Eventually;
+import io.murmur.protocol.testing.Ports;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,21 +72,19 @@ class ProgramIT {
     }
 
     private static String trouble(EmbeddedAgent agent) throws Exception {
-        return await(() -> agent.health().troubles().getOrDefault("program", ""), reason -> !reason.isEmpty());
+        return Eventually.read(
+                () -> agent.health().troubles().getOrDefault("program", ""), reason -> !reason.isEmpty());
     }
 
     @Test
     void aProgramThatThrowsIsNamedInHealthAndMetrics() throws Exception {
-        InetSocketAddress metrics;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            metrics = (InetSocketAddress) free.getLocalSocketAddress();
-        }
+        InetSocketAddress metrics = new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free());
         EmbeddedAgent agent = agents.start(agents.builder("ada")
                 .set("telemetry.prometheus", "127.0.0.1:" + metrics.getPort())
                 .set("api.enabled", "true")
                 .set("api.bind", "127.0.0.1:0")
                 .program(new Thrower()));
-        await(() -> agent.health().ready());
+        until(() -> agent.health().ready());
         agent.run(context -> context.after("fail", Duration.ZERO));
 
         String reason = trouble(agent);
@@ -97,7 +96,7 @@ class ProgramIT {
         HttpResponse<String> health = agents.request(requireNonNull(agent.api()), "GET", "/v1/health", "");
         assertEquals(503, health.statusCode());
         assertTrue(health.body().contains("Thrower"), health.body());
-        await(
+        Eventually.read(
                 () -> agents.request(metrics, "GET", "/metrics", "").body(),
                 body -> body.lines().anyMatch(line -> line.matches("murmur_agent_troubles.*\"program\".* 1(\\.0)?")));
         assertEquals(
@@ -116,10 +115,10 @@ class ProgramIT {
                 .program(program));
         program.entered.await();
         EmbeddedAgent other = agents.start(agents.builder("ben"));
-        await(() -> other.health().ready() && other.health().members() == 2);
+        until(() -> other.health().ready() && other.health().members() == 2);
         for (String level : List.of("first", "second", "third")) {
-            await(() -> other.call(context -> context.put("level", level)));
-            await(() -> agents.request(requireNonNull(blocked.api()), "GET", "/v1/entries/level", "")
+            until(() -> other.call(context -> context.put("level", level)));
+            until(() -> agents.request(requireNonNull(blocked.api()), "GET", "/v1/entries/level", "")
                     .body()
                     .contains(level));
         }
@@ -130,8 +129,9 @@ class ProgramIT {
 
         program.release.countDown();
         assertEquals(
-                List.of("third"), await(() -> blocked.call(_ -> List.copyOf(program.values)), seen -> !seen.isEmpty()));
-        await(() -> blocked.health().ready());
+                List.of("third"),
+                Eventually.read(() -> blocked.call(_ -> List.copyOf(program.values)), seen -> !seen.isEmpty()));
+        until(() -> blocked.health().ready());
     }
 
     @Test
@@ -145,7 +145,7 @@ class ProgramIT {
             agent.close();
             assertEquals("the agent is closed", caller.get().getMessage());
         }
-        await(() -> program.interrupted);
+        until(() -> program.interrupted);
     }
 
     @Test

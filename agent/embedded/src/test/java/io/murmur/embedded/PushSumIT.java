@@ -1,11 +1,11 @@
 package io.murmur.embedded;
 
-import static io.murmur.embedded.Agents.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.example.pushsum.PushSum;
 import io.murmur.program.Settings;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sim.program.ProgramSummary;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Progress;
@@ -73,7 +73,7 @@ class PushSumIT {
                 swarm.put(agents.start(builder.program(program)), program);
             }
             // a datagram may be lost, and with it the exact mean
-            await(() -> estimates(swarm), all -> all.getMax() - all.getMin() < 1e-6);
+            Eventually.read(() -> estimates(swarm), all -> all.getMax() - all.getMin() < 1e-6);
         }
     }
 

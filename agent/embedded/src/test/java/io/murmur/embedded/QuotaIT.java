@@ -1,6 +1,5 @@
 package io.murmur.embedded;
 
-import static io.murmur.embedded.Agents.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.murmur.program.Scope;
 import io.murmur.program.Settings;
+import io.murmur.protocol.testing.Eventually;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,17 +74,17 @@ class QuotaIT {
             for (Map.Entry<EmbeddedAgent, Quota> each : swarm.entrySet()) {
                 each.getKey().run(context -> each.getValue().demand(context, 300));
             }
-            await(() -> allowances(swarm), List.of(150L, 150L, 150L, 150L)::equals);
+            Eventually.read(() -> allowances(swarm), List.of(150L, 150L, 150L, 150L)::equals);
 
-            EmbeddedAgent leader =
-                    await(() -> leaders(swarm), found -> found.size() == 1).getFirst();
+            EmbeddedAgent leader = Eventually.read(() -> leaders(swarm), found -> found.size() == 1)
+                    .getFirst();
             leader.close();
             swarm.remove(leader);
-            await(() -> allowances(swarm), List.of(200L, 200L, 200L)::equals);
+            Eventually.read(() -> allowances(swarm), List.of(200L, 200L, 200L)::equals);
 
             Map.Entry<EmbeddedAgent, Quota> first = swarm.entrySet().iterator().next();
             first.getKey().run(context -> first.getValue().demand(context, 1_800));
-            await(() -> allowances(swarm), List.of(450L, 75L, 75L)::equals);
+            Eventually.read(() -> allowances(swarm), List.of(450L, 75L, 75L)::equals);
         }
     }
 

@@ -1,11 +1,12 @@
 package io.murmur.embedded;
 
-import static io.murmur.embedded.Agents.await;
+import static io.murmur.protocol.testing.Eventually.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.program.Context;
+import io.murmur.protocol.testing.Eventually;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -98,14 +99,14 @@ class StartIT {
             last = agents.start(agents.builder("other-" + i));
         }
         EmbeddedAgent observer = last;
-        Agents.await(() -> observer.health().members() == processors + 2);
+        Eventually.until(() -> observer.health().members() == processors + 2);
         assertTrue(Thread.getAllStackTraces().keySet().stream()
                         .filter(thread -> thread.getName().startsWith("murmur-agent"))
                         .count()
                 <= processors);
         first.close();
         agents.start(agents.builder("late").seeds(observer.address()));
-        Agents.await(() -> observer.health().members() == processors + 2);
+        Eventually.until(() -> observer.health().members() == processors + 2);
     }
 
     @Test
@@ -113,7 +114,7 @@ class StartIT {
         EmbeddedAgent.Builder builder = agents.builder("ada").dataDirectory(directory);
         EmbeddedAgent first = agents.start(builder);
         String id = first.call(Context::id);
-        await(() -> first.call(context -> context.put("colour", "red")));
+        until(() -> first.call(context -> context.put("colour", "red")));
         Thread.currentThread().interrupt();
         first.close();
         assertTrue(Thread.interrupted());
@@ -154,7 +155,7 @@ class StartIT {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         EmbeddedAgent agent = agents.start(builder);
         agents.start(agents.builder("ben"));
-        await(() -> agent.health().members() == 2);
+        until(() -> agent.health().members() == 2);
     }
 
     private static void assertFails(String expected, EmbeddedAgent.Builder builder) {

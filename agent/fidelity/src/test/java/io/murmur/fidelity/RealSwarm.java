@@ -7,6 +7,8 @@ import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.testing.Ports;
+import io.murmur.protocol.testing.UdpRelay;
 import io.murmur.sidecar.host.node.Leadership;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.store.EphemeralStore;
@@ -19,10 +21,6 @@ import io.murmur.sim.forecast.ForecastResult;
 import io.murmur.sim.network.Latency;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -30,7 +28,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 
 /** Runs a {@link ForecastPlan} on real agents in this process, each with its own socket. */
 final class RealSwarm implements AutoCloseable {
@@ -39,23 +36,22 @@ final class RealSwarm implements AutoCloseable {
     private static final long STEP_NANOS = 1_000_000;
     private static final int TIMEOUT_SECONDS = 120;
     private static final int VALUE_BYTES = 56;
-    private static final int FIRST_PORT = 20_000;
-    private static final int LAST_PORT = 32_000;
 
     private final Random random = new Random(5);
     private final EventTimes events = new EventTimes();
     private final List<Node> nodes = new ArrayList<>();
     private final EventLoopGroup loops;
-    private final DelayingRelay relay;
+    private final UdpRelay relay;
 
     RealSwarm(Config config, int size, Latency latency, double loss) throws IOException, InterruptedException {
-        relay = new DelayingRelay(latency, loss);
+        relay = new UdpRelay(latency::quantileNanos, loss);
         loops = EventLoops.of(config.transport().sockets(), Runtime.getRuntime().availableProcessors(), "agents");
         Keyring keyring = Keyring.of("fidelity", List.of(Keyring.generate(new SecureRandom())));
-        List<Integer> ports = freePorts(size);
-        List<HostPort> addresses = ports.stream()
-                .map(port -> new HostPort("127.0.0.1", relay.connect(port)))
-                .toList();
+        List<Integer> ports = Ports.free(size);
+        List<HostPort> addresses = new ArrayList<>();
+        for (int port : ports) {
+            addresses.add(new HostPort("127.0.0.1", relay.connect(port)));
+        }
         List<HostPort> seeds = addresses.subList(0, config.hierarchical() ? 1 : Math.min(3, size));
         for (int i = 0; i < size; i++) {
             Config.Agent agent = new Config.Agent(
@@ -74,23 +70,6 @@ final class RealSwarm implements AutoCloseable {
                     Admission.OPEN));
         }
         expect(() -> nodes.stream().allMatch(node -> node.view().roster().live() == size));
-    }
-
-    /** Returns free ports below the ephemeral range, so that the system does not assign them in the meantime. */
-    private static List<Integer> freePorts(int count) {
-        return IntStream.range(FIRST_PORT, LAST_PORT)
-                .filter(RealSwarm::isFree)
-                .limit(count)
-                .boxed()
-                .toList();
-    }
-
-    private static boolean isFree(int port) {
-        try (DatagramSocket tried = new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))) {
-            return tried.isBound();
-        } catch (SocketException taken) {
-            return false;
-        }
     }
 
     /** Runs the plan and returns the measurements. */

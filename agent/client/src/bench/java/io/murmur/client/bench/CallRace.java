@@ -3,6 +3,7 @@ package io.murmur.client.bench;
 import io.murmur.client.IncomingCall;
 import io.murmur.client.MurmurClient;
 import io.murmur.client.SwarmCalls;
+import io.murmur.protocol.testing.Ports;
 import io.nats.client.Connection;
 import io.nats.client.Nats;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -61,11 +63,11 @@ public final class CallRace {
     }
 
     private static Callable<byte[]> nats(Processes processes) throws Exception {
-        String route = "nats://127.0.0.1:" + Processes.freePort();
+        String route = "nats://127.0.0.1:" + Ports.free();
         String[] urls = new String[2];
         for (int i = 0; i < urls.length; i++) {
-            String port = Integer.toString(Processes.freePort());
-            String own = i == 0 ? route : "nats://127.0.0.1:" + Processes.freePort();
+            String port = Integer.toString(Ports.free());
+            String own = i == 0 ? route : "nats://127.0.0.1:" + Ports.free();
             processes.start(
                     "nats-server",
                     "-a",
@@ -86,7 +88,8 @@ public final class CallRace {
         }
         processes.worker(urls[1]);
         Connection nats = Nats.connect(urls[0]);
-        return () -> nats.request("echo", BODY, Duration.ofMinutes(1)).getData();
+        return () -> Objects.requireNonNull(nats.request("echo", BODY, Duration.ofMinutes(1)))
+                .getData();
     }
 
     private static void race(List<Callable<byte[]>> systems) throws Exception {

@@ -1,9 +1,8 @@
 package io.murmur.client.bench;
 
 import io.murmur.client.MurmurClient;
+import io.murmur.protocol.testing.Ports;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -30,12 +29,6 @@ final class Processes implements AutoCloseable {
         key = Base64.getEncoder().encodeToString(random);
     }
 
-    static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
-
     void start(String... command) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(folder.toFile())
@@ -49,7 +42,7 @@ final class Processes implements AutoCloseable {
 
     /** Starts an agent, and returns the address of its API once it is ready. */
     String agent(String name, int port, int advertised, int seed) throws IOException {
-        String api = "127.0.0.1:" + freePort();
+        String api = "127.0.0.1:" + Ports.free();
         start(
                 launcher,
                 "agent",
@@ -75,10 +68,10 @@ final class Processes implements AutoCloseable {
     }
 
     private String member(String name, String... command) throws IOException {
-        String api = "127.0.0.1:" + freePort();
+        String api = "127.0.0.1:" + Ports.free();
         List<String> words = new ArrayList<>(List.of(command));
         words.addFirst(launcher);
-        words.addAll(List.of("--name=" + name, "--dir=" + name, "--bind=127.0.0.1:" + freePort(), "--api=" + api));
+        words.addAll(List.of("--name=" + name, "--dir=" + name, "--bind=127.0.0.1:" + Ports.free(), "--api=" + api));
         start(words.toArray(String[]::new));
         MurmurClient.at(api).awaitReady(Duration.ofMinutes(1));
         return api;

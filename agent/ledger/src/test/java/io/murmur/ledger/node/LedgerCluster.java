@@ -18,11 +18,11 @@ import io.murmur.ledger.backup.LedgerAdmin;
 import io.murmur.ledger.exchange.ExchangeMachine;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.placement.MemberRecord;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.protocol.wire.Bytes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -34,8 +34,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.logging.Level;
@@ -46,10 +44,6 @@ import org.jspecify.annotations.Nullable;
 public final class LedgerCluster implements AutoCloseable {
     static final Bytes SECRET = text("the key of the swarm");
     private static final Logger RATIS = Logger.getLogger("org.apache.ratis");
-
-    /** Ports are allocated sequentially, so that no cluster takes the port of another's stopped agent. */
-    private static final AtomicInteger NEXT_PORT =
-            new AtomicInteger(ThreadLocalRandom.current().nextInt(20_000));
 
     final Queue<LedgerEvent> events = new ConcurrentLinkedQueue<>();
     final Map<String, List<Bytes>> secrets = new ConcurrentHashMap<>();
@@ -83,16 +77,6 @@ public final class LedgerCluster implements AutoCloseable {
         return Bytes.of(text.getBytes(UTF_8));
     }
 
-    /** Returns a port below the ephemeral range, so that it stays free during a restart. */
-    public static int freePort() {
-        int port = 10_000 + NEXT_PORT.getAndIncrement() % 20_000;
-        try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return port;
-        } catch (IOException _) {
-            return freePort();
-        }
-    }
-
     static LedgerException.Reason failure(CompletableFuture<?> request) {
         return assertInstanceOf(
                         LedgerException.class,
@@ -108,7 +92,7 @@ public final class LedgerCluster implements AutoCloseable {
     }
 
     int port(String name) {
-        return ports.computeIfAbsent(name, _ -> freePort());
+        return ports.computeIfAbsent(name, _ -> Ports.free());
     }
 
     /** Gives agents other ports for their next start. */

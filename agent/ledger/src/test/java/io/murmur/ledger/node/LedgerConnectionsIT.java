@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerSettings;
+import io.murmur.protocol.testing.TcpRelay;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,8 +25,8 @@ class LedgerConnectionsIT {
     @Test
     void anEntryCommitsThoughItsAcknowledgementIsLostWithTheConnection(@TempDir Path folder) throws IOException {
         try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a", "b");
-                CuttingRelay toA = new CuttingRelay(cluster.port("a"));
-                CuttingRelay toB = new CuttingRelay(cluster.port("b"))) {
+                TcpRelay toA = new TcpRelay(cluster.port("a"));
+                TcpRelay toB = new TcpRelay(cluster.port("b"))) {
             // An election would hide the fault.
             cluster.pacing =
                     new LedgerSettings.Pacing(Duration.ofSeconds(1), Duration.ofSeconds(30), Duration.ofMinutes(5), 50);
@@ -35,7 +36,7 @@ class LedgerConnectionsIT {
                 count(cluster.at("a"), 1);
                 boolean aLeads =
                         cluster.status("a").shards().getFirst().leader().equals("a");
-                (aLeads ? toB : toA).cutAtNextAnswer();
+                (aLeads ? toB : toA).loseNextResponse();
                 count(cluster.at(aLeads ? "a" : "b"), 1);
             }
             assertEquals(text("6"), cluster.at("b").get("n").join().value());

@@ -9,6 +9,7 @@ import io.murmur.ledger.api.LedgerSettings;
 import io.murmur.ledger.api.LedgerSwarm;
 import io.murmur.ledger.exchange.ExchangeMachine;
 import io.murmur.ledger.format.FramedFiles;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.protocol.wire.Bytes;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -46,11 +47,8 @@ final class LedgerProcesses implements AutoCloseable {
         this.folder = folder;
         this.shards = shards;
         names = IntStream.range(0, agents).mapToObj(i -> "agent" + i).toList();
-        asker = open(folder, ASKER, LedgerCluster.freePort(), shards, names);
-        ports = Stream.generate(LedgerCluster::freePort)
-                .distinct()
-                .limit(agents)
-                .toList();
+        asker = open(folder, ASKER, Ports.free(), shards, names);
+        ports = Stream.generate(Ports::free).distinct().limit(agents).toList();
         for (String name : names) {
             start(name);
         }

@@ -10,6 +10,8 @@ import io.murmur.ledger.link.SwarmTls;
 import io.murmur.ledger.node.LedgerCluster;
 import io.murmur.ledger.placement.Charter;
 import io.murmur.ledger.placement.LedgerPeer;
+import io.murmur.protocol.testing.Eventually;
+import io.murmur.protocol.testing.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,8 +20,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -40,8 +40,8 @@ class RaftHostIT {
 
     @Test
     void aProbeDistinguishesAWorkingConnectionFromABrokenOne(@TempDir Path folder) throws IOException {
-        int first = LedgerCluster.freePort();
-        int second = LedgerCluster.freePort();
+        int first = Ports.free();
+        int second = Ports.free();
         try (RaftHost host = listen(folder, first)) {
             Charter charter = new Charter("01", 2, 1, List.of(List.of(peer(first), peer(second))));
             host.open(charter, new ReplicaAssignment(0, 0, 0), List.of(), _ -> {});
@@ -55,8 +55,8 @@ class RaftHostIT {
 
     @Test
     void aReplicaStopsWhileANewTermTriggersAnEvictionFromItsCache(@TempDir Path folder) throws Exception {
-        int port = LedgerCluster.freePort();
-        Charter charter = new Charter("01", 1, 2, List.of(List.of(peer(port), peer(LedgerCluster.freePort()))));
+        int port = Ports.free();
+        Charter charter = new Charter("01", 1, 2, List.of(List.of(peer(port), peer(Ports.free()))));
         try (RaftHost host = listen(folder, port)) {
             RaftServer.Division replica = host.open(charter, new ReplicaAssignment(0, 0, 0), List.of(), _ -> {})
                     .group()
@@ -74,8 +74,8 @@ class RaftHostIT {
             // The lock is fair, so the stop acquires it before the eviction.
             try (AutoCloseableLock _ = log.writeLock()) {
                 Thread stopper = Thread.ofPlatform().daemon().start(stop);
-                await(() -> awaitsLock(stopper));
-                await(() -> {
+                Eventually.until(() -> awaitsLock(stopper));
+                Eventually.until(() -> {
                     startTerm(log);
                     return awaitsLock(evictor) || !evictor.isAlive();
                 });
@@ -97,13 +97,6 @@ class RaftHostIT {
         return thread.getState() == Thread.State.WAITING
                 && Stream.of(thread.getStackTrace())
                         .anyMatch(frame -> frame.getMethodName().equals("writeLock"));
-    }
-
-    private static void await(BooleanSupplier condition) {
-        while (!condition.getAsBoolean()) {
-            assertFalse(Thread.interrupted(), "timed out");
-            LockSupport.parkNanos(5_000_000);
-        }
     }
 
     private static LedgerPeer peer(int port) {

@@ -1,9 +1,9 @@
 package io.murmur.sidecar.bench;
 
 import io.murmur.crdt.counter.Counter;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.BufferedInputStream;
 import java.io.IOException;

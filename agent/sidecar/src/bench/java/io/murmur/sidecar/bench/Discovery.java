@@ -11,7 +11,6 @@ import io.murmur.sidecar.feature.service.Services;
 import io.murmur.sidecar.feature.service.Services.Search;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.telemetry.FeatureSignals;
-import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -31,8 +30,7 @@ final class Discovery {
     private final Millis found = new Millis();
     private final Millis gone = new Millis();
 
-    void measure(int agents, int runs)
-            throws SocketException, InterruptedException, ConfigException, RegistrationException {
+    void measure(int agents, int runs) throws InterruptedException, ConfigException, RegistrationException {
         for (int i = 0; i < agents; i++) {
             catalogues.add(new Catalogue());
         }

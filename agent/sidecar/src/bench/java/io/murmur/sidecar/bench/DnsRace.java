@@ -2,8 +2,8 @@ package io.murmur.sidecar.bench;
 
 import io.murmur.config.ServiceConfig;
 import io.murmur.config.ServiceSpec;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
@@ -48,7 +48,7 @@ final class DnsRace {
         Files.write(
                 directory.resolve("questions"),
                 Collections.nCopies(CHECKS / expected.size(), String.join("\n", questions)));
-        int theirs = Ports.free(1).getFirst();
+        int theirs = Ports.free();
         try (TestSwarm swarm = new TestSwarm();
                 Program _ = dnsmasq(theirs)) {
             int ours = Objects.requireNonNull(agent(swarm).dns()).bound().getPort();

@@ -9,7 +9,6 @@ import io.murmur.protocol.host.Event;
 import io.murmur.sidecar.host.node.Leadership;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
-import java.net.SocketException;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -35,7 +34,7 @@ final class Failover {
         this.agents = agents;
     }
 
-    void measure(int runs) throws SocketException, InterruptedException {
+    void measure(int runs) throws InterruptedException {
         try (Swarm swarm = new Swarm(agents, Signatures.ED25519, Topology.HIERARCHICAL)) {
             swarm.start(this::observers);
             for (int run = 0; run < runs; run++) {

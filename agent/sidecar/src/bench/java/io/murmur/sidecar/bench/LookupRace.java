@@ -1,11 +1,11 @@
 package io.murmur.sidecar.bench;
 
 import io.murmur.config.ServiceSpec;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.feature.service.Services.Search;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.DnsClient;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.BufferedInputStream;
 import java.io.EOFException;

@@ -7,7 +7,6 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.api.http.PageFrames;
 import io.murmur.sidecar.api.http.PageLoad;
 import io.murmur.sidecar.host.node.Node;
-import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,7 +56,7 @@ public final class Measure {
     }
 
     /** Starts all agents at once, and measures the time from the last start to full membership. */
-    private static void join(int agents, int runs) throws SocketException, InterruptedException {
+    private static void join(int agents, int runs) throws InterruptedException {
         Millis times = new Millis();
         for (int run = 0; run < runs; run++) {
             try (Swarm swarm = new Swarm(agents, Signatures.ED25519)) {
@@ -72,7 +71,7 @@ public final class Measure {
     }
 
     /** Measures how long one write takes to reach every agent of an idle swarm. */
-    private static void update(int agents, int writes) throws SocketException, InterruptedException {
+    private static void update(int agents, int writes) throws InterruptedException {
         Millis times = new Millis();
         try (Swarm swarm = Swarm.quiet(agents, Signatures.ED25519, i -> List.of())) {
             for (int i = 0; i < writes; i++) {
@@ -98,7 +97,7 @@ public final class Measure {
     }
 
     /** Kills an agent, and measures the time until all others declare it dead. */
-    private static void death(int agents, int runs) throws SocketException, InterruptedException {
+    private static void death(int agents, int runs) throws InterruptedException {
         Millis times = new Millis();
         for (int run = 0; run < runs; run++) {
             Counts counts = new Counts();
@@ -120,7 +119,7 @@ public final class Measure {
     }
 
     /** Saturates every core, and counts the live agents that are declared dead. */
-    private static void load(int agents, int seconds) throws SocketException, InterruptedException {
+    private static void load(int agents, int seconds) throws InterruptedException {
         Counts counts = new Counts();
         try (Swarm swarm = Swarm.quiet(agents, Signatures.ED25519, i -> List.of(counts))) {
             List<Thread> burners = new ArrayList<>();
@@ -148,7 +147,7 @@ public final class Measure {
     }
 
     /** Measures the traffic and CPU use of an idle agent. */
-    private static void idle(int agents, int seconds) throws SocketException, InterruptedException {
+    private static void idle(int agents, int seconds) throws InterruptedException {
         Counts counts = new Counts();
         try (Swarm swarm = Swarm.quiet(agents, Signatures.ED25519, i -> List.of(counts))) {
             Swarm.pause(20 * Swarm.SECOND);

@@ -3,7 +3,6 @@ package io.murmur.sidecar.bench;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.host.node.Node;
-import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,7 +32,7 @@ final class Rate {
     /**
      * @param signatures a value of {@code security.signatures}, or {@code BATCH} for one signature per batch of updates
      */
-    void measure(int agents, String signatures) throws SocketException, InterruptedException {
+    void measure(int agents, String signatures) throws InterruptedException {
         Counts counts = new Counts();
         try (Swarm swarm = Swarm.quiet(agents, signatures, i -> List.of(counts))) {
             long cpu = counts.cpuNanos();

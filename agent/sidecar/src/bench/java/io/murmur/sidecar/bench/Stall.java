@@ -8,10 +8,10 @@ import io.murmur.config.TelemetryConfig;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.telemetry.metric.MetricSet;
 import java.io.IOException;
@@ -56,7 +56,7 @@ final class Stall {
 
     void measure(int agents) throws Exception {
         TestSwarm fixture = new TestSwarm();
-        int port = Ports.free(1).getFirst();
+        int port = Ports.free();
         for (int i = 0; i < agents; i++) {
             fixture.start(config(fixture, i == 0 ? "127.0.0.1:" + port : ""), delays);
         }

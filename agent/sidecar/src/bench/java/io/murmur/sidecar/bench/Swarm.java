@@ -7,6 +7,7 @@ import io.murmur.config.Config.Topology;
 import io.murmur.config.HostPort;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.host.store.EphemeralStore;
@@ -15,10 +16,6 @@ import io.murmur.sidecar.os.transport.EventLoops;
 import io.murmur.sidecar.trust.pair.Admission;
 import io.murmur.sidecar.trust.security.Keyring;
 import io.netty.channel.EventLoopGroup;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.SocketException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,27 +40,15 @@ final class Swarm implements AutoCloseable {
     private final Topology topology;
     private final List<Node> nodes = new ArrayList<>();
 
-    Swarm(int size, Signatures signatures) throws SocketException {
+    Swarm(int size, Signatures signatures) {
         this(size, signatures, Topology.FLAT);
     }
 
-    Swarm(int size, Signatures signatures, Topology topology) throws SocketException {
+    Swarm(int size, Signatures signatures, Topology topology) {
         this.topology = topology;
         this.signatures = signatures;
         this.loops = EventLoops.of(Config.DEFAULT.transport().sockets(), Math.min(size, LOOPS_MAX), "agents");
-        this.ports = freePorts(size);
-    }
-
-    private static List<Integer> freePorts(int count) throws SocketException {
-        List<DatagramSocket> held = new ArrayList<>();
-        try {
-            for (int i = 0; i < count; i++) {
-                held.add(new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
-            }
-            return held.stream().map(DatagramSocket::getLocalPort).toList();
-        } finally {
-            held.forEach(DatagramSocket::close);
-        }
+        this.ports = Ports.free(size);
     }
 
     /**
@@ -123,8 +108,7 @@ final class Swarm implements AutoCloseable {
     }
 
     /** Like the other overload, but also accepts {@code BATCH} for one signature per batch of updates. */
-    static Swarm quiet(int size, String signatures, IntFunction<List<Observer>> observers)
-            throws SocketException, InterruptedException {
+    static Swarm quiet(int size, String signatures, IntFunction<List<Observer>> observers) throws InterruptedException {
         boolean batch = signatures.equals(Seals.BATCH.name());
         Swarm swarm = new Swarm(size, batch ? Signatures.ED25519 : Signatures.valueOf(signatures));
         swarm.seals = batch ? Seals.BATCH : Seals.SINGLE;
@@ -133,7 +117,7 @@ final class Swarm implements AutoCloseable {
 
     /** Starts a swarm, and waits until membership has converged and gossip has settled. */
     static Swarm quiet(int size, Signatures signatures, IntFunction<List<Observer>> observers)
-            throws SocketException, InterruptedException {
+            throws InterruptedException {
         return new Swarm(size, signatures).quiet(observers);
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Events;
 import io.murmur.sidecar.api.http.Json;
@@ -16,7 +17,6 @@ import io.murmur.sidecar.feature.call.CallDocuments.IncomingCallDocument;
 import io.murmur.sidecar.feature.call.CallDocuments.WorkerDocument;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Launched;
-import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -71,8 +71,7 @@ class CallCommandIT {
                 List.of("@ben x --agent ben", "echo x --agent=", "echo x --file f", "echo x --timeout 2h")) {
             call(misuse).expectError(2);
         }
-        CommandRun.at("127.0.0.1:" + Ports.free(1).getFirst(), "call", "echo", "x")
-                .expectError(3);
+        CommandRun.at("127.0.0.1:" + Ports.free(), "call", "echo", "x").expectError(3);
         assertTrue(call("fails x --agent ben").expectError(5).endsWith("exited with 9: no model\n"));
 
         try (Events worker = api.events("/v1/calls/silent?concurrency=2", null)) {

@@ -2,7 +2,7 @@ package io.murmur.sidecar.fleet;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.murmur.sidecar.testing.Ports;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.testing.ProcessSwarm;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.trust.security.Keyring;
@@ -53,7 +53,7 @@ final class ExportTemplate {
 
     /** Starts a group leader, because leaders export the most series. */
     private static Program agent(Path directory, int receiver, Map<String, String> settings) throws Exception {
-        String api = "127.0.0.1:" + Ports.free(1).getFirst();
+        String api = "127.0.0.1:" + Ports.free();
         Map<String, String> environment = new HashMap<>();
         ProcessSwarm.set(environment, "agent.name", "template");
         ProcessSwarm.set(environment, "agent.zone", "eu-west");

@@ -3,12 +3,12 @@ package io.murmur.sidecar.manual;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Eventually;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.Main;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.feature.admin.HealthDocuments.HealthDocument;
 import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
-import io.murmur.sidecar.testing.Eventually;
-import io.murmur.sidecar.testing.Ports;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -193,8 +193,7 @@ final class Newcomer implements AutoCloseable {
     }
 
     private String port(String ofThePage) {
-        return ports.computeIfAbsent(
-                ofThePage, _ -> String.valueOf(Ports.free(1).getFirst()));
+        return ports.computeIfAbsent(ofThePage, _ -> String.valueOf(Ports.free()));
     }
 
     private void stopAgents() throws InterruptedException {

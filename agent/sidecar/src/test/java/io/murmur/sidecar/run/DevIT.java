@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.Launched;
 import io.murmur.sidecar.testing.Program;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.run;
 
-import io.murmur.sidecar.testing.Ports;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.testing.ProcessSwarm;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.trust.security.Keyring;

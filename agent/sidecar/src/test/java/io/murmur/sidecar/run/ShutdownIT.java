@@ -3,8 +3,8 @@ package io.murmur.sidecar.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.testing.Launched;
-import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.trust.security.Keyring;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ class ShutdownIT {
 
     @Test
     void aTerminatedAgentLeavesTheSwarmAndExitsWithZero(@TempDir Path folder) throws Exception {
-        int seed = Ports.free(1).getFirst();
+        int seed = Ports.free();
         try (Program ada = start(folder, "ada", "--bind", "127.0.0.1:" + seed)) {
             ada.await("ada runs", () -> ada.log().contains("murmur ada"));
             try (Program ben = start(folder, "ben", "--bind", "127.0.0.1:0", "--join", "127.0.0.1:" + seed)) {

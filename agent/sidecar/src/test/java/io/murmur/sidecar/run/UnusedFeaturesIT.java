@@ -3,9 +3,9 @@ package io.murmur.sidecar.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.testing.Launched;
-import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.trust.security.Keyring;
 import java.net.URI;
@@ -30,7 +30,7 @@ class UnusedFeaturesIT {
 
     @Test
     void aPlainAgentLoadsNeitherTheLedgerNorTheLibrariesOfOtherFeatures(@TempDir Path folder) throws Exception {
-        String api = "127.0.0.1:" + Ports.free(1).getFirst();
+        String api = "127.0.0.1:" + Ports.free();
         Map<String, String> settings = Map.of(
                 "MURMUR_SECURITY_KEYS",
                 Keyring.generate(new SecureRandom()),

@@ -3,6 +3,8 @@ package io.murmur.sidecar.testing;
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
 import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.testing.Eventually;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.cli.CommandRun;
 import io.murmur.sidecar.feature.admin.ConfigSource;
 import io.murmur.sidecar.run.Sidecar;
@@ -44,7 +46,7 @@ public final class InitSwarm implements AutoCloseable {
         return List.of(
                 "--name=" + name,
                 "--dir=" + folder.resolve(name),
-                "--bind=127.0.0.1:" + Ports.free(1).getFirst(),
+                "--bind=127.0.0.1:" + Ports.free(),
                 "--api=127.0.0.1:0");
     }
 

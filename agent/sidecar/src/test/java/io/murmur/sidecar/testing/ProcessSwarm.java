@@ -3,6 +3,7 @@ package io.murmur.sidecar.testing;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.murmur.config.ConfigReader;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.feature.telemetry.ObservedSwarm;
 import io.murmur.sidecar.feature.voting.VotingSwarm;
 import io.murmur.sidecar.trust.security.Keyring;

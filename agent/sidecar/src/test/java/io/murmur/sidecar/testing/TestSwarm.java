@@ -10,6 +10,7 @@ import io.murmur.config.ConfigReader;
 import io.murmur.config.text.ConfigException;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.cli.demo.TreeCheck;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.host.store.StoreException;

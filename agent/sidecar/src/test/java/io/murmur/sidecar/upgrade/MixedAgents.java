@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.murmur.protocol.testing.Eventually;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Eventually;
-import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.File;

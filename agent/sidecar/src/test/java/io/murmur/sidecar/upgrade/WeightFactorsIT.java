@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Events;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.cli.CommandRun;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Eventually;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

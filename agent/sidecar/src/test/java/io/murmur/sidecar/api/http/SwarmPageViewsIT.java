@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.cli.demo.RunningDevSwarm;
 import io.murmur.sidecar.cli.demo.RunningDevSwarm.Agent;
 import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.feature.ledger.LockDocuments.SessionDocument;
-import io.murmur.sidecar.testing.Eventually;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.cli.CommandRun;
 import io.murmur.sidecar.feature.log.Console;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.trust.security.Keyring;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.api.http.Chromium;
 import io.murmur.sidecar.feature.telemetry.OtlpReceiver;
 import io.murmur.sidecar.testing.Launched;
-import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.Program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -166,7 +166,7 @@ class ObserveIT {
 
     @Test
     void withoutObserveTheVariablesSayWhereToExportAndAWrongOneIsNamed() throws Exception {
-        int port = Ports.free(1).getFirst();
+        int port = Ports.free();
         try (OtlpReceiver receiver = new OtlpReceiver();
                 Program dev = start(
                         Map.of(

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.cli.CommandRun;
 import io.murmur.sidecar.feature.enrol.JoinToken;
@@ -12,7 +13,6 @@ import io.murmur.sidecar.host.node.LyingAgent;
 import io.murmur.sidecar.host.store.DiskStore;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.InitSwarm;
 import io.murmur.sidecar.testing.Launched;
 import io.murmur.sidecar.testing.Program;

@@ -8,14 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.HostPort;
+import io.murmur.protocol.testing.Eventually;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.cli.CommandRun;
 import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.host.store.DiskStore;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.Launched;
-import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.trust.security.KeyFile;
 import io.murmur.sidecar.trust.security.Keyring;
@@ -55,7 +55,7 @@ class SetupIT {
     }
 
     private static String freeAddress() {
-        return "127.0.0.1:" + Ports.free(1).getFirst();
+        return "127.0.0.1:" + Ports.free();
     }
 
     private CommandRun setUp(String command, String name, String... more) {

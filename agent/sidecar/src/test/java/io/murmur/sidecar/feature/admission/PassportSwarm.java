@@ -1,11 +1,11 @@
 package io.murmur.sidecar.feature.admission;
 
+import io.murmur.protocol.testing.Eventually;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.api.http.ApiServer;
 import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Eventually;
-import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.testing.Topology;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ final class PassportSwarm implements AutoCloseable {
         String yaml = "{agent: {name: agent-%d, bind: '%s', leave: 100ms}, security: %s, store: {dataDir: '%s'}}"
                 .formatted(
                         agent,
-                        previous == null ? "127.0.0.1:" + Ports.free(1).getFirst() : TestSwarm.address(previous),
+                        previous == null ? "127.0.0.1:" + Ports.free() : TestSwarm.address(previous),
                         security,
                         folder.resolve("agent-" + agent));
         agents.put(agent, swarm.start(swarm.config(topology == Topology.TREE ? TestSwarm.TREE : "{}", yaml)));

@@ -3,12 +3,12 @@ package io.murmur.sidecar.feature.aggregate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Events;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.cli.CommandRun;
 import io.murmur.sidecar.cli.base.Client;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.InBothTopologies;
 import java.nio.file.Files;
 import java.nio.file.Path;

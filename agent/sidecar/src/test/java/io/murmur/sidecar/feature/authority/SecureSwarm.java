@@ -4,6 +4,8 @@ import io.murmur.config.Config;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.testing.Eventually;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.cli.base.Client;
@@ -13,8 +15,6 @@ import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Eventually;
-import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.security.KeyFile;
@@ -105,13 +105,7 @@ final class SecureSwarm implements AutoCloseable {
                 {agent: {name: %s, bind: '127.0.0.1:%d', join: [%s], leave: 100ms}, store: {dataDir: '%s'},
                  security: {authority: '%s', envelopeMin: 3, admission: passport, deliverKey: true,
                             passport: '%s', %s}}""".formatted(
-                        name,
-                        Ports.free(1).getFirst(),
-                        seed,
-                        folder.resolve(name),
-                        file(name, "pub"),
-                        file(name, "passport"),
-                        security);
+                name, Ports.free(), seed, folder.resolve(name), file(name, "pub"), file(name, "passport"), security);
         configs.put(name, settings.config(topology, PROBES, own));
         return resume(name);
     }

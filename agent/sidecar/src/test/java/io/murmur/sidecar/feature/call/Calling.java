@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Requests;
-import io.murmur.sidecar.testing.Eventually;
 import java.net.http.HttpResponse;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;

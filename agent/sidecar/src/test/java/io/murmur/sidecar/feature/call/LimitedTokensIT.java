@@ -4,12 +4,12 @@ import static io.murmur.sidecar.feature.call.Calling.assertKind;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.cli.CommandRun;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.trust.access.AccessRole;
 import java.net.http.HttpRequest.BodyPublishers;

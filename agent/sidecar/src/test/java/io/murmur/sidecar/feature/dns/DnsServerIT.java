@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.ServiceSpec;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.schema.MurmurAttributes.DnsOutcome;
 import io.murmur.sidecar.feature.service.Registrations;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.ByteArrayOutputStream;

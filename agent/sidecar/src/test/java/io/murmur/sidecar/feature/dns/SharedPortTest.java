@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.sidecar.testing.Ports;
+import io.murmur.protocol.testing.Ports;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelFuture;
@@ -71,7 +71,7 @@ class SharedPortTest {
 
     @Test
     void aConfiguredPortFailsAtOnce() throws InterruptedException {
-        assertFalse(bind(Ports.free(1).getFirst()).isSuccess());
+        assertFalse(bind(Ports.free()).isSuccess());
         assertEquals(1, datagrams.size());
     }
 }

@@ -3,10 +3,10 @@ package io.murmur.sidecar.feature.enrol;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.EnrolmentsDocument;
 import io.murmur.sidecar.host.node.Node;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.util.HexFormat;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.murmur.sidecar.feature.enrol;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
-import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.ProcessSwarm;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.trust.authority.Credential;

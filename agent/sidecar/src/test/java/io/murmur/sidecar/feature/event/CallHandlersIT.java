@@ -6,10 +6,10 @@ import static io.murmur.sidecar.feature.call.Calling.inBackground;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;

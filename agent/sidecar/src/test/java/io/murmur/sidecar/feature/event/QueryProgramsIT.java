@@ -3,13 +3,13 @@ package io.murmur.sidecar.feature.event;
 import static io.murmur.sidecar.api.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Events;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.feature.event.EventDocuments.IncomingQueryDocument;
 import io.murmur.sidecar.feature.event.EventDocuments.QueryDocument;
 import io.murmur.sidecar.host.node.OpenQueries;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.InBothTopologies;
 import java.util.List;
 import java.util.concurrent.Future;

@@ -3,13 +3,13 @@ package io.murmur.sidecar.feature.kv;
 import static io.murmur.sidecar.api.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.net.http.HttpResponse;

@@ -4,10 +4,10 @@ import static io.murmur.sidecar.api.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntriesDocument;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
 import org.junit.jupiter.api.Test;
 

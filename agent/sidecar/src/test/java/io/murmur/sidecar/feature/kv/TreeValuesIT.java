@@ -4,6 +4,7 @@ import static io.murmur.sidecar.api.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.Problem;
@@ -11,7 +12,6 @@ import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.feature.kv.EntryDocuments.ConvergenceDocument;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.net.http.HttpResponse;
 import java.util.List;

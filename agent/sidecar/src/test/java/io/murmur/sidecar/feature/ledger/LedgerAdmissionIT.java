@@ -3,8 +3,8 @@ package io.murmur.sidecar.feature.ledger;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.murmur.ledger.api.Ledger;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
-import io.murmur.sidecar.testing.Eventually;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

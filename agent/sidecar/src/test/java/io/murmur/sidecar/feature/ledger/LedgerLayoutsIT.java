@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.ledger.api.Ledger;
+import io.murmur.protocol.testing.Eventually;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sidecar.testing.Eventually;
-import io.murmur.sidecar.testing.Ports;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package io.murmur.sidecar.feature.ledger;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerKeyDocument;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerKeysDocument;
@@ -15,7 +16,6 @@ import io.murmur.sidecar.feature.telemetry.OtlpReceiver.ReceivedSpan;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.InBothTopologies;
-import io.murmur.sidecar.testing.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

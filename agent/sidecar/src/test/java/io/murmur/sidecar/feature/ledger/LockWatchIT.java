@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerLimits;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Events;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.feature.ledger.LockDocuments.LockDocument;
 import io.murmur.sidecar.feature.ledger.LockDocuments.LocksDocument;
-import io.murmur.sidecar.testing.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

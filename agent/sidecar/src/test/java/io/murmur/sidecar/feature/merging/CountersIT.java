@@ -3,6 +3,7 @@ package io.murmur.sidecar.feature.merging;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Events;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.Requests;
@@ -10,7 +11,6 @@ import io.murmur.sidecar.cli.CommandRun;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.feature.merging.CounterDocuments.CounterDocument;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.InBothTopologies;
 import java.math.BigInteger;
 import java.util.List;

@@ -2,13 +2,13 @@ package io.murmur.sidecar.feature.merging;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Events;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.cli.CommandRun;
 import io.murmur.sidecar.feature.merging.MergingDocuments.ExtremeDocument;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.InBothTopologies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

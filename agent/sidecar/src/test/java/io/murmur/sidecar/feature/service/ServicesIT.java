@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.murmur.config.Config;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.schema.MurmurAttributes.ServiceHealth;
 import io.murmur.sidecar.api.http.Events;
 import io.murmur.sidecar.api.http.Json;
@@ -14,7 +15,6 @@ import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.feature.service.ServiceDocuments.InstanceDocument;
 import io.murmur.sidecar.feature.service.ServiceDocuments.InstancesDocument;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.InBothTopologies;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -4,10 +4,10 @@ import static io.murmur.sidecar.api.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.feature.service.Registrations.Held;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.InBothTopologies;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.ServiceSpec;
 import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Events;
@@ -18,7 +19,6 @@ import io.murmur.sidecar.feature.service.ServiceDocuments.ServicesDocument;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.DnsClient;
 import io.murmur.sidecar.testing.DnsClient.Response;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.net.http.HttpResponse;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.ApiServer;
 import io.murmur.sidecar.api.http.Events;
 import io.murmur.sidecar.api.http.Json;
@@ -17,7 +18,6 @@ import io.murmur.sidecar.feature.swarm.TreeDocuments.LeaderDocument;
 import io.murmur.sidecar.feature.swarm.TreeDocuments.NodeDocument;
 import io.murmur.sidecar.feature.swarm.TreeDocuments.TreeDocument;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.io.PrintWriter;

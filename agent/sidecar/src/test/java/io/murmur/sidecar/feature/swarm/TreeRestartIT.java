@@ -1,7 +1,7 @@
 package io.murmur.sidecar.feature.swarm;
 
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.feature.telemetry;
 
-import io.murmur.sidecar.testing.Ports;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.testing.Program;
 import java.net.URI;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.ConfigDuration;
 import io.murmur.config.TelemetryConfig;
-import io.murmur.sidecar.testing.Ports;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.telemetry.metric.MetricSet;
 import java.net.URI;

@@ -7,7 +7,7 @@ import io.murmur.config.ConfigDuration;
 import io.murmur.config.TelemetryConfig;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.state.Scope;
-import io.murmur.sidecar.testing.Ports;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.telemetry.metric.MetricSet;
 import java.net.URI;
@@ -97,7 +97,7 @@ class OutageIT {
                 ObservedSwarm swarm = new ObservedSwarm()) {
             Program starved = collector.start(SHORT_OF_MEMORY);
             starved.await("it is short of memory", () -> starved.log().contains("Refusing data"));
-            String address = "127.0.0.1:" + Ports.free(1).getFirst();
+            String address = "127.0.0.1:" + Ports.free();
             join(swarm, collector, address);
             write(swarm);
             String rejected = "otel_sdk_exporter_span_exported_total\\{.*error_type=\"503\".*} [1-9]";

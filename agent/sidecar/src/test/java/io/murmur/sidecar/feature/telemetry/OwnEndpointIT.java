@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.config.ConfigDuration;
 import io.murmur.config.TelemetryConfig;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Ports;
 import io.murmur.telemetry.metric.MetricSet;
 import java.net.URI;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ class OwnEndpointIT {
 
     @Test
     void metricsHaveTheDocumentedNamesAndTroublesStartAtZero() throws Exception {
-        int port = Ports.free(1).getFirst();
+        int port = Ports.free();
         URI metrics = URI.create("http://127.0.0.1:" + port + "/metrics");
         try (OtlpReceiver receiver = new OtlpReceiver();
                 ObservedSwarm swarm = new ObservedSwarm()) {

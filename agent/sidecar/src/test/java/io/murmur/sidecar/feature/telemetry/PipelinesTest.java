@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.os.health.Troubles;
-import io.murmur.sidecar.testing.Ports;
 import io.murmur.telemetry.export.AgentResource;
 import io.murmur.telemetry.export.Pipeline;
 import io.opentelemetry.sdk.metrics.export.MetricReader;
@@ -62,7 +62,7 @@ class PipelinesTest {
 
     @Test
     void aDeclaredPrometheusReaderHasTheAgentsLabelsAndCanBeCheckedWhileItRuns() throws Exception {
-        int port = Ports.free(1).getFirst();
+        int port = Ports.free();
         Config config = declared(
                 "meter_provider: {readers: [{pull: {exporter: {prometheus/development: {host: 127.0.0.1, port: %d}}}}]}"
                         .formatted(port));
@@ -155,7 +155,7 @@ class PipelinesTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void stalledClientsBlockNoScrapeAndPagesGetNone(boolean file) throws Exception {
-        int port = Ports.free(1).getFirst();
+        int port = Ports.free();
         Config config = file
                 ? declared(
                         "meter_provider: {readers: [{pull: {exporter: {prometheus/development: {host: 127.0.0.1, port: %d}}}}]}"

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import io.murmur.sidecar.testing.Ports;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.testing.Program;
 import java.io.IOException;
 import java.net.URI;
@@ -55,7 +55,7 @@ public final class Prometheus implements AutoCloseable {
     public static Prometheus start(Path directory, JsonNode configuration, String... more) throws Exception {
         Path file = directory.resolve("prometheus.yaml");
         YAML.writeValue(file.toFile(), configuration);
-        String listenAddress = "127.0.0.1:" + Ports.free(1).getFirst();
+        String listenAddress = "127.0.0.1:" + Ports.free();
         List<String> command = new ArrayList<>(List.of(
                 Program.onThePath("prometheus"),
                 "--config.file=" + file,

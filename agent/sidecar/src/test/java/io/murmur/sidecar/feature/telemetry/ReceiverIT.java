@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.testing.Launched;
-import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.ProcessSwarm;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.trust.security.Keyring;

@@ -7,6 +7,7 @@ import io.murmur.config.Config.Topology;
 import io.murmur.config.ConfigDuration;
 import io.murmur.config.TelemetryConfig;
 import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.schema.MurmurAttributes.GatherOutcome;
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.schema.MurmurSchema;
@@ -16,7 +17,6 @@ import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.ledger.LocalLedger;
 import io.murmur.sidecar.feature.telemetry.OtlpReceiver.Mode;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Ports;
 import io.murmur.telemetry.FeatureRecorder;
 import io.murmur.telemetry.Telemetry;
 import io.murmur.telemetry.export.AgentResource;
@@ -110,7 +110,7 @@ class SeriesIT {
     @ParameterizedTest
     @EnumSource(Topology.class)
     void theBasicSetIsSmallAndCompleteFromTheStart(Topology topology) throws Exception {
-        String address = "127.0.0.1:" + Ports.free(1).getFirst();
+        String address = "127.0.0.1:" + Ports.free();
         URI shown = URI.create("http://" + address + "/metrics");
         try (OtlpReceiver receiver = new OtlpReceiver();
                 ObservedSwarm swarm = new ObservedSwarm(topology)) {
@@ -176,7 +176,7 @@ class SeriesIT {
 
     @Test
     void aLedgerAddsTheDocumentedSeriesAndNoneOfItsEntriesCountsAsAWrite(@TempDir Path folder) throws Exception {
-        String address = "127.0.0.1:" + Ports.free(1).getFirst();
+        String address = "127.0.0.1:" + Ports.free();
         try (LocalLedger ledger = new LocalLedger(folder, "ada")) {
             ledger.start("ada", Map.of("telemetry.prometheus", address));
             ledger.awaitLeaders();
@@ -195,7 +195,7 @@ class SeriesIT {
 
     @Test
     void theFullSetHasTheDocumentedSeriesAndRoomForEveryRoute(@TempDir Path folder) throws Exception {
-        String address = "127.0.0.1:" + Ports.free(1).getFirst();
+        String address = "127.0.0.1:" + Ports.free();
         try (OtlpReceiver receiver = new OtlpReceiver();
                 LocalLedger ledger = new LocalLedger(folder, "ada")) {
             Sidecar agent = ledger.start(

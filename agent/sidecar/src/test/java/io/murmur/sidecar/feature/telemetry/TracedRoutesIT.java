@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Contract;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.cli.CommandRun;
@@ -11,7 +12,6 @@ import io.murmur.sidecar.feature.ledger.LocalLedger;
 import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

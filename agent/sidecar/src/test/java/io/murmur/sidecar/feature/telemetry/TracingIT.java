@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.ConfigDuration;
 import io.murmur.config.TelemetryConfig;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.feature.telemetry.OtlpReceiver.ReceivedSpan;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Ports;
 import io.murmur.telemetry.metric.MetricSet;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.io.InputStream;
@@ -108,7 +108,7 @@ class TracingIT {
     @Test
     @Tag("slow")
     void prometheusSeesExemplarsThatLeadToTheTrace() throws Exception {
-        int port = Ports.free(1).getFirst();
+        int port = Ports.free();
         try (OtlpReceiver receiver = new OtlpReceiver();
                 ObservedSwarm swarm = new ObservedSwarm()) {
             swarm.join(ObservedSwarm.exportingTo(receiver, 0));

@@ -3,9 +3,9 @@ package io.murmur.sidecar.feature.telemetry;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Eventually;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Eventually;
-import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.net.URI;
 import java.util.Comparator;
@@ -23,7 +23,7 @@ class TreeSignalsIT {
 
     @Test
     void theBasicSetShowsGathersAndALostGroup() throws Exception {
-        String address = "127.0.0.1:" + Ports.free(1).getFirst();
+        String address = "127.0.0.1:" + Ports.free();
         URI metrics = URI.create("http://" + address + "/metrics");
         try (TestSwarm swarm = new TestSwarm()) {
             Sidecar observed = swarm.startTree(9, i -> i == 0 ? "telemetry: {prometheus: '" + address + "'}" : "{}")

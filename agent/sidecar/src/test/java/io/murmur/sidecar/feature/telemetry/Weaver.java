@@ -2,7 +2,7 @@ package io.murmur.sidecar.feature.telemetry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.sidecar.testing.Ports;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.testing.Program;
 import java.io.IOException;
 import java.net.URI;

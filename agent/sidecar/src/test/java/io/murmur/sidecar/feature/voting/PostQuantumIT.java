@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Events;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.feature.voting.PostQuantumDocuments.CountersignaturesDocument;
 import io.murmur.sidecar.feature.voting.PostQuantumDocuments.CountersignerDocument;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.Topology;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.murmur.sidecar.feature.voting;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.cli.CommandRun;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.Topology;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.murmur.sidecar.host.store;
 
 import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.testing.Eventually;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.cli.CommandRun;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.Eventually;
-import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.murmur.sidecar.testing;
+package io.murmur.protocol.testing;
 
 import static org.junit.jupiter.api.Assertions.fail;
 

@@ -1,4 +1,4 @@
-package io.murmur.client;
+package io.murmur.protocol.testing;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /** A loopback TCP proxy between a client and its agent that can cut their connections, or lose their data. */
-final class ConnectionRelay implements AutoCloseable {
+public final class TcpRelay implements AutoCloseable {
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
     private final Set<Socket> silenced = ConcurrentHashMap.newKeySet();
@@ -19,14 +19,18 @@ final class ConnectionRelay implements AutoCloseable {
     private volatile boolean refuses;
     private volatile boolean isSilent;
 
-    /** @param agent the agent's API port */
-    ConnectionRelay(int agent) throws IOException {
+    /** Forwards connections to a port of an agent. */
+    public TcpRelay(int agent) throws IOException {
         this.agent = agent;
         Thread.ofVirtual().start(this::accept);
     }
 
-    MurmurClient client() {
-        return MurmurClient.at("127.0.0.1:" + server.getLocalPort());
+    public int port() {
+        return server.getLocalPort();
+    }
+
+    public String address() {
+        return "127.0.0.1:" + port();
     }
 
     private void accept() {
@@ -59,6 +63,7 @@ final class ConnectionRelay implements AutoCloseable {
     private void forward(Socket from, Socket to, BooleanSupplier cuts) {
         try (from;
                 to) {
+            to.setTcpNoDelay(true);
             byte[] buffer = new byte[8192];
             int length = from.getInputStream().read(buffer);
             for (;
@@ -76,19 +81,19 @@ final class ConnectionRelay implements AutoCloseable {
     }
 
     /** Closes all open connections. New ones are still accepted. */
-    void cut() throws IOException {
+    public void cut() throws IOException {
         for (Socket socket : open) {
             socket.close();
         }
     }
 
     /** Cuts the connection on which the agent next responds, after it has applied the request. */
-    void loseNextResponse() {
+    public void loseNextResponse() {
         losesResponse.set(true);
     }
 
     /** Cuts all connections, including new ones, while an action runs. */
-    void cutDuring(Runnable action) throws IOException {
+    public void cutDuring(Runnable action) throws IOException {
         refuses = true;
         cut();
         action.run();
@@ -96,12 +101,12 @@ final class ConnectionRelay implements AutoCloseable {
     }
 
     /** Starts or stops discarding all data, which leaves the connections open. */
-    void setSilent(boolean silent) {
+    public void setSilent(boolean silent) {
         isSilent = silent;
     }
 
     /** Discards all further data on the open connections. New ones work. */
-    void silenceOpenConnections() {
+    public void silenceOpenConnections() {
         silenced.addAll(open);
     }
 
