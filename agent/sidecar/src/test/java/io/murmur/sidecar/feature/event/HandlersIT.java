@@ -2,22 +2,26 @@ package io.murmur.sidecar.feature.event;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.event.Audience;
 import io.murmur.protocol.event.EventRing;
 import io.murmur.protocol.event.QueryHeader;
 import io.murmur.protocol.event.SwarmEvent;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.Version;
+import io.murmur.protocol.testing.Eventually;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.testing.InBothTopologies;
-import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.testing.Topology;
 import java.io.IOException;
 import java.net.URI;
@@ -32,6 +36,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,6 +59,7 @@ class HandlersIT extends InBothTopologies {
     @AfterEach
     void stop() {
         swarm.reset();
+        swarm.awaitMembers(); // a group that still counts a leaver has no room for the next agent
     }
 
     private Sidecar start(String name, String handlers) {
@@ -61,11 +67,13 @@ class HandlersIT extends InBothTopologies {
                 "{agent: {name: %s}, api: {enabled: false}, events: {handlers: [%s]}}".formatted(name, handlers));
     }
 
-    private static void send(Node node, String name, String payload) {
+    private static Entry send(Node node, String name, String payload, @Nullable QueryHeader header) {
+        Eventually.until(() -> node.execute((agent, _) -> agent.ready()).join()); // a busy agent rejects writes
         EventRing.Slot turn = EventRing.next(node.view().state(), node.writer(), 0, 0, new Hasher());
         Bytes bytes = Bytes.of(payload.getBytes(StandardCharsets.UTF_8));
-        SwarmEvent event = new SwarmEvent(name, bytes, Audience.ALL, null);
-        node.put(turn.key().toArray(), event.encode(), Scope.SWARM).join();
+        SwarmEvent event = new SwarmEvent(name, bytes, Audience.ALL, header);
+        var outcome = node.put(turn.key().toArray(), event.encode(), Scope.SWARM);
+        return assertInstanceOf(Outcome.Written.class, outcome.join()).entry();
     }
 
     private static String await(Path file, Predicate<String> wanted) throws IOException {
@@ -73,12 +81,9 @@ class HandlersIT extends InBothTopologies {
         return Files.readString(file);
     }
 
-    private static void sendQuery(Node node, String payload, int timeoutMillis) {
-        EventRing.Slot turn = EventRing.next(node.view().state(), node.writer(), 0, 0, new Hasher());
+    private static Entry sendQuery(Node node, String payload, int timeoutMillis) {
         QueryHeader header = new QueryHeader(node.self().address(), payload.hashCode(), timeoutMillis, 1);
-        SwarmEvent query =
-                new SwarmEvent("drain", Bytes.of(payload.getBytes(StandardCharsets.UTF_8)), Audience.ALL, header);
-        node.put(turn.key().toArray(), query.encode(), Scope.SWARM).join();
+        return send(node, "drain", payload, header);
     }
 
     @Test
@@ -87,14 +92,14 @@ class HandlersIT extends InBothTopologies {
         Path log = directory.resolve("log");
         Path gate = directory.resolve("gate");
         Path handler = script("drain", "cat >> " + log, "until [ -e " + gate + " ]; do sleep 0.05; done");
-        start("ben", "{on: query, name: drain, within: 1m, run: " + handler + "}");
+        Sidecar ben = start("ben", "{on: query, name: drain, within: 1m, run: " + handler + "}");
         Node node = start("ada", "").node();
         swarm.awaitMembers();
         sendQuery(node, "slow", 60_000);
         await(log, text -> text.contains("slow"));
-        sendQuery(node, "ended", 1);
-        long endedMillis = System.currentTimeMillis() + 2_100; // a handler allows for two seconds of clock skew
-        swarm.awaitConvergence();
+        Entry ended = sendQuery(node, "ended", 1);
+        long endedMillis = Version.millis(ended.version()) + 2_100; // a handler allows for two seconds of clock skew
+        Eventually.until(() -> ben.node().view().state().get(Scope.SWARM, ended.keyBytes(), new Hasher()) != null);
         sendQuery(node, "open", 60_000);
         Eventually.until(() -> System.currentTimeMillis() > endedMillis);
         Files.createFile(gate);
@@ -112,9 +117,9 @@ class HandlersIT extends InBothTopologies {
         Sidecar ada = start("ada", "");
         start("ben", handlers);
         swarm.awaitMembers();
-        send(ada.node(), "other", "");
+        send(ada.node(), "other", "", null);
         String harm = "'; touch " + directory + "/harm; $(touch " + directory + "/harm) \"\n";
-        send(ada.node(), "deploy", harm);
+        send(ada.node(), "deploy", harm, null);
         List<String> lines = await(output, text -> text.endsWith("}\n")).lines().toList();
         String owner = HexFormat.of().toHexDigits(ada.node().self().id());
         assertEquals(
@@ -161,7 +166,7 @@ class HandlersIT extends InBothTopologies {
     @Test
     void aFounderRunsItsLeaderHandlerAndFailuresAreCounted() throws Exception {
         assumeTrue(topology == Topology.FLAT, "it founds a swarm of its own");
-        int port = Ports.free(1).getFirst();
+        int port = Ports.free();
         String yaml = """
                 swarm: {topology: hierarchical}
                 api: {enabled: false}
