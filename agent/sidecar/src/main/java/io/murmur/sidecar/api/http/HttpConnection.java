@@ -299,10 +299,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         HttpResponseStatus status = HttpResponseStatus.valueOf(response.status);
         HttpResponse message = new DefaultHttpResponse(HttpVersion.HTTP_1_1, status);
         setHeaders(message, response);
-        if (exchange.http10) {
+        if (exchange.http10 || status.equals(HttpResponseStatus.OK)) {
+            // The connection ends with the stream, so a client must not send its next request on it.
             message.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
-        } else if (status.equals(HttpResponseStatus.OK)) {
-            HttpUtil.setTransferEncodingChunked(message, true);
+            HttpUtil.setTransferEncodingChunked(message, !exchange.http10);
         }
         var _ = context.write(message, context.voidPromise());
         watch = stream.start(context.channel());

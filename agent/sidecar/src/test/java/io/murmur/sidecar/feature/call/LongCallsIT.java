@@ -112,6 +112,7 @@ class LongCallsIT {
                 }
                 assertKind("bad-request", callee.post(response + "?part=4", ""));
                 callee.post(response + "?failed=" + failed, "");
+                assertEquals(List.of("close"), result.get().headers().allValues("Connection"));
                 assertEquals(
                         List.of("part", "p0", "part", "p1", "part", "p2", failed ? "error" : "end"),
                         Pattern.compile("(?<=event: )\\w+|p\\d(?=xxx)")
