@@ -1,6 +1,6 @@
 package io.murmur.client;
 
-/** Tells how long a frame has waited, from the least difference seen between the agent's clock and this one. */
+/** Estimates how long a frame has waited, from the least difference seen between the agent's clock and this one. */
 final class AgentClock {
     /** The clocks may drift apart by one part in this many. */
     private static final int DRIFT = 1_000;

@@ -3,6 +3,7 @@ package io.murmur.client;
 import io.murmur.client.common.Value;
 import io.murmur.client.internal.Deadline;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Queue;
 import java.util.Spliterators;
 import java.util.concurrent.BlockingQueue;
@@ -105,6 +106,7 @@ final class MappedCalls extends Spliterators.AbstractSpliterator<CallResponse> {
 
     void cancel() {
         cancelled = true;
-        unread.forEach(sent -> sent.call.cancel(false));
+        // Newest first, or the waiting calls would take the places of the running ones.
+        List.copyOf(unread).reversed().forEach(sent -> sent.call.cancel(false));
     }
 }

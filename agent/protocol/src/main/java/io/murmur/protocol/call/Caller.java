@@ -75,9 +75,10 @@ final class Caller {
         return link == null ? Breaker.State.CLOSED : link.state(call.workers(callee));
     }
 
-    /** Orders callees: responsive before silent or late, working before failing, near before far, then by open calls. */
+    /** Orders callees by open breaker, silence or lateness, a recent failure, distance, and then open calls. */
     Comparator<Callee> preference(OpenCall call) {
-        return Comparator.comparing((Callee callee) -> {
+        return Comparator.comparing((Callee callee) -> state(call, callee) == Breaker.State.OPEN)
+                .thenComparing(callee -> {
                     Link link = links.get(callee.id());
                     return link != null && link.isDoubtful();
                 })

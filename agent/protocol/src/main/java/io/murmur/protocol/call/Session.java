@@ -23,7 +23,7 @@ final class Session {
     /** This agent's address when the session began. */
     final Address openedAt;
 
-    /** When the caller may next be told of a new address. */
+    /** When the caller may next be notified of a new address. */
     long announceNanos;
 
     /** One call. Its request arrives, it runs, its response is sent, and then it is closed. A stream is sent while it runs. */

@@ -138,6 +138,18 @@ class CallsTest {
     }
 
     @Test
+    void oneTimeoutDoesNotRankACalleeBehindOneThatKeepsFailing() {
+        calls.service = "job";
+        calls.behaviour = _ -> null;
+        calls.await(calls.start(0, body(10), SECOND, false, 2));
+        calls.behaviour = agent -> agent == 1 ? CallOutcome.FAILED : CallOutcome.OK;
+        for (int i = 0; i < 5; i++) {
+            calls.call(false, 1);
+        }
+        assertEquals(CallOutcome.OK, calls.call(false, 1, 2).outcome());
+    }
+
+    @Test
     void aHangingCalleeLosesItsCallsEvenToBusyOnes() {
         calls.service = "job";
         calls.behaviour = agent -> agent == 1 ? null : CallOutcome.BUSY;

@@ -83,7 +83,7 @@ final class Applicant {
         void send(Address to, JoinRequest request);
     }
 
-    /** What the latest attempt is for. Each one chooses anew from the passport on disk, which an operator may replace. */
+    /** What the latest attempt is for. Each derives it from the passport on disk, which an operator may replace. */
     private enum State {
         /** Needs nothing, and watches the passport's file. */
         SETTLED,
