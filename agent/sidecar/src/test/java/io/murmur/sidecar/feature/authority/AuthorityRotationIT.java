@@ -104,7 +104,8 @@ class AuthorityRotationIT {
                         agent.voting().authorities().all());
                 assertEquals(1, agent.operations().keys().ring().keyIds().size());
             }
-            assertFalse(written.stream().anyMatch(key -> has(back, key) || has(revoked.node(), key)));
+            assertEquals(List.of(), held(revoked.node(), written), "the revoked agent, before its restart");
+            assertEquals(List.of(), held(back, written), "the revoked agent, after its restart");
             assertTrue(Set.of("revoked").containsAll(swarm.dead), swarm.dead::toString);
             decideAndVerify(swarm, question);
         }
@@ -143,6 +144,10 @@ class AuthorityRotationIT {
                 1,
                 CommandResult.of("verify", certificate, "--authority=" + swarm.file("authority.pub"))
                         .code());
+    }
+
+    private static List<String> held(Node node, List<String> keys) {
+        return keys.stream().filter(key -> has(node, key)).toList();
     }
 
     private static boolean has(Node node, String key) {

@@ -188,14 +188,21 @@ final class SecureSwarm implements AutoCloseable {
         return at(name, Stream.concat(head, Stream.of(more)).toArray(String[]::new));
     }
 
-    /** Revokes the agent named {@code revoked}, which keeps running. */
+    /** Revokes the agent named {@code revoked}, which keeps running, and waits until all others have cut it off. */
     void revoke() {
-        revokedId = Encodings.hex(agent("revoked").node().self().id());
+        long id = agent("revoked").node().self().id();
+        revokedId = Encodings.hex(id);
         Eventually.until(() -> at("issuer", "revoke", "--member=" + revokedId, "--key=" + file("authority.key"))
                         .code()
                 == 0);
         Eventually.until(() ->
                 agent("revoked").node().troubles().reason(Trouble.ADMISSION).contains("revoked"));
+        for (Sidecar agent : honest()) {
+            Node node = agent.node();
+            // in this order: until it has the revocation, an agent may agree on a new pair key
+            Eventually.until(() -> knowsRevocation(node.self().name()));
+            Eventually.until(() -> node.channel().peers().join().stream().noneMatch(peer -> peer.id() == id));
+        }
     }
 
     boolean knowsRevocation(String name) {
