@@ -23,6 +23,7 @@ final class BusyApplication {
             ForkJoinPool.commonPool().execute(BusyApplication::occupy);
         }
         MurmurClient client = MurmurClient.at(arguments[0]);
+        var _ = client.locks().get(arguments[1]); // a JVM's first request is slow, and would use up the lease
         HeldLock lock = client.locks().withTtl(Duration.ofSeconds(6)).acquire(arguments[1]);
         CompletableFuture<String> lost = new CompletableFuture<>();
         lock.onLoss(lost::complete);

@@ -243,7 +243,8 @@ class CallsIT {
                     inBackground(() -> caller.idempotent().call("job", ""));
             slow.started.acquire();
             try (CallWorker successor = serve(1, "job", IncomingCall::body)) {
-                relay.cut();
+                // If the lost worker returned first, it would get the call again.
+                relay.cutDuring(() -> Eventually.until(repeated::isDone));
                 assertEquals("agent-1", repeated.get().agentName());
             }
         }

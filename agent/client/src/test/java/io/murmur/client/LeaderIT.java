@@ -56,8 +56,9 @@ class LeaderIT {
                             MurmurClient.at(relay.address()).watchLeader();
                     SwarmWatch<SwarmLeader> top =
                             MurmurClient.at(relay.address()).watchSwarmLeader()) {
-                assertTrue(group.iterator().next().acts());
-                assertTrue(top.iterator().next().acts());
+                // A stall can interrupt the lease.
+                next(group, GroupLeader::acts);
+                DevSwarm.first(top, SwarmLeader::acts);
                 relay.setSilent(true);
                 assertFalse(group.iterator().next().acts());
                 assertFalse(top.iterator().next().acts());

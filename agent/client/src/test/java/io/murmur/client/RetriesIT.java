@@ -18,6 +18,7 @@ import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -149,7 +150,7 @@ class RetriesIT {
     @Test
     @Tag("slow")
     void aLeaderWatchActsForAsLongAsTheLeaseIsRenewed() {
-        String acts = "{\"acts\":true,\"term\":1,\"leaseLeftMillis\":800}";
+        String acts = "{\"acts\":true,\"term\":1,\"leaseLeftMillis\":6000}";
         server.createContext("/v1/leader/watch", exchange -> {
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody()
@@ -158,11 +159,14 @@ class RetriesIT {
         });
         server.createContext(
                 "/v1/leader", exchange -> send(exchange, responses.isEmpty() ? "200 {}" : responses.removeFirst()));
-        script("200 " + acts.replace("800", "1600"), "200 " + acts);
+        // The watch asks halfway through the lease, so this renewal extends it to at least 7 s.
+        script("200 " + acts.replace("6000", "4000"));
+        long began = System.nanoTime();
         try (SwarmWatch<GroupLeader> watch = client.watchLeader()) {
             assertTrue(watch.iterator().next().acts());
             assertFalse(watch.iterator().next().acts());
             assertEquals(List.of(), responses);
+            assertTrue(Duration.ofNanos(System.nanoTime() - began).toSeconds() >= 7);
         }
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.program.Context;
 import io.murmur.protocol.testing.Eventually;
+import io.murmur.protocol.testing.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -111,7 +112,8 @@ class StartIT {
 
     @Test
     void aDataDirectoryKeepsIdentityAndEntriesEvenIfTheClosingThreadIsInterrupted() throws Exception {
-        EmbeddedAgent.Builder builder = agents.builder("ada").dataDirectory(directory);
+        EmbeddedAgent.Builder builder =
+                agents.builder("ada").bind("127.0.0.1:" + Ports.free()).dataDirectory(directory);
         EmbeddedAgent first = agents.start(builder);
         String id = first.call(Context::id);
         until(() -> first.call(context -> context.put("colour", "red")));
@@ -119,7 +121,7 @@ class StartIT {
         first.close();
         assertTrue(Thread.interrupted());
 
-        EmbeddedAgent second = agents.start(builder.bind(first.address()));
+        EmbeddedAgent second = agents.start(builder);
         assertEquals(id + " red", second.call(context -> context.id() + " " + context.get("colour")));
     }
 

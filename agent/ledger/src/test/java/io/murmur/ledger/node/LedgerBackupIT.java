@@ -250,16 +250,23 @@ class LedgerBackupIT {
     @Test
     @Tag("slow")
     void aRecoveryTakesTheNewestCopyAndNamesALogThatEndsTooEarly() throws IOException {
-        try (LedgerCluster old = cluster("old", 1, "a", "b", "c")) {
-            old.at("a").transact(List.of(new LedgerStep.Add("n", 1))).join();
+        try (LedgerCluster old = new LedgerCluster(folder.resolve("old"), 1, "a", "b", "c")) {
+            old.pacing = pacing(Duration.ofSeconds(30));
+            old.start("b", "c");
+            // A restore waits its agent's whole deadline for a member that is down. The other requests go to b.
+            old.pacing = pacing(Duration.ofSeconds(3));
+            old.start("a");
+            old.at("b").transact(List.of(new LedgerStep.Add("n", 1))).join();
             old.await("all have it", () -> old.inspect("a").isEmpty());
             old.stop("c");
-            old.at("a").transact(List.of(new LedgerStep.Add("n", 1))).join();
+            old.at("b").transact(List.of(new LedgerStep.Add("n", 1))).join();
             assertThrows(
                     LedgerException.class,
-                    () -> Backup.take(old.admin("a")).restore(old.admin("a"), 1, true),
+                    () -> Backup.take(old.admin("b")).restore(old.admin("a"), 1, true),
                     "a member is down");
-            assertEquals(text("2"), old.at("a").get("n").join().value());
+            assertEquals(text("2"), old.at("b").get("n").join().value());
+            // The follower stops first. A handover would start a new segment, with no acknowledged entry to cut off.
+            old.stop(old.status("a").shards().getFirst().leader().equals("a") ? "b" : "a");
         }
         for (Path file : contents(folder.resolve("old/a")).keySet()) {
             if (file.toFile().getName().startsWith("log_inprogress")) {
@@ -310,6 +317,8 @@ class LedgerBackupIT {
             assertFalse(holds("old/a", "secret-") || holds("old/b", "secret-"));
 
             cluster.start("c");
+            // An erasure gives up on a replica that takes five seconds to start.
+            cluster.await("c is back", () -> cluster.inspect("b").isEmpty());
             outcomes = cluster.admin("b").erase(Duration.ofMinutes(1));
             assertTrue(outcomes.stream().allMatch(each -> each.obstacle().isEmpty()), outcomes::toString);
             assertFalse(holds("old", "secret-"));
@@ -379,11 +388,14 @@ class LedgerBackupIT {
     private LedgerCluster cluster(String name, int shards, String... founders) throws IOException {
         LedgerCluster cluster = new LedgerCluster(folder.resolve(name), shards, founders);
         cluster.machine = new Register();
-        cluster.pacing =
-                new LedgerSettings.Pacing(Duration.ofMillis(600), Duration.ofSeconds(30), Duration.ofMinutes(5), 50);
+        cluster.pacing = pacing(Duration.ofSeconds(30));
         cluster.start(founders);
         Stream.of(founders).forEach(cluster::at);
         return cluster;
+    }
+
+    private static LedgerSettings.Pacing pacing(Duration deadline) {
+        return new LedgerSettings.Pacing(Duration.ofMillis(600), deadline, Duration.ofMinutes(5), 50);
     }
 
     private static List<Long> applied(LedgerCluster cluster, String... names) {

@@ -50,6 +50,8 @@ class LedgerConnectionsIT {
             List.of("a", "b", "c").forEach(name -> cluster.secrets.put(name, List.of(text("old"), text("new"))));
             cluster.start("a", "b", "c");
             List.of("a", "b", "c").forEach(name -> count(cluster.at(name), 1));
+            // The report of a slow first election outlasts it, and would pass for the one below.
+            cluster.await("c has a leader", () -> !cluster.reports("c", "no leader"));
             List.of("a", "b").forEach(name -> cluster.secrets.put(name, List.of(text("new"))));
             cluster.await("c gets no entries", () -> cluster.reports("c", "no leader"));
             List.of("a", "b").forEach(name -> count(cluster.at(name), 1));

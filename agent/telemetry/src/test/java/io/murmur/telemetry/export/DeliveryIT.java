@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.telemetry.export.ExportListener.Cause;
 import io.murmur.telemetry.export.ExportListener.Destination;
 import io.murmur.telemetry.export.ExportListener.Failure;
@@ -52,7 +53,10 @@ class DeliveryIT {
     /** Exports three spans to a server that gives its first response with a handler, and accepts all later exports. */
     private void export(String timeoutMillis, HttpHandler first) {
         server.createContext("/", exchange -> {
-            exchange.getRequestBody().readAllBytes();
+            if (exchange.getRequestBody().readAllBytes().length == 0) { // a probe, which may follow any failure
+                respond(exchange, 200, "");
+                return;
+            }
             authorizations.add(exchange.getRequestHeaders().getFirst("Authorization"));
             HttpHandler handler = authorizations.size() == 1 ? first : later -> respond(later, 200, "");
             handler.handle(exchange);
@@ -141,7 +145,9 @@ class DeliveryIT {
             exchange.getResponseBody().flush();
         });
         assertFails(Cause.UNANSWERED, "request timed out", 3);
-        assertEquals(traces, next());
+        // A probe has the same short timeout, so the first may fail too.
+        List<Object> lateProbe = List.of(traces, new Failure(Cause.UNANSWERED, "request timed out", 0));
+        assertEquals(traces, Eventually.read(this::next, outcome -> !outcome.equals(lateProbe)));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.telemetry.EventSamples;
 import io.murmur.telemetry.Telemetry;
 import io.murmur.telemetry.metric.MetricSet;
@@ -31,7 +32,7 @@ class PipelineIT {
 
     private static HttpServer open() {
         try {
-            return HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+            return HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free()), 0);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -13,6 +13,9 @@ import io.murmur.schema.registry.Checked;
 import io.murmur.schema.registry.Resolved;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -99,11 +102,16 @@ class EmissionIT {
     @Test
     @Tag("slow")
     void anUnreachableReceiverIsReported() throws IOException {
-        String unreachable;
-        try (OtlpServer server = new OtlpServer(0, 0, samples -> {})) {
-            unreachable = endpoint(server, Protocol.HTTP);
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        // A client's port refuses connections, and no server can take it while the exporters retry.
+        try (ServerSocket server = new ServerSocket(0, 1, loopback);
+                Socket client = new Socket(loopback, server.getLocalPort(), loopback, 0)) {
+            String unreachable = "http://127.0.0.1:" + client.getLocalPort();
+
+            String problem =
+                    Emission.of(schema).send(unreachable, Protocol.HTTP).orElseThrow();
+
+            assertTrue(problem.contains("Failed to connect"), problem);
         }
-        String problem = Emission.of(schema).send(unreachable, Protocol.HTTP).orElseThrow();
-        assertTrue(problem.contains("Failed to connect"), problem);
     }
 }
