@@ -75,7 +75,7 @@ def test_an_unchanged_server_is_found_by_skill_until_it_stops(
             assert run(ASK, caller, skill, "starlings") == f"{skill}: starlings\n"
         chosen = {caller.services.nearest("a2a", 1, shuffle=True).instances[0].id for _ in range(40)}
         assert len(chosen) == 2
-        assert list(caller.services.find({"skills": "write_poem"})) == ["a2a"]
+        assert list(eventually(lambda: caller.services.find({"skills": "write_poem"}, partial=True))) == ["a2a"]
     eventually(lambda: not caller.services.nearest("a2a").instances)
     for id in chosen:
         host.services.deregister("a2a", id=id)

@@ -73,7 +73,7 @@ async def test_more_waiting_calls_than_connections_leave_room_for_nested_ones(ac
 
 @pytest.mark.anyio
 async def test_beyond_the_limit_a_call_is_safely_refused_or_waits(
-    aclient: AsyncClient, relay: Relay, name: str
+    aclient: AsyncClient, client: Client, relay: Relay, name: str
 ) -> None:
     started, release = list[str](), asyncio.Event()
 
@@ -84,6 +84,7 @@ async def test_beyond_the_limit_a_call_is_safely_refused_or_waits(
         return call.text
 
     async with worker, AsyncClient(relay.api) as other:
+        await asyncio.to_thread(eventually, lambda: client.services.nearest(name).instances)
         calls = asyncio.gather(*(aclient.calls.call(name) for _ in range(2000)), return_exceptions=True)
         await asyncio.to_thread(eventually, lambda: len(started) == 512)
         waiting = asyncio.gather(*(each.calls.call(name, "late", wait=True) for each in (aclient, other)))

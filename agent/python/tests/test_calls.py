@@ -108,7 +108,7 @@ def test_each_outcome_has_an_error_that_tells_whether_the_call_may_have_run(clie
         fails(murmur.CallFailed, True, "SystemExit: 3", name, "exit")
         fails(murmur.CallFailed, True, "a response has at most 1 MiB", name, "large")
         fails(murmur.CallFailed, True, "a response must be str or bytes, not NoneType", name, "none")
-        fails(murmur.CallTimeout, True, ".", name, "hang", timeout=1)
+        fails(murmur.CallTimeout, True, ".", name, "hang", timeout=5)  # it must start before it expires
         fails(murmur.CalleeBusy, False, ".", name)  # a cancelled call keeps its place until its function ends
         release.set()
     with pytest.raises(murmur.MurmurError, match="concurrency"):

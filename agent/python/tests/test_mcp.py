@@ -359,9 +359,10 @@ async def test_agents_are_found_and_asked(swarm: Swarm, aclient: murmur.AsyncCli
         assert (await model.call("find_agents", limit=1))["partial"]
         [instance] = (await model.until("items", "find_service", service="murmur-api", limit=1))["items"]
         assert f"http://{instance['address']}:{instance['port']}" in swarm.apis
-        assert {"service": "murmur-api", "healthy": 5, "callable": False} in (await model.call("list_services"))[
-            "items"
-        ]
+        apis = {"service": "murmur-api", "healthy": 5, "callable": False}
+        async with asyncio.timeout(TIMEOUT):  # a partial answer counts only one group
+            while apis not in (await model.call("list_services"))["items"]:
+                await asyncio.sleep(0.02)
         async with aclient.calls.serve(name + "-w", tags={"skills": name})(lambda _: ""):
             [service] = (await model.until("items", "list_services", where=[f"skills={name}"]))["items"]
             assert (service["service"], service["callable"]) == (name + "-w", True)

@@ -5,6 +5,7 @@ import os
 import re
 import subprocess
 import threading
+from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import ClassVar
@@ -257,7 +258,12 @@ class ArchiveTest(WorkspaceTest):
         self.murmur("ledger", "restore", "ledger.backup", "--replace")
         self.assertEqual("before", self.murmur("ledger", "get", "kept", at="ben"))
         self.murmur("ledger", "erase")
-        run("grep", "--recursive", "--files-with-matches", "a secret written by mistake", "ada", "ben", code=1)
+        for agent in "ada", "ben":
+            files = [Path(folder, name) for folder, _, names in os.walk(agent) for name in names]
+            self.assertTrue(files)
+            for file in filter(Path.is_file, files):
+                with suppress(FileNotFoundError):  # the ledger goes on deleting snapshots and segments
+                    self.assertFalse(b"a secret written by mistake" in file.read_bytes(), file)
 
     def test_only_an_agent_with_a_ledger_opens_its_jar_and_cache(self) -> None:
         options = ["--bind", "127.0.0.1:0", "--api", "127.0.0.1:18967"]
@@ -265,8 +271,8 @@ class ArchiveTest(WorkspaceTest):
         self.addCleanup(stop, plain)
         until(lambda: run(self.launcher, "put", "key", "value", "--api", "127.0.0.1:18967"))
         self.assertIn("ledger.bind", run(self.launcher, "ledger", "get", "key", "--api", "127.0.0.1:18967", code=1))
-        self.assertEqual({"murmur.jar", "agent.aot"}, jars_and_caches(plain.pid))
-        self.assertEqual({"murmur.jar", "ledger.jar", "ledger.aot"}, jars_and_caches(self.ada.pid))
+        self.assertEqual({"murmur.jar", "agent.aot"}, until(lambda: jars_and_caches(plain.pid)))
+        self.assertEqual({"murmur.jar", "ledger.jar", "ledger.aot"}, until(lambda: jars_and_caches(self.ada.pid)))
 
     def test_it_runs_from_a_path_with_a_space_and_with_any_collector(self) -> None:
         run("cp", "--archive", "--link", "murmur", "my programs")

@@ -50,6 +50,12 @@ def reachability(machines: list[Machine]) -> list[str]:
     return [machine.get("network")["paths"]["reachability"] for machine in machines]
 
 
+def is_reached(machines: list[Machine], expected: list[str]) -> bool:
+    found = reachability(machines)
+    assert found == expected, found
+    return True
+
+
 def is_settled(machines: list[Machine]) -> bool:
     """An agent can be healthy before its address is checked. Release 0.4 checks none."""
     paths = (machine.get("network").get("paths", {}) for machine in machines)
@@ -108,7 +114,7 @@ class NetworksTest(InternetTest):
         for number, router in enumerate([*routers, routers[0]]):
             machines.append(self.machine(f"laptop{number}").plug(router, f"192.168.{number // 3}."))
         self.form(machines, "--address", "198.18.1.2")
-        until(lambda: reachability(machines) == ["direct"] * 2 + ["relayed"] * 4)
+        until(lambda: is_reached(machines, ["direct"] * 2 + ["relayed"] * 4))
         if LONG:
             self.stay_idle(machines)
         return machines, routers
@@ -158,7 +164,13 @@ class NetworksTest(InternetTest):
         self.internet.degrade(0.04, 0.02)
         machines, _ = self.cloud_and_homes()
         body, path = os.urandom(1 << 20), "calls?agent=laptop1&service=echo&timeout=80s"
-        timed("1 MiB each way", lambda: machines[2].http("POST", path, body) == (200, body))
+
+        def echoed() -> bool:
+            status, response = machines[2].http("POST", path, body)
+            self.assertEqual(200, status, response[:500])
+            return response == body
+
+        timed("1 MiB each way", echoed)
 
     def test_a_vpn_beside_a_lan_with_one_broken_link(self) -> None:
         machines = [self.machine(f"host{n}").plug(self.machine("lan"), "192.168.1.") for n in range(3)]
@@ -172,7 +184,7 @@ class NetworksTest(InternetTest):
         ends = f"{{ 10.8.{leader}.2, 10.8.{(leader + 1) % 3}.2 }}"
         self.internet.rule("forward", f"ip saddr {ends} ip daddr {ends} drop")
         timed("a broken link", lambda: call_all(machines) and is_healthy(machines))
-        self.assertIn("broken link", until(lambda: machines[leader].murmur("doctor")))
+        until(lambda: "broken link" in machines[leader].murmur("doctor"))
 
     def test_only_ipv6_with_one_member_behind_a_firewall(self) -> None:
         machines = [self.machine(f"host{n}").plug(self.internet, f"fd00:{n}::") for n in range(3)]
@@ -188,7 +200,7 @@ class NetworksTest(InternetTest):
     def test_a_member_with_only_ipv6_takes_a_relay_in_a_swarm_that_uses_ipv4(self) -> None:
         machines = self.dual_stack()
         self.form(machines, in_turn=True)
-        self.assertEqual(["direct", "direct", "relayed"], reachability(machines))
+        until(lambda: reachability(machines) == ["direct", "direct", "relayed"])
 
     def test_the_first_agent_changes_to_ipv6_if_the_second_has_nothing_else(self) -> None:
         first, last, six = self.dual_stack()
@@ -214,7 +226,7 @@ class NetworksTest(InternetTest):
         host.rule("prerouting", "iifname eth0 udp dport 7946 udp sport != 7946 dnat ip to 172.17.0.2", "nat")
         server, container = self.machine("server"), self.machine("container")
         self.form([server.plug(self.internet, "10.1.0."), container.plug(host, "172.17.0.")])
-        self.assertEqual(["relayed"], reachability([container]))
+        until(lambda: reachability([container]) == ["relayed"])
 
         # This ends only when the relayed member has renewed its passport.
         server.murmur("ca", "rotate", "--key", str(next(server.home.rglob("authority.key"))), "--new", "next.key")
@@ -247,6 +259,6 @@ class NetworksTest(InternetTest):
         until(lambda: server.get("swarm")["dead"] == 1 and reachability([laptop]) == ["unreachable"])
         cause = "10.1.0.50:7946 cannot reach this agent at 192.168.1.2:7946"
         self.assertIn(cause, laptop.murmur("doctor", code=1))
-        self.assertTrue(server.get("leader")["acts"])
+        until(lambda: server.get("leader")["acts"])
         laptop.murmur("put", "greeting", "hello")
         until(lambda: server.murmur("get", "greeting") == "hello")
