@@ -3,7 +3,7 @@ package io.murmur.protocol.call;
 import io.murmur.protocol.call.CallMessage.About;
 import io.murmur.protocol.call.CallMessage.CallId;
 import io.murmur.protocol.call.CallMessage.Close;
-import io.murmur.protocol.call.CallMessage.Part;
+import io.murmur.protocol.call.CallMessage.Fragment;
 import io.murmur.protocol.call.CallMessage.Poll;
 import io.murmur.protocol.call.CallMessage.Want;
 import io.murmur.protocol.roster.Status;
@@ -54,7 +54,7 @@ final class Attempt {
     private @Nullable CallId id;
 
     private Bytes request = Bytes.NONE;
-    private @Nullable Inflow response;
+    private @Nullable BodyReceiver response;
 
     private State state = State.SENDING;
 
@@ -100,12 +100,12 @@ final class Attempt {
         CallId sent = new CallId(link.session, slot, context.nextNumber(), streams ? 1 : 0);
         id = sent;
         request = call.encode(callee);
-        sendRequest(new Want(sent, false, 0, Inflow.UNASKED));
+        sendRequest(new Want(sent, false, 0, BodyReceiver.UNASKED));
         pollAfter(context.retryNanos());
     }
 
     private void sendRequest(Want want) {
-        if (context.sendParts(link.peer, want, request) && state == State.SENDING) {
+        if (context.sendFragments(link.peer, want, request) && state == State.SENDING) {
             state = State.RUNNING;
             sentNanos = context.local.nowNanos();
         }
@@ -122,30 +122,30 @@ final class Attempt {
             pollAfter(message instanceof Want ? context.retryNanos() : POLL_NANOS);
             if (message instanceof Want want) {
                 sendRequest(want);
-            } else if (message instanceof Part part && state != State.STALLED) {
-                onPart(part);
+            } else if (message instanceof Fragment fragment && state != State.STALLED) {
+                onFragment(fragment);
             }
         }
     }
 
-    private void onPart(Part part) {
-        boolean single = part.total() == part.bytes().length();
-        if (!single && response == null && context.hasRoom(part.total(), false)) {
-            response = new Inflow(context, link.peer, part);
+    private void onFragment(Fragment fragment) {
+        boolean single = fragment.total() == fragment.bytes().length();
+        if (!single && response == null && context.hasRoom(fragment.total(), false)) {
+            response = new BodyReceiver(context, link.peer, fragment);
         }
-        Bytes whole = single ? part.bytes() : response == null ? null : response.accept(part);
-        if (whole != null && whole.first() == StreamParts.MORE && part.id().streams()) {
-            onSegment(StreamParts.read(whole));
+        Bytes whole = single ? fragment.bytes() : response == null ? null : response.accept(fragment);
+        if (whole != null && whole.first() == PendingParts.MORE && fragment.id().streams()) {
+            onSegment(PendingParts.read(whole));
         } else if (whole != null) {
             CallOutcome[] outcomes = CallOutcome.values();
             boolean valid = whole.first() < outcomes.length && outcomes[whole.first()].isResponse();
             // The callee drops a short response with the slot's next request, or after some time.
-            boolean isLong = whole.length() > Long.bitCount(Inflow.UNASKED) * CallMessage.PART_BYTES;
+            boolean isLong = whole.length() > Long.bitCount(BodyReceiver.UNASKED) * CallMessage.FRAGMENT_BYTES;
             end(valid ? outcomes[whole.first()] : CallOutcome.UNKNOWN, whole.part(1, whole.length() - 1), isLong);
         }
     }
 
-    private void onSegment(@Nullable List<Fragment> parts) {
+    private void onSegment(@Nullable List<StreamPart> parts) {
         if (parts == null) {
             end(CallOutcome.UNKNOWN, Bytes.NONE, true);
             return;
@@ -153,7 +153,7 @@ final class Attempt {
         dropTransfers();
         state = State.STALLED;
         int cost = 0;
-        for (Fragment part : parts) {
+        for (StreamPart part : parts) {
             cost += part.cost();
         }
         unread += cost;
@@ -167,7 +167,7 @@ final class Attempt {
         int freed = Math.clamp(cost, 0, unread);
         unread -= freed;
         context.hold(-freed);
-        if (state == State.STALLED && unread < StreamParts.WINDOW && id != null) {
+        if (state == State.STALLED && unread < PendingParts.WINDOW && id != null) {
             state = State.RUNNING;
             id = id.next();
             context.send(link.peer, new Poll(id, true));

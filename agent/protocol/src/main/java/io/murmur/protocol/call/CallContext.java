@@ -1,6 +1,6 @@
 package io.murmur.protocol.call;
 
-import io.murmur.protocol.call.CallMessage.Part;
+import io.murmur.protocol.call.CallMessage.Fragment;
 import io.murmur.protocol.call.CallMessage.Want;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
@@ -38,8 +38,8 @@ final class CallContext {
 
     final AgentContext local;
 
-    /** The transfers to this agent that lack parts, oldest first. */
-    final Set<Inflow> inflows = new LinkedHashSet<>();
+    /** The transfers to this agent that lack fragments, oldest first. */
+    final Set<BodyReceiver> receivers = new LinkedHashSet<>();
 
     private final Queue<Outgoing> outbox = new ArrayDeque<>(2);
     private long heldBytes;
@@ -94,17 +94,17 @@ final class CallContext {
         outbox.add(new Outgoing(to, message));
     }
 
-    /** Sends the wanted parts of a request or response. Returns whether its last part was among them. */
-    boolean sendParts(Peer to, Want want, Bytes whole) {
-        int partBytes = want.id().partBytes();
+    /** Sends the wanted fragments of a request or response. Returns whether its last fragment was among them. */
+    boolean sendFragments(Peer to, Want want, Bytes whole) {
+        int fragmentBytes = want.id().fragmentBytes();
         boolean last = false;
         for (long bits = want.bits(); bits != 0; bits &= bits - 1) {
             int index = want.first() + Long.numberOfTrailingZeros(bits);
-            int left = whole.length() - index * partBytes;
+            int left = whole.length() - index * fragmentBytes;
             if (left > 0) {
-                Bytes part = whole.part(index * partBytes, Math.min(left, partBytes));
-                send(to, new Part(want.id(), !want.fromCaller(), whole.length(), index, part));
-                last |= left <= partBytes;
+                Bytes fragment = whole.part(index * fragmentBytes, Math.min(left, fragmentBytes));
+                send(to, new Fragment(want.id(), !want.fromCaller(), whole.length(), index, fragment));
+                last |= left <= fragmentBytes;
             }
         }
         return last;
@@ -112,11 +112,11 @@ final class CallContext {
 
     /** Empties the outbox. Consecutive messages for a peer share datagrams. Those for this agent go to {@code self}. */
     void flush(BiConsumer<Peer, CallMessage> self) {
-        Inflow.requestParts(inflows);
+        BodyReceiver.requestFragments(receivers);
         for (Outgoing next = outbox.peek(); next != null; next = outbox.peek()) {
             if (next.to.id == local.id()) {
                 self.accept(next.to, outbox.remove().message);
-                Inflow.requestParts(inflows);
+                BodyReceiver.requestFragments(receivers);
             } else {
                 sendDatagram(next.to);
             }

@@ -43,9 +43,9 @@ public sealed interface CallEvent extends Event.Extended {
     record Completed(long number, CallOutcome outcome, Callee callee, Bytes body, int runs) implements CallEvent {}
 
     /** The next parts of a streamed response arrived. More come as the host {@linkplain Calls#consume consumes} them. */
-    record Parts(long number, List<Fragment> parts) implements CallEvent {}
+    record Parts(long number, List<StreamPart> parts) implements CallEvent {}
 
-    /** Parts of this {@linkplain Fragment#cost cost} have left the window of a received call. */
+    /** Parts of this {@linkplain StreamPart#cost cost} have left the window of a received call. */
     record Credit(long id, int cost) implements CallEvent {}
 
     /** A message of {@link Calls#send} arrived. */

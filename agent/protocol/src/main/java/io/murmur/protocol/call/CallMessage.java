@@ -13,13 +13,13 @@ sealed interface CallMessage {
     /** The first 64 bits of the content hash in messages that every release parses. */
     long MARK = 0x43616C6C73212121L;
 
-    /** A part with its header fills the smallest datagram. */
-    int PART_BYTES = 1_056;
+    /** A fragment with its header fills the smallest datagram. */
+    int FRAGMENT_BYTES = 1_056;
 
     int SLOTS_MAX = 1_024;
 
     /** The longest encoding of a request or a segment. */
-    int TOTAL_MAX = CallRequest.BODY_BYTES_MAX + StreamParts.WINDOW;
+    int TOTAL_MAX = CallRequest.BODY_BYTES_MAX + PendingParts.WINDOW;
 
     /** Set in the slot's field if a segment's number follows the sequence number. */
     int STREAMS = 0x8000;
@@ -40,8 +40,8 @@ sealed interface CallMessage {
             return new CallId(session, slot, sequence, segment + 1);
         }
 
-        int partBytes() {
-            return streams() ? PART_BYTES - Integer.BYTES : PART_BYTES;
+        int fragmentBytes() {
+            return streams() ? FRAGMENT_BYTES - Integer.BYTES : FRAGMENT_BYTES;
         }
     }
 
@@ -61,10 +61,10 @@ sealed interface CallMessage {
         boolean fromCaller();
     }
 
-    /** A part of the request or the response, whose encoding has {@code total} bytes. */
-    record Part(CallId id, boolean fromCaller, int total, int index, Bytes bytes) implements About {}
+    /** A fragment of the request or the response, whose encoding has {@code total} bytes. */
+    record Fragment(CallId id, boolean fromCaller, int total, int index, Bytes bytes) implements About {}
 
-    /** Asks for part {@code first + i} for each bit i. */
+    /** Asks for fragment {@code first + i} for each bit i. */
     record Want(CallId id, boolean fromCaller, int first, long bits) implements About {}
 
     /** The caller asks how the call stands. The callee responds that it is working. */
@@ -85,7 +85,8 @@ sealed interface CallMessage {
             }
             case Opened(long token, long session) -> to.u8(1).u64(token).u64(session);
             case Reset(long session) -> to.u8(2).u64(session);
-            case Part part -> head(to, 4, part).u32(part.total).u16(part.index).bytes(part.bytes);
+            case Fragment fragment ->
+                head(to, 4, fragment).u32(fragment.total).u16(fragment.index).bytes(fragment.bytes);
             case Want want -> head(to, 6, want).u16(want.first).u64(want.bits);
             case Poll poll -> head(to, 8, poll);
             case Close close -> head(to, 10, close);
@@ -109,7 +110,7 @@ sealed interface CallMessage {
         CallMessage message = switch (kind) {
             case 1 -> new Opened(from.u64(), from.u64());
             case 2 -> new Reset(from.u64());
-            case 4, 5 -> part(id(from), fromCaller, from);
+            case 4, 5 -> fragment(id(from), fromCaller, from);
             case 6, 7 -> new Want(id(from), fromCaller, from.u16(), from.u64());
             case 8, 9 -> new Poll(id(from), fromCaller);
             case 10, 11 -> new Close(id(from), fromCaller);
@@ -126,11 +127,11 @@ sealed interface CallMessage {
         return id;
     }
 
-    private static Part part(CallId id, boolean fromCaller, RecordReader from) {
+    private static Fragment fragment(CallId id, boolean fromCaller, RecordReader from) {
         int total = from.u32();
         int index = from.u16();
-        int offset = index * id.partBytes();
+        int offset = index * id.fragmentBytes();
         from.check(total > offset && total <= TOTAL_MAX);
-        return new Part(id, fromCaller, total, index, from.bytes(Math.min(id.partBytes(), total - offset)));
+        return new Fragment(id, fromCaller, total, index, from.bytes(Math.min(id.fragmentBytes(), total - offset)));
     }
 }

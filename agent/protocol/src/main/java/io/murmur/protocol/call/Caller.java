@@ -32,7 +32,7 @@ final class Caller {
     }
 
     void start(long number, CallRequest request) {
-        boolean isLong = request.body().length() >= CallMessage.PART_BYTES;
+        boolean isLong = request.body().length() >= CallMessage.FRAGMENT_BYTES;
         if (open.size() >= OPEN_MAX || !context.hasRoom(bytes(request), isLong)) {
             context.local.observe(new Completed(
                     number, CallOutcome.OVERLOADED, request.callees().getFirst(), Bytes.NONE, 0));

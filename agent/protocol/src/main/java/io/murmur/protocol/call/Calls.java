@@ -51,7 +51,7 @@ public final class Calls {
         return attempt != null && attempt.isAccepted();
     }
 
-    /** Notes that the application has read parts of this {@linkplain Fragment#cost cost}. */
+    /** Notes that the application has read parts of this {@linkplain StreamPart#cost cost}. */
     public void consume(long number, int cost) {
         Attempt attempt = caller.attemptOf(number);
         if (attempt != null) {
@@ -61,10 +61,10 @@ public final class Calls {
     }
 
     /**
-     * Adds a part to the response of a received call. The host must keep to {@linkplain StreamParts the window}. The next
+     * Adds a part to the response of a received call. The host must keep to {@linkplain PendingParts the window}. The next
      * {@link #flush} sends it, so that parts share datagrams.
      */
-    public void emit(long id, Fragment part) {
+    public void emit(long id, StreamPart part) {
         if (part.bytes().length() > CallRequest.BODY_BYTES_MAX) {
             throw new IllegalArgumentException("a part has at most " + CallRequest.BODY_BYTES_MAX + " bytes");
         }
@@ -164,7 +164,7 @@ public final class Calls {
         if (dueNanos >= 0) {
             responder.tick(dueNanos);
             caller.tick(dueNanos);
-            context.inflows.forEach(inflow -> inflow.tick(dueNanos));
+            context.receivers.forEach(receiver -> receiver.tick(dueNanos));
         }
     }
 

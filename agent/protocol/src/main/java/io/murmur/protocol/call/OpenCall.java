@@ -59,7 +59,7 @@ final class OpenCall {
     }
 
     /** Another run would repeat these parts, so this one is the last. */
-    void onParts(List<Fragment> parts) {
+    void onParts(List<StreamPart> parts) {
         runsMax = runs + 1;
         untried.clear();
         local.observe(new CallEvent.Parts(number, parts));

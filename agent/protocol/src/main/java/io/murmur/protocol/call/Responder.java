@@ -4,8 +4,8 @@ import io.murmur.protocol.call.CallContext.Peer;
 import io.murmur.protocol.call.CallMessage.About;
 import io.murmur.protocol.call.CallMessage.CallId;
 import io.murmur.protocol.call.CallMessage.Close;
+import io.murmur.protocol.call.CallMessage.Fragment;
 import io.murmur.protocol.call.CallMessage.Opened;
-import io.murmur.protocol.call.CallMessage.Part;
 import io.murmur.protocol.call.CallMessage.Poll;
 import io.murmur.protocol.call.CallMessage.Reset;
 import io.murmur.protocol.call.CallMessage.Want;
@@ -107,7 +107,7 @@ final class Responder {
     private void onNewCall(Session session, About message) {
         CallId id = message.id();
         if (message instanceof Poll) {
-            context.send(session.peer, new Want(id, false, 0, Inflow.UNASKED));
+            context.send(session.peer, new Want(id, false, 0, BodyReceiver.UNASKED));
             return;
         }
         IncomingCall earlier = session.slots.get(id.slot());
@@ -122,13 +122,13 @@ final class Responder {
         session.slots.put(id.slot(), call);
         call.heardNanos = local.nowNanos();
         context.wakeAround(local.nowNanos() + CallContext.SECOND);
-        if (!(message instanceof Part part)) {
+        if (!(message instanceof Fragment fragment)) {
             onKnownCall(call, message);
-        } else if (part.total() == part.bytes().length()) {
-            start(call, part.bytes());
-        } else if (context.hasRoom(part.total(), true)) {
-            call.request = new Inflow(context, session.peer, part);
-            onKnownCall(call, part);
+        } else if (fragment.total() == fragment.bytes().length()) {
+            start(call, fragment.bytes());
+        } else if (context.hasRoom(fragment.total(), true)) {
+            call.request = new BodyReceiver(context, session.peer, fragment);
+            onKnownCall(call, fragment);
         } else {
             respond(call, CallOutcome.BUSY, Bytes.NONE);
         }
@@ -137,8 +137,8 @@ final class Responder {
     private void onKnownCall(IncomingCall call, About message) {
         Peer caller = call.session.peer;
         call.heardNanos = local.nowNanos();
-        if (message instanceof Part part) {
-            Bytes whole = call.request == null || !part.id().equals(call.id) ? null : call.request.accept(part);
+        if (message instanceof Fragment fragment) {
+            Bytes whole = call.request == null || !fragment.id().equals(call.id) ? null : call.request.accept(fragment);
             if (whole != null) {
                 close(call);
                 start(call, whole);
@@ -147,7 +147,7 @@ final class Responder {
             close(call);
             context.send(caller, new Close(message.id(), false));
         } else {
-            Want want = message instanceof Want wanted ? wanted : new Want(message.id(), true, 0, Inflow.UNASKED);
+            Want want = message instanceof Want wanted ? wanted : new Want(message.id(), true, 0, BodyReceiver.UNASKED);
             if (call.response == null || !call.response.send(want)) {
                 context.send(caller, new Poll(message.id(), false));
             }
@@ -183,7 +183,7 @@ final class Responder {
         }
     }
 
-    void emit(long id, Fragment part) {
+    void emit(long id, StreamPart part) {
         IncomingCall call = running.get(id);
         if (call != null && admit(call, part.bytes())) {
             response(call).add(part);
@@ -221,9 +221,9 @@ final class Responder {
         call.heardNanos = local.nowNanos();
     }
 
-    private Outflow response(IncomingCall call) {
+    private ResponseSender response(IncomingCall call) {
         if (call.response == null) {
-            call.response = new Outflow(context, call.session, call.id, call.running);
+            call.response = new ResponseSender(context, call.session, call.id, call.running);
         }
         return call.response;
     }

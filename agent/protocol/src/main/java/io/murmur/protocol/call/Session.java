@@ -33,13 +33,13 @@ final class Session {
         final long startNanos;
 
         @Nullable
-        Inflow request;
+        BodyReceiver request;
 
         /** The host's id for it while it runs; otherwise 0. */
         long running;
 
         @Nullable
-        Outflow response;
+        ResponseSender response;
 
         long deadlineNanos = Long.MAX_VALUE;
         long heardNanos;

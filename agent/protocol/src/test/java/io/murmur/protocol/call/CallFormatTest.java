@@ -37,7 +37,7 @@ class CallFormatTest {
         assertFormat("0f02" + "0000000000000001", new CallMessage.Reset(1));
         assertFormat(
                 "0f04" + HEAD + "00000421" + "0001" + "2a",
-                new CallMessage.Part(ID, true, 1_057, 1, Bytes.of(new byte[] {42})));
+                new CallMessage.Fragment(ID, true, 1_057, 1, Bytes.of(new byte[] {42})));
         assertFormat("0f07" + HEAD + "0004" + "000000000000ffff", new CallMessage.Want(ID, false, 4, 0xFFFF));
         assertFormat("0f08" + HEAD, new CallMessage.Poll(ID, true));
         assertFormat("0f0b" + HEAD, new CallMessage.Close(ID, false));
@@ -47,12 +47,13 @@ class CallFormatTest {
     void streams() {
         assertFormat(
                 "0f05" + "0000000000000002" + "8002" + "0000000000000003" + "00000004" + "0000041d" + "0001" + "2a",
-                new CallMessage.Part(new CallId(2, 2, 3, 4), false, 1_053, 1, Bytes.of(new byte[] {42})));
-        List<Fragment> parts = List.of(new Fragment(Bytes.of(new byte[] {42}), true), new Fragment(Bytes.NONE, false));
-        StreamParts segment = new StreamParts(false);
+                new CallMessage.Fragment(new CallId(2, 2, 3, 4), false, 1_053, 1, Bytes.of(new byte[] {42})));
+        List<StreamPart> parts =
+                List.of(new StreamPart(Bytes.of(new byte[] {42}), true), new StreamPart(Bytes.NONE, false));
+        PendingParts segment = new PendingParts(false);
         parts.forEach(segment::add);
         assertEquals("80" + "80000001" + "2a" + "00000000", hex(segment.toBytes()));
-        assertEquals(parts, StreamParts.read(segment.toBytes()));
+        assertEquals(parts, PendingParts.read(segment.toBytes()));
     }
 
     @Test

@@ -29,7 +29,7 @@ final class CallSwarm {
     final Map<Long, Long> endedNanos = new HashMap<>();
     final List<Run> runs = new ArrayList<>();
     final List<Long> cancelled = new ArrayList<>();
-    final Map<Long, List<Fragment>> parts = new HashMap<>();
+    final Map<Long, List<StreamPart>> parts = new HashMap<>();
     final Map<Long, Integer> credit = new HashMap<>();
     boolean streams;
 

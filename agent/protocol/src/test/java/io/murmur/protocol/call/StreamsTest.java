@@ -28,7 +28,7 @@ class StreamsTest {
         final CallSwarm calls;
         final long number;
         final Run run;
-        final List<Fragment> sent = new ArrayList<>();
+        final List<StreamPart> sent = new ArrayList<>();
         int read;
 
         Flow(CallSwarm calls, boolean streams) {
@@ -42,17 +42,17 @@ class StreamsTest {
         }
 
         boolean offer(Bytes bytes) {
-            Fragment part = new Fragment(bytes, bytes.length() % 2 == 0);
-            int unsent = sent.stream().mapToInt(Fragment::cost).sum()
+            StreamPart part = new StreamPart(bytes, bytes.length() % 2 == 0);
+            int unsent = sent.stream().mapToInt(StreamPart::cost).sum()
                     - calls.credit.getOrDefault(run.call().id(), 0);
-            if (unsent < StreamParts.WINDOW) {
+            if (unsent < PendingParts.WINDOW) {
                 sent.add(part);
                 act(run.agent(), kernel -> kernel.emit(run.call().id(), part));
             }
-            return unsent < StreamParts.WINDOW;
+            return unsent < PendingParts.WINDOW;
         }
 
-        List<Fragment> received() {
+        List<StreamPart> received() {
             return calls.parts.getOrDefault(number, List.of());
         }
 
@@ -118,7 +118,7 @@ class StreamsTest {
             other.read();
             assertEquals(i + 1, other.read);
         }
-        assertTrue(stalled.sent.size() * 1_000 < 3 * StreamParts.WINDOW);
+        assertTrue(stalled.sent.size() * 1_000 < 3 * PendingParts.WINDOW);
         assertEquals(CallOutcome.OK, stalled.finish(CallOutcome.OK).outcome());
         assertEquals(stalled.sent, stalled.received());
     }
@@ -126,7 +126,7 @@ class StreamsTest {
     @Test
     void theLargestPartFitsBehindAnAlmostFullWindow() {
         Flow flow = new Flow(CallSwarm.of(3, 1), true);
-        assertTrue(flow.offer(body(0)) && flow.offer(body(StreamParts.WINDOW - 129)) && flow.offer(body(MIB)));
+        assertTrue(flow.offer(body(0)) && flow.offer(body(PendingParts.WINDOW - 129)) && flow.offer(body(MIB)));
         assertEquals(CallOutcome.OK, flow.finish(CallOutcome.OK).outcome());
         assertEquals(flow.sent, flow.received());
     }

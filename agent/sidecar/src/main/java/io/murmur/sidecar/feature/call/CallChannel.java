@@ -3,7 +3,7 @@ package io.murmur.sidecar.feature.call;
 import io.murmur.protocol.call.CallEvent.Received;
 import io.murmur.protocol.call.CallOutcome;
 import io.murmur.protocol.call.CallRequest;
-import io.murmur.protocol.call.Fragment;
+import io.murmur.protocol.call.StreamPart;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
@@ -73,9 +73,10 @@ final class CallChannel implements ApiResponse.Stream {
         frames.start(frame -> receive(frames, frame));
         long worker = attachment == null ? 0 : attachment.id();
         Runnable ready = () -> frames.send(new Frame(READY, worker, Long.toString(WorkerStream.clockMillis())));
-        ready.run();
-        if (attachment != null) {
-            attachment.start(new Frames(frames, channel));
+        if (attachment == null) {
+            ready.run();
+        } else {
+            attachment.start(new Frames(frames, channel), ready);
         }
         var heartbeat =
                 channel.eventLoop().scheduleAtFixedRate(ready, heartbeatNanos, heartbeatNanos, TimeUnit.NANOSECONDS);
@@ -109,7 +110,7 @@ final class CallChannel implements ApiResponse.Stream {
             workers.emit(
                     upgrade.caller(),
                     id,
-                    new Fragment(frame.body(), !frame.texts().isEmpty()),
+                    new StreamPart(frame.body(), !frame.texts().isEmpty()),
                     cost -> frames.send(new Frame(CREDIT, id, Integer.toString(cost))));
         } else if ((frame.kind() == RESPONSE || frame.kind() == FAILURE)
                 && frame.body().length() <= CallRequest.BODY_BYTES_MAX) {

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.feature.call;
 
 import io.murmur.protocol.call.CallEvent.Received;
-import io.murmur.protocol.call.Fragment;
+import io.murmur.protocol.call.StreamPart;
 import io.murmur.sidecar.api.http.Encodings;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ public final class CallDocuments {
             @Nullable String body,
             @Nullable String bodyBase64,
             @Nullable Boolean continues) {
-        static PartDocument of(Fragment part) {
+        static PartDocument of(StreamPart part) {
             byte[] bytes = part.bytes().toArray();
             String text = Encodings.utf8OrNull(bytes);
             return new PartDocument(
@@ -69,7 +69,7 @@ public final class CallDocuments {
             @Nullable Long clockMillis,
             @Nullable String traceparent) {
         static IncomingCallDocument of(Received call, long clockMillis) {
-            PartDocument body = PartDocument.of(new Fragment(call.body(), false));
+            PartDocument body = PartDocument.of(new StreamPart(call.body(), false));
             return new IncomingCallDocument(
                     Encodings.hex(call.id()),
                     body.body,

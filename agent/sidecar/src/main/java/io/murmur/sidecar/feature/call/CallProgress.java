@@ -4,7 +4,7 @@ import io.murmur.protocol.call.CallEvent.Completed;
 import io.murmur.protocol.call.CallOutcome;
 import io.murmur.protocol.call.CallRequest;
 import io.murmur.protocol.call.Callee;
-import io.murmur.protocol.call.Fragment;
+import io.murmur.protocol.call.StreamPart;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Problem;
@@ -45,7 +45,7 @@ final class CallProgress {
     private final long deadlineNanos;
 
     /** Takes the parts of the response, on the agent's event loop. Null unless the call streams. */
-    private final @Nullable Consumer<Fragment> reader;
+    private final @Nullable Consumer<StreamPart> reader;
 
     private final Set<Callee> tried = new HashSet<>(0);
 
@@ -61,7 +61,8 @@ final class CallProgress {
     private long waitUntilNanos;
     private int runsLeft;
 
-    CallProgress(Started agent, long number, CallSpec spec, CallSignals signals, @Nullable Consumer<Fragment> reader) {
+    CallProgress(
+            Started agent, long number, CallSpec spec, CallSignals signals, @Nullable Consumer<StreamPart> reader) {
         this.agent = agent;
         this.number = number;
         this.spec = spec;
@@ -103,7 +104,7 @@ final class CallProgress {
         }
     }
 
-    void onParts(List<Fragment> parts) {
+    void onParts(List<StreamPart> parts) {
         runsLeft = 0;
         parts.forEach(Objects.requireNonNull(reader));
     }
@@ -143,6 +144,7 @@ final class CallProgress {
                 && spec.agent().isEmpty()
                 && agent.node().nowNanos() < waitUntilNanos
                 && !result.isDone()) {
+            tried.clear(); // a worker may be about to start at an agent that had none
             CompletableFuture.delayedExecutor(LOOKUP_PAUSE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
                     .execute(this::find);
         } else {
@@ -184,7 +186,7 @@ final class CallProgress {
         CallOutcome outcome = ended.outcome();
         if (outcome == CallOutcome.OK) {
             if (reader != null && ended.body().length() > 0) {
-                reader.accept(new Fragment(ended.body(), false));
+                reader.accept(new StreamPart(ended.body(), false));
             }
             result.complete(new Response(ended.callee().id(), name, reader == null ? ended.body() : Bytes.NONE));
             return;

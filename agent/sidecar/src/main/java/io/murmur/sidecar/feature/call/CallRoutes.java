@@ -22,7 +22,7 @@ import static io.murmur.sidecar.api.http.ProblemKind.WATCHERS;
 
 import io.murmur.config.Tags;
 import io.murmur.protocol.call.CallOutcome;
-import io.murmur.protocol.call.Fragment;
+import io.murmur.protocol.call.StreamPart;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.Feature;
@@ -271,7 +271,7 @@ public final class CallRoutes implements Feature {
                         request.caller(),
                         id(request),
                         request.number(PART),
-                        new Fragment(Bytes.of(request.body()), false))
+                        new StreamPart(Bytes.of(request.body()), false))
                 .copy();
         if (!room.isDone()) {
             var _ = request.disconnected().thenRun(() -> room.complete(false));

@@ -2,7 +2,7 @@ package io.murmur.sidecar.feature.call;
 
 import io.murmur.protocol.call.CallEvent;
 import io.murmur.protocol.call.CallEvent.Completed;
-import io.murmur.protocol.call.Fragment;
+import io.murmur.protocol.call.StreamPart;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.wire.Bytes;
@@ -56,7 +56,7 @@ public final class OpenCalls implements Observer {
      *
      * @param reader takes the response part by part, and must not block; null for a joined response
      */
-    CallProgress call(CallSpec spec, FeatureSignals cause, @Nullable Consumer<Fragment> reader) throws ApiException {
+    CallProgress call(CallSpec spec, FeatureSignals cause, @Nullable Consumer<StreamPart> reader) throws ApiException {
         CallSignals signals = new CallSignals(cause, spec.service());
         try {
             return open(spec, signals, reader);
@@ -66,7 +66,7 @@ public final class OpenCalls implements Observer {
         }
     }
 
-    private CallProgress open(CallSpec spec, CallSignals signals, @Nullable Consumer<Fragment> reader)
+    private CallProgress open(CallSpec spec, CallSignals signals, @Nullable Consumer<StreamPart> reader)
             throws ApiException {
         Started agent = Objects.requireNonNull(started);
         AgentCalls.requireAdmitted(agent.node);

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.feature.call;
 
-import io.murmur.protocol.call.Fragment;
-import io.murmur.protocol.call.StreamParts;
+import io.murmur.protocol.call.PendingParts;
+import io.murmur.protocol.call.StreamPart;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Makes a call, and delivers its response as server-sent events, no faster than the client reads them. */
 final class ResponseEvents implements ApiResponse.Stream {
-    private final Queue<Fragment> parts = new ConcurrentLinkedQueue<>();
+    private final Queue<StreamPart> parts = new ConcurrentLinkedQueue<>();
     private final CompletableFuture<Boolean> begun = new CompletableFuture<>();
     private final CallProgress call;
     private final long heartbeatNanos;
@@ -74,12 +74,12 @@ final class ResponseEvents implements ApiResponse.Stream {
     private void write(EventStream stream) {
         Future.State state = call.result.state(); // first, because all parts precede the result
         while (stream.isWritable() && !parts.isEmpty()) {
-            Fragment part = parts.remove();
+            StreamPart part = parts.remove();
             owedCredit += part.cost();
             stream.send("part", PartDocument.of(part));
         }
         stream.flush();
-        if (owedCredit >= StreamParts.WINDOW / 2 && stream.isWritable()) {
+        if (owedCredit >= PendingParts.WINDOW / 2 && stream.isWritable()) {
             call.consume(owedCredit);
             owedCredit = 0;
         }

@@ -1,8 +1,8 @@
 package io.murmur.sidecar.feature.call;
 
 import io.murmur.protocol.call.CallEvent.Received;
-import io.murmur.protocol.call.Fragment;
-import io.murmur.protocol.call.StreamParts;
+import io.murmur.protocol.call.PendingParts;
+import io.murmur.protocol.call.StreamPart;
 import io.murmur.sidecar.feature.call.Workers.Attachment;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,10 +41,10 @@ final class ServedCall {
     }
 
     boolean isWindowFull() {
-        return unsent >= StreamParts.WINDOW;
+        return unsent >= PendingParts.WINDOW;
     }
 
-    void add(Fragment part, IntConsumer listener) {
+    void add(StreamPart part, IntConsumer listener) {
         parts++;
         unsent += part.cost();
         onCredit = listener;

@@ -5,7 +5,7 @@ import io.murmur.protocol.call.Breaker;
 import io.murmur.protocol.call.CallEvent;
 import io.murmur.protocol.call.CallEvent.Received;
 import io.murmur.protocol.call.CallOutcome;
-import io.murmur.protocol.call.Fragment;
+import io.murmur.protocol.call.StreamPart;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.ApiException;
@@ -93,8 +93,14 @@ public final class Workers implements Observer {
         }
 
         public void start(Worker ready) {
+            start(ready, () -> {});
+        }
+
+        /** No call is offered before {@code announce} runs, and none is refused after it. */
+        void start(Worker ready, Runnable announce) {
             boolean late;
             synchronized (Workers.this) {
+                announce.run();
                 worker = ready;
                 attached.put(id, this);
                 late = stopping;
@@ -213,7 +219,7 @@ public final class Workers implements Observer {
     }
 
     /** Sends a part of a response, unless its call has ended. One beyond the window fails the call. */
-    synchronized void emit(Caller caller, long call, Fragment part, IntConsumer onCredit) {
+    synchronized void emit(Caller caller, long call, StreamPart part, IntConsumer onCredit) {
         ServedCall served = serving.get(call);
         if (served == null || served.cancelled || !isOpenTo(caller, call)) {
             return;
@@ -230,7 +236,7 @@ public final class Workers implements Observer {
     }
 
     /** Sends the part with this index, unless it repeats an earlier one. Returns {@link ServedCall#room}. */
-    synchronized CompletableFuture<Boolean> emitAt(Caller caller, long call, int index, Fragment part)
+    synchronized CompletableFuture<Boolean> emitAt(Caller caller, long call, int index, StreamPart part)
             throws ApiException {
         ServedCall served = serving.get(call);
         if (served == null || !isOpenTo(caller, call)) {

@@ -6,15 +6,20 @@ import static io.murmur.sidecar.feature.call.Calling.inBackground;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.call.CallEvent;
+import io.murmur.protocol.host.Event;
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Events;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.feature.call.CallDocuments.IncomingCallDocument;
 import io.murmur.sidecar.feature.call.CallDocuments.WorkerDocument;
+import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -66,6 +71,27 @@ class LongCallsIT {
                 api.post("/v1/call-responses/" + call.id(), "");
                 assertEquals(i - 1, caller.next(FrameClient.RESPONSE).id());
             }
+        }
+    }
+
+    @Test
+    void aCallReturnsToAnAgentWhoseWorkerIsPublishedButNotReady() throws Exception {
+        AtomicInteger arrivals = new AtomicInteger();
+        Sidecar agent = swarm.start("{}", new Observer() {
+            @Override
+            public void event(Event event) {
+                if (event instanceof CallEvent.Received) {
+                    arrivals.incrementAndGet();
+                }
+            }
+        });
+        try (var _ = agent.registrations().hold("job", Map.of())) {
+            // a call waits for only a second, which its first attempt can take on a busy machine
+            Eventually.until(() -> {
+                arrivals.set(0);
+                assertKind("no-instance", Requests.to(agent).post("/v1/calls?service=job", ""));
+                return arrivals.get() > 1;
+            });
         }
     }
 

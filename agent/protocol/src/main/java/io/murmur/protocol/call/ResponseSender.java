@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * accumulated meanwhile. Only one is in transit, and it is kept until the caller asks for the next, so parts arrive in
  * order and once. Any other response is a single segment.
  */
-final class Outflow {
+final class ResponseSender {
     private final CallContext context;
     private final Session session;
     private final long hostId;
@@ -20,7 +20,7 @@ final class Outflow {
     private CallId id;
 
     private @Nullable Bytes segment;
-    private @Nullable StreamParts parts;
+    private @Nullable PendingParts parts;
 
     /** The segment with the outcome, while it waits behind others. */
     private @Nullable Bytes last;
@@ -29,7 +29,7 @@ final class Outflow {
     private int owedCredit;
     private int heldBytes;
 
-    Outflow(CallContext context, Session session, CallId id, long hostId) {
+    ResponseSender(CallContext context, Session session, CallId id, long hostId) {
         this.context = context;
         this.session = session;
         this.id = id;
@@ -49,13 +49,13 @@ final class Outflow {
     /** Short bodies always fit, so that stalled streams end no others. */
     boolean hasRoomFor(Bytes more) {
         int joined = id.streams() || parts == null ? 0 : parts.length();
-        return joined + more.length() < CallMessage.PART_BYTES || context.hasRoom(more.length(), false);
+        return joined + more.length() < CallMessage.FRAGMENT_BYTES || context.hasRoom(more.length(), false);
     }
 
-    void add(Fragment part) {
+    void add(StreamPart part) {
         hasRun = true;
         if (parts == null) {
-            parts = new StreamParts(!id.streams());
+            parts = new PendingParts(!id.streams());
         }
         parts.add(part);
         if (!id.streams()) {
@@ -79,7 +79,7 @@ final class Outflow {
 
     /** Handles the caller's request for a segment. Returns false if there is nothing to send yet. */
     boolean send(Want want) {
-        if (segment != null && segment.first() == StreamParts.MORE && want.id().equals(id.next())) {
+        if (segment != null && segment.first() == PendingParts.MORE && want.id().equals(id.next())) {
             id = want.id();
             segment = null;
             advance();
@@ -87,7 +87,7 @@ final class Outflow {
             if (segment == null || want.bits() == 0) {
                 return false;
             }
-            var _ = context.sendParts(session.peer, want, segment);
+            var _ = context.sendFragments(session.peer, want, segment);
         }
         return true;
     }
@@ -102,7 +102,7 @@ final class Outflow {
                 segment = last;
                 last = null;
             }
-            var _ = send(new Want(id, true, 0, Inflow.UNASKED));
+            var _ = send(new Want(id, true, 0, BodyReceiver.UNASKED));
         }
         hold((segment == null ? 0 : segment.length())
                 + (parts == null ? 0 : parts.length())
@@ -111,7 +111,7 @@ final class Outflow {
 
     private void credit(int cost) {
         owedCredit += cost;
-        if (owedCredit >= StreamParts.WINDOW / 2) {
+        if (owedCredit >= PendingParts.WINDOW / 2) {
             context.local.observe(new CallEvent.Credit(hostId, owedCredit));
             owedCredit = 0;
         }

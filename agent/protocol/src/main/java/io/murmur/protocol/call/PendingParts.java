@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Each hop of a stream has the same flow control: the sender stops once the cost of its parts without
  * credit reaches {@link #WINDOW}, and the receiver gives credit when it has passed on half of that.
  */
-public final class StreamParts {
+public final class PendingParts {
     public static final int WINDOW = 16 << 10;
 
     /** Set in the length of a fragment that continues. */
@@ -29,11 +29,11 @@ public final class StreamParts {
     int cost;
 
     /** @param joined whether the caller takes one response, so that the parts need no boundaries */
-    StreamParts(boolean joined) {
+    PendingParts(boolean joined) {
         this.joined = joined;
     }
 
-    void add(Fragment part) {
+    void add(StreamPart part) {
         if (joined) {
             buffer.bytes(part.bytes());
         } else {
@@ -53,10 +53,10 @@ public final class StreamParts {
     }
 
     /** Returns the parts of a segment, or null if it is malformed or exceeds the window. */
-    static @Nullable List<Fragment> read(Bytes segment) {
+    static @Nullable List<StreamPart> read(Bytes segment) {
         RecordReader from = new RecordReader(segment);
         from.check(from.u8() == MORE);
-        List<Fragment> parts = new ArrayList<>(1);
+        List<StreamPart> parts = new ArrayList<>(1);
         for (int cost = 0;
                 from.remaining() > 0 && cost < WINDOW;
                 cost += parts.getLast().cost()) {
@@ -65,7 +65,7 @@ public final class StreamParts {
             if (length > CallRequest.BODY_BYTES_MAX) {
                 return null;
             }
-            parts.add(new Fragment(from.bytes(length), head != length));
+            parts.add(new StreamPart(from.bytes(length), head != length));
         }
         return from.isComplete() ? parts : null;
     }
