@@ -8,6 +8,7 @@ import io.murmur.sidecar.cli.base.LedgerJar;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.cli.demo.DevSwarm.SwarmDocument;
 import io.murmur.sidecar.cli.observe.Backends.AddressesDocument;
+import io.murmur.sidecar.cli.observe.Loopback;
 import io.murmur.sidecar.feature.log.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -137,7 +138,7 @@ public final class DevCommand implements Callable<Integer> {
         }
         for (int each = port; port != 0 && each < port + size; each++) {
             try {
-                LocalAgents.freePort(each);
+                Loopback.requireFree(each);
             } catch (IOException e) {
                 throw new Failure(
                         Failure.MISUSE,

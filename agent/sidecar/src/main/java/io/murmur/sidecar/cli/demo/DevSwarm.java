@@ -10,6 +10,7 @@ import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.observe.Backends;
 import io.murmur.sidecar.cli.observe.Backends.AddressesDocument;
+import io.murmur.sidecar.cli.observe.Loopback;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.TransactionResultDocument;
 import io.murmur.sidecar.feature.service.ServiceDocuments.InstancesDocument;
 import io.murmur.sidecar.feature.service.ServiceDocuments.RegistrationDocument;
@@ -214,7 +215,7 @@ final class DevSwarm implements AutoCloseable {
                         seeds,
                         Math.max(4, names.size() / 3),
                         firstPort == 0 ? 0 : firstPort + names.indexOf(name),
-                        LocalAgents.freePort(0),
+                        Loopback.freePort(),
                         founders(),
                         founders().size());
     }

@@ -4,6 +4,7 @@ import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.ledger.api.LedgerStatus;
+import io.murmur.sidecar.cli.observe.Loopback;
 import io.murmur.sidecar.run.Sidecar;
 import java.io.IOException;
 import java.util.LinkedHashSet;
@@ -30,7 +31,7 @@ final class ExchangeAgents implements AutoCloseable {
     private static List<String> freeAddresses() throws IOException {
         Set<String> addresses = new LinkedHashSet<>();
         while (addresses.size() < NAMES.size()) {
-            addresses.add(LocalAgents.HOST + ":" + LocalAgents.freePort(0));
+            addresses.add(LocalAgents.HOST + ":" + Loopback.freePort());
         }
         return List.copyOf(addresses);
     }

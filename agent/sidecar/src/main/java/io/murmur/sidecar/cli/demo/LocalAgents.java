@@ -9,8 +9,6 @@ import io.murmur.sidecar.trust.security.Keyring;
 import io.murmur.telemetry.vocabulary.Build;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -39,13 +37,6 @@ final class LocalAgents implements AutoCloseable {
 
     LocalAgents(String directoryPrefix) throws IOException {
         directory = Files.createTempDirectory(directoryPrefix);
-    }
-
-    /** Returns a TCP port that is currently free: the given one, or any for 0. Throws if the given one is not. */
-    static int freePort(int wanted) throws IOException {
-        try (ServerSocket socket = new ServerSocket(wanted, 1, InetAddress.ofLiteral(HOST))) {
-            return socket.getLocalPort();
-        }
     }
 
     Path directory() {

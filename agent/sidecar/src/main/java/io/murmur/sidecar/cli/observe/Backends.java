@@ -42,7 +42,6 @@ public final class Backends implements AutoCloseable {
     private static final String TRACED_KEY = "murmur-dev-trace";
 
     private final ShippedFiles files = ShippedFiles.find();
-    private final Loopback loopback = new Loopback();
     private final Path directory;
     private final Consumer<String> warnings;
     private final Programs programs;
@@ -99,11 +98,11 @@ public final class Backends implements AutoCloseable {
 
     /** Starts the programs for that many agents, and blocks without a timeout until they are ready. */
     public void start(int agents) throws IOException, InterruptedException {
-        Servers servers = new Servers(files, directory, loopback);
+        Servers servers = new Servers(files, directory);
         startJaeger(servers);
         Map<String, List<String>> jobs = startCollector(servers, agents);
-        String address = loopback.freeAddress();
-        int viewerPort = loopback.freePort();
+        String address = Loopback.freeAddress();
+        int viewerPort = Loopback.freePort();
         if (programs.serve(
                 servers.prometheus(address, jobs, viewerPort),
                 "no metrics: install Prometheus (Debian and Ubuntu: `sudo apt-get install prometheus`),"
@@ -114,8 +113,8 @@ public final class Backends implements AutoCloseable {
     }
 
     private void startJaeger(Servers servers) throws IOException, InterruptedException {
-        String otlp = loopback.freeAddress();
-        String ui = loopback.freeAddress();
+        String otlp = Loopback.freeAddress();
+        String ui = Loopback.freeAddress();
         if (programs.serve(
                 servers.jaeger(otlp, ui),
                 "no traces: download Jaeger from https://www.jaegertracing.io/download/, and put `jaeger`"
@@ -128,9 +127,9 @@ public final class Backends implements AutoCloseable {
     /** Returns what Prometheus must scrape, by job. */
     private Map<String, List<String>> startCollector(Servers servers, int agents)
             throws IOException, InterruptedException {
-        String otlp = loopback.freeAddress();
-        String metrics = loopback.freeAddress();
-        int ownPort = loopback.freePort();
+        String otlp = Loopback.freeAddress();
+        String metrics = Loopback.freeAddress();
+        int ownPort = Loopback.freePort();
         if (programs.serve(
                 servers.collector(otlp, metrics, ownPort, jaegerOtlp),
                 "no Collector, so no span metrics: download `otelcol-contrib` 0.155 or newer from"
@@ -140,7 +139,7 @@ public final class Backends implements AutoCloseable {
             return Map.of("swarm", List.of(metrics), "collector", List.of("127.0.0.1:" + ownPort));
         }
         while (scrapedAgents.size() < agents) {
-            scrapedAgents.add(loopback.freeAddress());
+            scrapedAgents.add(Loopback.freeAddress());
         }
         return Map.of("murmur", scrapedAgents);
     }

@@ -3,37 +3,51 @@ package io.murmur.sidecar.cli.observe;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.BindException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.Proxy;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** Free addresses on loopback, and HTTP requests to them. */
-final class Loopback {
+public final class Loopback {
     static final InetAddress HOST = InetAddress.ofLiteral("127.0.0.1");
 
     private static final int TIMEOUT_MILLIS = 5_000;
 
-    private final Set<Integer> taken = new HashSet<>();
+    /** Above Linux's ephemeral ports, so that no other socket gets one before the program binds it. */
+    private static final int FIRST_PORT = 61_000;
 
-    /** Returns a TCP port that is free, and that no earlier call has returned. */
-    int freePort() throws IOException {
-        while (true) {
-            try (ServerSocket socket = new ServerSocket(0, 1, HOST)) {
-                if (taken.add(socket.getLocalPort())) {
-                    return socket.getLocalPort();
-                }
+    private static final int PORTS = 65_536 - FIRST_PORT;
+
+    private static int offset = ThreadLocalRandom.current().nextInt(PORTS);
+
+    private Loopback() {}
+
+    /** Returns a TCP port that is free, and that no recent call has returned. */
+    public static synchronized int freePort() throws IOException {
+        for (int i = 0; i < PORTS; i++) {
+            offset = (offset + 1) % PORTS;
+            try {
+                requireFree(FIRST_PORT + offset);
+                return FIRST_PORT + offset;
+            } catch (BindException _) {
+                // try the next
             }
         }
+        throw new BindException("no port from " + FIRST_PORT + " is free on " + HOST.getHostAddress());
+    }
+
+    public static void requireFree(int port) throws IOException {
+        new ServerSocket(port, 1, HOST).close();
     }
 
     /** Returns {@code host:port} with a free port. */
-    String freeAddress() throws IOException {
+    static String freeAddress() throws IOException {
         return HOST.getHostAddress() + ":" + freePort();
     }
 

@@ -36,12 +36,10 @@ final class Servers {
 
     private final ShippedFiles files;
     private final Path directory;
-    private final Loopback loopback;
 
-    Servers(ShippedFiles files, Path directory, Loopback loopback) {
+    Servers(ShippedFiles files, Path directory) {
         this.files = files;
         this.directory = directory;
-        this.loopback = loopback;
     }
 
     /** Returns Jaeger 2 and Jaeger 1, with OTLP/HTTP and the user interface at these addresses. */
@@ -56,10 +54,10 @@ final class Servers {
                   extensions: [jaeger_storage, jaeger_query]
                   pipelines: {traces: {receivers: [otlp], exporters: [jaeger_storage_exporter]}}
                   telemetry: {metrics: {level: none}}
-                """.formatted(otlp, TRACES_MAX, ui, loopback.freeAddress()));
+                """.formatted(otlp, TRACES_MAX, ui, Loopback.freeAddress()));
         Map<String, String> variables = new HashMap<>(UNTRACED);
         for (String listener : UNUSED_LISTENERS) {
-            variables.put(listener, loopback.freeAddress());
+            variables.put(listener, Loopback.freeAddress());
         }
         List<String> flags = List.of(
                 "--collector.otlp.enabled=true",
@@ -81,7 +79,7 @@ final class Servers {
      * @param traces the URL to forward traces to, or null
      */
     List<Server> collector(String otlp, String metrics, int ownPort, @Nullable String traces) throws IOException {
-        String health = loopback.freeAddress();
+        String health = Loopback.freeAddress();
         List<Path> configurations = new ArrayList<>(List.of(files.collector()));
         configurations.add(write(
                 "collector.yaml", """
@@ -95,7 +93,7 @@ final class Servers {
                     metrics:
                       readers:
                         - pull: {exporter: {prometheus: {host: 127.0.0.1, port: %s}}}
-                """.formatted(health, otlp, loopback.freeAddress(), INTERVAL, metrics, ownPort)));
+                """.formatted(health, otlp, Loopback.freeAddress(), INTERVAL, metrics, ownPort)));
         if (traces != null) {
             configurations.add(write("traces.yaml", """
                     exporters: {otlp_http/traces: {endpoint: "%s"}}
