@@ -55,7 +55,8 @@ final class Session {
      */
     boolean startLease(Deadline outage) {
         // A renewal counts from its first attempt, so one that waited through an outage is not enough.
-        for (int i = 0; i < 2 && lease.leftNanos(System.nanoTime()) < INTERVAL_NANOS_MAX; i++) {
+        // The lease must last until the next heartbeat has its response.
+        for (int i = 0; i < 2 && lease.leftNanos(System.nanoTime()) < 2 * INTERVAL_NANOS_MAX; i++) {
             if (!confirm(outage)) {
                 return false;
             }
