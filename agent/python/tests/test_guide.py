@@ -24,3 +24,12 @@ def test_the_first_program_is_short_and_prints_what_its_comments_state(capsys: p
 @pytest.mark.parametrize("snippet", SNIPPETS, ids=lambda snippet: snippet.splitlines()[0][:40])
 def test_a_snippet_runs(client: Client, snippet: str) -> None:
     exec("import murmur\n" + snippet, {"m": client})
+
+
+def test_the_first_steps_show_the_programs_that_other_tests_run() -> None:
+    page, readme, hello = (
+        (CHECKOUT / name).read_text(encoding="utf-8")
+        for name in ("docs/start/first-program.md", "README.md", "agent/python/examples/hello.py")
+    )
+    code = re.compile(r"^```python\n(.*?)^```", re.MULTILINE | re.DOTALL)
+    assert code.findall(page) == [hello, *code.findall(readme)]

@@ -98,6 +98,10 @@ class KubernetesTest(ClusterTest):
 
     def test_six_commands_give_two_deployments_sidecars_with_passports(self) -> None:
         self.assertLessEqual(len(self.manual("Install")), 6)
+        first_steps = re.findall(r"^    .+", (ROOT / "docs/start/sidecar.md").read_text(), re.MULTILINE)
+        self.assertEqual(
+            self.manual("Install"), [line.replace("murmur-VERSION.tgz", str(CHART)) for line in first_steps[:-1]]
+        )
         first, second, shop, stock = pods = self.install_sidecars(1)
         self.assert_shares(shop, stock, "entries/greeting")
         self.assert_calls(shop, stock)

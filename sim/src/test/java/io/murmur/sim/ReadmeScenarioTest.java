@@ -10,18 +10,20 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The simulations in the README run as written. */
+/** The simulations in the README and the first steps run as written. */
 @Tag("slow")
 class ReadmeScenarioTest {
     private static final String COMMAND = "    ./murmur sim ";
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"README.md", "docs/start/simulation.md"})
     @Timeout(240)
-    void everySimulationInTheReadmeSucceeds() throws IOException {
-        List<String> commands = Files.readAllLines(Page.root().resolve("README.md")).stream()
+    void everySimulationSucceeds(String page) throws IOException {
+        List<String> commands = Files.readAllLines(Page.root().resolve(page)).stream()
                 .filter(line -> line.startsWith(COMMAND))
                 .map(line -> line.substring(COMMAND.length()).strip())
                 .toList();
