@@ -20,5 +20,6 @@ Usage: murmur <command> [options]
   Swarm       forget tag event query choose report aggregate tree count leader
               patterns
   Agreement   ledger lock propose vote questions decisions cancel census found
-              voters evidence attestation revoke delegate request ca verify
-  Operation   expel invite reload keys doctor completion token version demo"
+              voters evidence attestation verify
+  Operation   revoke expel invite delegate request reload keys doctor completion
+              ca token version demo"

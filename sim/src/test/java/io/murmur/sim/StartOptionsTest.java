@@ -79,11 +79,11 @@ class StartOptionsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "--topology flat, swarm starts wide awake, resting",
+        "--topology flat, swarm starts active, resting",
         "--bootstrap resting, swarm starts at rest, known",
         "--with bootstrap=resting, swarm starts at rest, known",
         "--topology hierarchical, tree starts at rest, known",
-        "--topology hierarchical --bootstrap known, tree starts wide awake, elected"
+        "--topology hierarchical --bootstrap known, tree starts active, elected"
     })
     void theResultNamesItsStartAndTheOther(String options, String start, String other) {
         String out = printed("--agents 200 " + options);

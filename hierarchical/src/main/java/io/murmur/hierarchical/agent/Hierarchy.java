@@ -391,7 +391,7 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
             case TimerKinds.COUNT -> treeProtocol.changes().counting().fire(Timer.turn(token));
             case TimerKinds.OFFERS -> dissemination.requestOffered(Timer.turn(token));
             case TimerKinds.DECISIONS, TimerKinds.AGREEMENT, TimerKinds.CENSUS -> voting().fire(token);
-            case TimerKinds.GROUP_LEAVE -> treeProtocol.changes().top().sayFarewell();
+            case TimerKinds.GROUP_LEAVE -> treeProtocol.changes().top().announceDeparture();
             default -> groups.fire(kind - TimerKinds.ELECTION, Timer.turn(token));
         }
     }
@@ -511,7 +511,7 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
             }
         }
         groups.heldSeats().forEach(LocalGroup::retire);
-        treeProtocol.changes().top().sayFarewell();
+        treeProtocol.changes().top().announceDeparture();
     }
 
     /** Returns whether no group or unit depends on this leaving agent's vote any more. */

@@ -59,10 +59,9 @@ final class SwarmOptions {
     @Option(
             names = "--bootstrap",
             paramLabel = "KIND",
-            description =
-                    "How the swarm starts. known (default if flat): agents know their peers and are wide awake, and"
-                            + " a tree elects its leaders first; resting: at rest, as a real swarm between writes; elected"
-                            + " (default in a tree): a resting tree; seeds: agents know a few seeds.")
+            description = "How the swarm starts. known (default if flat): agents know their peers and are active, and"
+                    + " a tree elects its leaders first; resting: at rest, as a real swarm between writes; elected"
+                    + " (default in a tree): a resting tree; seeds: agents know a few seeds.")
     @Nullable
     Bootstrap bootstrap;
 

@@ -146,11 +146,11 @@ public final class ResultTable {
         if (isTree) {
             return bootstrap.isAtRest()
                     ? "The tree starts at rest, with its leaders elected. To elect them first: --bootstrap known"
-                    : "The tree starts wide awake, and elects its leaders. For one at rest: --bootstrap elected";
+                    : "The tree starts active, and elects its leaders. For one at rest: --bootstrap elected";
         }
         return bootstrap.isAtRest()
-                ? "The swarm starts at rest, as a real one between writes. For one wide awake: --bootstrap known"
-                : "The swarm starts wide awake. A real one is at rest between writes: --bootstrap resting";
+                ? "The swarm starts at rest, as a real one between writes. For an active one: --bootstrap known"
+                : "The swarm starts active. A real one is at rest between writes: --bootstrap resting";
     }
 
     private void count(Updates updates) {
@@ -280,7 +280,7 @@ public final class ResultTable {
             return "at least " + Theory.pushRoundsMin(result.agents(), fanout) + " with a fan-out of " + fanout;
         }
         int fanout = result.fanout() == 0 ? TUNED_FANOUT : result.fanout();
-        String assumption = bootstrap == Bootstrap.RESTING ? "if wide awake" : "without loss";
+        String assumption = bootstrap == Bootstrap.RESTING ? "if active" : "without loss";
         return String.format(Locale.ROOT, "theory: %.1f %s", Theory.rounds(result.agents(), fanout), assumption);
     }
 

@@ -4,7 +4,7 @@ import io.murmur.sim.engine.Plan;
 
 /** The state in which the initial agents start. */
 public enum Bootstrap {
-    /** Each agent knows its peers, and is wide awake: it gossips in every round. A tree has yet to elect leaders. */
+    /** Each agent knows its peers, and is active: it gossips in every round. A tree has yet to elect leaders. */
     KNOWN,
     /** All agents start at once, and know only a few seeds. */
     SEEDS,

@@ -46,7 +46,7 @@ final class ScenarioKeys {
                     "bootstrap",
                     "`elected` in a tree, else `known`",
                     Bootstrap.KNOWN,
-                    "`known`: agents know their peers and are wide awake, and a tree has yet to elect; `seeds`: all"
+                    "`known`: agents know their peers and are active, and a tree has yet to elect; `seeds`: all"
                             + " start at once and know a few seeds; `resting`: the swarm has long been idle;"
                             + " `elected`: a resting tree",
                     ScenarioKeys::defaultBootstrap)

@@ -59,7 +59,7 @@ class LauncherPageTest {
         List.of("State", "Swarm", "Agreement", "Operation").forEach(topic -> topics.put(topic, new ArrayList<>()));
         commands.forEach((name, command) -> {
             if (!EVERYDAY.contains(name)) {
-                requireNonNull(topics.get(topic(command.getCommand()))).add(name);
+                requireNonNull(topics.get(topic(name, command.getCommand()))).add(name);
             }
         });
         return topics.entrySet().stream()
@@ -67,7 +67,10 @@ class LauncherPageTest {
                 .collect(joining("\n"));
     }
 
-    private static String topic(Object command) {
+    private static String topic(String name, Object command) {
+        if (List.of("revoke", "delegate", "request", "ca").contains(name)) {
+            return "Operation"; // passports admit all agents, and not only voters
+        }
         return switch (command.getClass().getPackageName().replaceAll(".*\\.", "")) {
             case "kv", "merging" -> "State";
             case "swarm", "service", "event", "aggregate" -> "Swarm";

@@ -291,7 +291,7 @@ public final class TopProtocol {
     }
 
     /** Starts or continues to announce the groups that end with this agent's departure. */
-    public void sayFarewell() {
+    public void announceDeparture() {
         if (groupLeaves == null) {
             groupLeaves = new GroupLeaves(local, groups);
         }

@@ -13,7 +13,7 @@ import java.time.InstantSource;
 /** Reports why this agent is not admitted, and that it has no capacity for more revocations. */
 final class AdmissionTroubles {
     static final String FULL = "the agent holds " + RevocationTable.CAPACITY
-            + " revocations that have not ended, and accepts no more: replace the swarm's authority";
+            + " revocations that have not ended, and accepts no more: start over with a new authority";
 
     /** How long a rejection is remembered while the agent has members. They are marked dead well within this time. */
     static final Duration REJECTION_TTL = Duration.ofMinutes(2);

@@ -61,7 +61,7 @@ public final class Enrolment implements Feature {
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(QUEUE_MAX),
             Thread.ofPlatform().name("murmur-enrolment").daemon().factory());
-    private final Rest rest = new Rest(InstantSource.system());
+    private final IdleBackoff backoff = new IdleBackoff(InstantSource.system());
     private volatile boolean hasNoWork;
 
     private record Requester(Address address, Bytes recipient) {}
@@ -200,7 +200,7 @@ public final class Enrolment implements Feature {
         boolean isIdle = hasNoWork
                 && view.roster().live() > 1
                 && node.troubles().active().isEmpty();
-        if (rest.skips(isIdle, view.state().lastVersion())) {
+        if (backoff.skips(isIdle, view.state().lastVersion())) {
             return;
         }
         // Ticks count as time, so they must not pile up behind a slow disk or resolver.

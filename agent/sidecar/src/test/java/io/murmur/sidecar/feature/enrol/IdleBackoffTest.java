@@ -8,13 +8,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class RestTest {
+class IdleBackoffTest {
     private Instant now = Instant.parse("2027-01-01T00:00:00Z");
-    private final Rest rest = new Rest(() -> now);
+    private final IdleBackoff backoff = new IdleBackoff(() -> now);
 
     @BeforeEach
     void comeToRest() {
-        assertEquals(Rest.AWAKE_TICKS, ticksOf(Rest.AWAKE_TICKS + 1, true, "root"));
+        assertEquals(IdleBackoff.ACTIVE_TICKS, ticksOf(IdleBackoff.ACTIVE_TICKS + 1, true, "root"));
     }
 
     @Test
@@ -29,7 +29,7 @@ class RestTest {
 
     @Test
     void aChangeEndsTheRestAtOnce() {
-        assertEquals(Rest.AWAKE_TICKS, ticksOf(Rest.AWAKE_TICKS, true, "another root"));
+        assertEquals(IdleBackoff.ACTIVE_TICKS, ticksOf(IdleBackoff.ACTIVE_TICKS, true, "another root"));
     }
 
     @ParameterizedTest
@@ -37,14 +37,14 @@ class RestTest {
     void aStepOfTheClockEndsTheRestAtOnce(int seconds) {
         now = now.plusSeconds(seconds);
 
-        assertEquals(Rest.AWAKE_TICKS, ticksOf(Rest.AWAKE_TICKS, true, "root"));
+        assertEquals(IdleBackoff.ACTIVE_TICKS, ticksOf(IdleBackoff.ACTIVE_TICKS, true, "root"));
     }
 
     private int ticksOf(int seconds, boolean isIdle, String situation) {
         int ticks = 0;
         for (int second = 0; second < seconds; second++) {
             now = now.plusSeconds(1);
-            ticks += rest.skips(isIdle, situation) ? 0 : 1;
+            ticks += backoff.skips(isIdle, situation) ? 0 : 1;
         }
         return ticks;
     }
