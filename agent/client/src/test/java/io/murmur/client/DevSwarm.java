@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.murmur.client.common.Watch;
 import io.murmur.client.internal.Request;
 import io.murmur.protocol.testing.TcpRelay;
+import io.murmur.sidecar.testing.Launched;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,16 +49,7 @@ final class DevSwarm implements AutoCloseable {
 
     /** Starts a swarm that is not shared. */
     DevSwarm(Map<String, String> environment, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path")));
-        command.addAll(List.of(
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow"));
-        command.addAll(List.of("-Dmurmur.root=../..", "io.murmur.sidecar.Main", "dev", "--port", "0", "--json"));
+        List<String> command = Launched.murmur(List.of("-Dmurmur.root=../.."), "dev", "--port", "0", "--json");
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().putAll(environment);

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.murmur.sidecar.Main;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.trust.access.SelfSignedCertificate;

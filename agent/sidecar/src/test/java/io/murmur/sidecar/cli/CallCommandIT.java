@@ -16,6 +16,7 @@ import io.murmur.sidecar.feature.call.CallDocuments.CancelledCallDocument;
 import io.murmur.sidecar.feature.call.CallDocuments.IncomingCallDocument;
 import io.murmur.sidecar.feature.call.CallDocuments.WorkerDocument;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.Launched;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.net.InetAddress;

@@ -3,6 +3,7 @@ package io.murmur.sidecar.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.sidecar.testing.CommandRun;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.testing.Eventually;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.nio.file.Files;

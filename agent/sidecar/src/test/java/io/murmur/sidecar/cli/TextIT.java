@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.sidecar.Main;
 import io.murmur.sidecar.feature.ledger.LocalLedger;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.testing.CommandRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ class TextIT {
         swarm.close();
     }
 
-    private static CommandResult run(String command, String... more) {
+    private static CommandRun run(String command, String... more) {
         return swarm.at("ada", command, more);
     }
 
@@ -128,13 +128,13 @@ class TextIT {
     @Test
     void anErrorInAFileIsReportedWithItsLocation() throws IOException {
         String batch = file("comma.json", "{\"key\":\"no\",\"value\":\"1\"}\n\n{\"key\":\"b\",}\n".getBytes(UTF_8));
-        CommandResult comma = run("batch", batch);
+        CommandRun comma = run("batch", batch);
         assertEquals(2, comma.code());
         assertTrue(comma.err().startsWith("murmur: " + batch + ":3: column 12: unexpected character '}'"), comma.err());
         assertEquals(1, run("get", "no").code());
         String steps = file("fraction.json", "{\"steps\":[{\"op\":\"add\",\"amount\":0.25}]}".getBytes(UTF_8));
         assertEquals(
-                new CommandResult(2, "", "murmur: " + steps + ": steps[0].amount must be a whole number\n"),
+                new CommandRun(2, "", "murmur: " + steps + ": steps[0].amount must be a whole number\n"),
                 run("ledger transact", steps));
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.PrintWriter;
 import java.io.StringWriter;

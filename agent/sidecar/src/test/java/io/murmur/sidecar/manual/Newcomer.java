@@ -8,7 +8,7 @@ import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.Main;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.feature.admin.HealthDocuments.HealthDocument;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.testing.CommandRun;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -147,8 +147,8 @@ final class Newcomer implements AutoCloseable {
         for (Agent agent : agents) {
             Matcher api = API.matcher(Files.readString(agent.log));
             assertTrue(api.find(), "a ready agent has an API");
-            String health = CommandResult.of("health", "--json", "--api=" + api.group(1))
-                    .out();
+            String health =
+                    CommandRun.of("health", "--json", "--api=" + api.group(1)).out();
             roots.add(Json.read(health, HealthDocument.class).swarmRoot());
         }
         return roots.size() <= 1;
@@ -158,7 +158,7 @@ final class Newcomer implements AutoCloseable {
     private boolean listsAllAgents(String log) throws IOException {
         Matcher api = API.matcher(log);
         return api.find()
-                && CommandResult.of("tree", "--api=" + api.group(1))
+                && CommandRun.of("tree", "--api=" + api.group(1))
                                 .out()
                                 .lines()
                                 .filter(NODE.asPredicate())

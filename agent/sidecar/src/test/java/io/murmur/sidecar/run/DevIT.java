@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.murmur.protocol.testing.Eventually;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.Launched;
 import io.murmur.sidecar.testing.Program;
 import java.io.IOException;
@@ -82,8 +82,7 @@ class DevIT {
         }
         String certificate = folder.resolve("v2.certificate").toString();
         at(voters.getFirst(), "decisions", id, "--wait=2m", "--out", certificate);
-        String verdict = CommandResult.of("verify", certificate, "--authority", authority)
-                .assertSuccess();
+        String verdict = CommandRun.succeed("verify", certificate, "--authority", authority);
         assertTrue(verdict.contains("accept"), verdict);
     }
 
@@ -130,7 +129,7 @@ class DevIT {
     }
 
     private static void assertRejected(String message, String arguments) {
-        CommandResult result = CommandResult.of(("dev " + arguments).split(" "));
+        CommandRun result = CommandRun.of(("dev " + arguments).split(" "));
         assertEquals(2, result.code());
         assertEquals(1, result.err().lines().count(), result.err());
         assertTrue(result.err().contains(message), result.err());
@@ -157,8 +156,6 @@ class DevIT {
     }
 
     private static String at(String api, String... words) {
-        return CommandResult.of(Stream.concat(Stream.of(words), Stream.of("--api=" + api))
-                        .toArray(String[]::new))
-                .assertSuccess();
+        return CommandRun.at(api, words).assertSuccess();
     }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.testing.Ports;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.Launched;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.trust.security.Keyring;
@@ -40,9 +40,8 @@ class UnusedFeaturesIT {
                 "-Xlog:class+load:file=classes:none");
         try (Program agent = Launched.start(folder, "ada", settings, "--bind=127.0.0.1:0", "--api=" + api)) {
             agent.awaitOk(URI.create("http://" + api + "/v1/health"));
-            assertTrue(CommandResult.of("ledger", "get", "key", "--api=" + api)
-                    .err()
-                    .contains("set ledger.bind"));
+            assertTrue(
+                    CommandRun.of("ledger", "get", "key", "--api=" + api).err().contains("set ledger.bind"));
             agent.stop();
         }
 

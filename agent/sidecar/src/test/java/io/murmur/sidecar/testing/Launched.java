@@ -31,6 +31,10 @@ public final class Launched {
 
     /** Returns the command line of a JVM that runs {@code murmur}. */
     public static List<String> murmur(List<String> jvmOptions, String... arguments) {
+        return murmur(classPath(), jvmOptions, arguments);
+    }
+
+    public static List<String> murmur(String classPath, List<String> jvmOptions, String... arguments) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
@@ -38,7 +42,7 @@ public final class Launched {
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow"));
         command.addAll(jvmOptions);
-        command.addAll(List.of("-cp", classPath(), Main.class.getName()));
+        command.addAll(List.of("-cp", classPath, Main.class.getName()));
         command.addAll(List.of(arguments));
         return command;
     }

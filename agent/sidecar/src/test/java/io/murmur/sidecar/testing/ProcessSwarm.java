@@ -1,20 +1,14 @@
 package io.murmur.sidecar.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.murmur.config.ConfigReader;
 import io.murmur.protocol.testing.Ports;
-import io.murmur.sidecar.feature.telemetry.ObservedSwarm;
-import io.murmur.sidecar.feature.voting.VotingSwarm;
 import io.murmur.sidecar.trust.security.Keyring;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -26,10 +20,10 @@ import java.util.stream.Stream;
 
 /** A hierarchical swarm of agent processes, started as the launcher starts them. The first agent is the seed. */
 public final class ProcessSwarm implements AutoCloseable {
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final Path TARGET = Path.of("target").toAbsolutePath();
 
     private final Path folder;
+    private final TestAuthority authority;
     private final String endpoint;
     private final String key = Keyring.generate(new SecureRandom());
     private final List<Integer> ports;
@@ -39,35 +33,30 @@ public final class ProcessSwarm implements AutoCloseable {
     public record Member(String name, String id, String api, Program program) {
         public int put(String key, String value, String... headers) throws IOException, InterruptedException {
             HttpRequest.Builder request = entry(key).PUT(BodyPublishers.ofString(value));
-            return send(headers.length == 0 ? request : request.headers(headers))
-                    .statusCode();
+            return PlainHttp.send(headers.length == 0 ? request : request.headers(headers));
         }
 
         public int delete(String key) throws IOException, InterruptedException {
-            return send(entry(key).DELETE()).statusCode();
+            return PlainHttp.send(entry(key).DELETE());
         }
 
         public int get(String path) throws IOException, InterruptedException {
-            return send(HttpRequest.newBuilder(URI.create(api + path))).statusCode();
+            return PlainHttp.send(HttpRequest.newBuilder(URI.create(api + path)));
         }
 
         private HttpRequest.Builder entry(String key) {
             return HttpRequest.newBuilder(URI.create(api + "/v1/entries/" + key));
         }
 
-        private static HttpResponse<Void> send(HttpRequest.Builder request) throws IOException, InterruptedException {
-            return HTTP.send(request.build(), BodyHandlers.discarding());
-        }
-
         /** Returns the agent's health document. */
         JsonNode health() throws IOException, InterruptedException {
-            return new ObjectMapper().readTree(ObservedSwarm.get(URI.create(api + "/v1/health"), "application/json"));
+            return PlainHttp.json(URI.create(api + "/v1/health"));
         }
     }
 
     /** Starts the agents, and waits until they all know each other. */
     public static ProcessSwarm start(Path folder, String endpoint, List<String> names) throws Exception {
-        VotingSwarm.succeed("ca", "init", "--out=" + folder);
+
         ProcessSwarm swarm = new ProcessSwarm(folder, endpoint, names.size());
         try {
             for (String name : names) {
@@ -87,6 +76,7 @@ public final class ProcessSwarm implements AutoCloseable {
 
     private ProcessSwarm(Path folder, String endpoint, int size) {
         this.folder = folder;
+        this.authority = TestAuthority.create(folder);
         this.endpoint = endpoint;
         this.ports = Ports.free(2 * size);
     }
@@ -103,7 +93,7 @@ public final class ProcessSwarm implements AutoCloseable {
         set(environment, "api.bind", api);
         set(environment, "swarm.topology", "hierarchical");
         set(environment, "security.keys", key);
-        set(environment, "security.authority", folder.resolve("authority.pub").toString());
+        set(environment, "security.authority", authority.publicFile().toString());
         set(environment, "store.dataDir", folder.resolve("store-" + name).toString());
         set(environment, "telemetry.endpoint", endpoint);
         set(environment, "telemetry.interval", "1s");
@@ -112,10 +102,7 @@ public final class ProcessSwarm implements AutoCloseable {
         Program program = Program.start(name, folder, command(), environment);
         URI version = URI.create("http://" + api + "/v1/version");
         program.awaitOk(version);
-        String id = new ObjectMapper()
-                .readTree(ObservedSwarm.get(version, "application/json"))
-                .get("agent")
-                .asText();
+        String id = PlainHttp.json(version).get("agent").asText();
         members.add(new Member(name, id, "http://" + api, program));
     }
 
@@ -128,23 +115,19 @@ public final class ProcessSwarm implements AutoCloseable {
      * {@code -Dmurmur.installed} names.
      */
     public static List<String> command() throws IOException {
+        return murmur("agent");
+    }
+
+    /** Returns any command line, launched in the same way, as a mutable list. */
+    public static List<String> murmur(String... words) throws IOException {
         String installed = System.getProperty("murmur.installed", "");
         if (!installed.isEmpty()) {
-            return List.of(installed, "agent");
+            return new ArrayList<>(
+                    Stream.concat(Stream.of(installed), Stream.of(words)).toList());
         }
-        return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseCompactObjectHeaders",
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Djdk.reflect.useNativeAccessorOnly=true",
-                "-Xmx64m",
-                "-cp",
-                classPath(),
-                "io.murmur.sidecar.Main",
-                "agent");
+        List<String> options =
+                List.of("-XX:+UseCompactObjectHeaders", "-Djdk.reflect.useNativeAccessorOnly=true", "-Xmx64m");
+        return Launched.murmur(classPath(), options, words);
     }
 
     /**
@@ -162,24 +145,10 @@ public final class ProcessSwarm implements AutoCloseable {
 
     /** Makes the first agent the only voter. */
     public void found() {
-        String secret = "--key=" + folder.resolve("authority.key");
         Member voter = members.getFirst();
-        Path store = folder.resolve("store-" + voter.name);
-        Path epoch = folder.resolve("founding.epoch");
-        VotingSwarm.succeed(
-                "ca",
-                "issue",
-                "--voter",
-                secret,
-                store.resolve(voter.name + ".request").toString());
-        VotingSwarm.succeed(
-                "ca",
-                "found",
-                "--out=" + epoch,
-                secret,
-                store.resolve(voter.name + ".passport").toString());
-        VotingSwarm.succeed(
-                "found", epoch.toString(), "--api=" + URI.create(voter.api).getAuthority());
+        Path epoch = authority.found(List.of(folder.resolve("store-" + voter.name, voter.name + ".request")));
+        CommandRun.at(URI.create(voter.api).getAuthority(), "found", epoch.toString())
+                .assertSuccess();
     }
 
     public List<Member> members() {

@@ -5,9 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +20,6 @@ import java.util.stream.Stream;
 /** A child process of a test. Its output goes to a file. */
 public final class Program implements AutoCloseable {
     private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(2);
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private final String name;
     private final Process process;
@@ -94,8 +91,7 @@ public final class Program implements AutoCloseable {
 
     private static int status(URI uri) throws InterruptedException {
         try {
-            return HTTP.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.discarding())
-                    .statusCode();
+            return PlainHttp.send(HttpRequest.newBuilder(uri));
         } catch (IOException notListening) {
             return 0;
         }

@@ -12,23 +12,38 @@ import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.cli.demo.TreeCheck;
+import io.murmur.sidecar.feature.admin.ConfigSource;
+import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.host.store.StoreException;
+import io.murmur.sidecar.os.health.Trouble;
+import io.murmur.sidecar.run.AgentThreads;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.trust.security.KeyFile;
 import io.murmur.sidecar.trust.security.Keyring;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Real agents in this JVM that share a key. Unless a test overrides it, each binds free loopback ports and joins the first. */
-public final class TestSwarm implements AutoCloseable {
+/**
+ * Real agents in this JVM that share a key. Unless a test overrides it, each binds free loopback ports and joins the
+ * first. Subclasses add the steps of one feature.
+ */
+public class TestSwarm implements AutoCloseable {
     /** The settings of {@link #startTree}. */
     public static final String TREE =
             "{swarm: {topology: hierarchical}, tree: {groupMax: 4, groupMin: 2, report: 500ms}}";
@@ -43,7 +58,18 @@ public final class TestSwarm implements AutoCloseable {
     private final Keyring keyring = Keyring.of("murmur", List.of(Keyring.generate(new SecureRandom())));
     private final List<Sidecar> agents = new CopyOnWriteArrayList<>();
     private final List<Sidecar> bystanders = new CopyOnWriteArrayList<>();
+    private final Map<String, Launch> launches = new ConcurrentHashMap<>();
+    private final List<String> common;
+    private boolean sharesThreads;
+    private @Nullable Path keyFolder;
     private int started;
+
+    private record Launch(ConfigSource source, List<Observer> observers) {}
+
+    /** Creates a swarm with YAML documents that apply to every agent, before its own. */
+    public TestSwarm(String... common) {
+        this.common = List.of(common);
+    }
 
     /**
      * Returns a swarm without {@link #agents}. A tree already has three groups of three bystanders, and each agent
@@ -61,6 +87,22 @@ public final class TestSwarm implements AutoCloseable {
         return swarm;
     }
 
+    /** Gives each agent a {@link #keyFile} in a folder, so that it can change its keys. */
+    public TestSwarm withKeyFiles(Path folder) {
+        keyFolder = folder;
+        return this;
+    }
+
+    /** Lets the agents share their threads, so that hundreds fit. */
+    public TestSwarm withSharedThreads() {
+        sharesThreads = true;
+        return this;
+    }
+
+    public Path keyFile(String name) {
+        return Objects.requireNonNull(keyFolder).resolve(name + ".key");
+    }
+
     public Keyring keyring() {
         return keyring;
     }
@@ -68,6 +110,43 @@ public final class TestSwarm implements AutoCloseable {
     /** Returns the running agents, in starting order. */
     public List<Sidecar> agents() {
         return List.copyOf(agents);
+    }
+
+    /** Returns the default name of the agent with a number. */
+    public static String name(int number) {
+        return "agent-" + number;
+    }
+
+    /** Returns the running agent with a name, if there is one. */
+    public Optional<Sidecar> find(String name) {
+        return agents.stream()
+                .filter(agent -> agent.node().self().name().equals(name))
+                .findFirst();
+    }
+
+    public Sidecar agent(String name) {
+        return find(name).orElseThrow(() -> new AssertionError(name + " is not running"));
+    }
+
+    public Sidecar agent(int number) {
+        return agent(name(number));
+    }
+
+    public Node node(int number) {
+        return agent(number).node();
+    }
+
+    public List<Node> nodes() {
+        return agents.stream().map(Sidecar::node).toList();
+    }
+
+    /** Runs a command against an agent. */
+    public CommandRun at(String name, String... words) {
+        return CommandRun.at(agent(name), words);
+    }
+
+    public CommandRun at(int number, String... words) {
+        return at(name(number), words);
     }
 
     /** Returns the number of running agents, including bystanders. */
@@ -90,8 +169,37 @@ public final class TestSwarm implements AutoCloseable {
     }
 
     public Sidecar start(Config config, Observer... observers) {
+        return start(keyFolder == null ? ConfigSource.of(config, keyring) : writeKeyFile(config), observers);
+    }
+
+    /** Starts an agent with keys of its own. */
+    public Sidecar start(ConfigSource source, Observer... observers) {
+        return launch(new Launch(source, List.of(observers)));
+    }
+
+    /** Starts a stopped agent again, with the same settings and observers. */
+    public Sidecar restart(String name) {
+        return launch(Objects.requireNonNull(launches.get(name)));
+    }
+
+    private ConfigSource writeKeyFile(Config config) {
         try {
-            Sidecar agent = Sidecar.start(config, keyring, "test", List.of(observers));
+            String text = "# the first key\n" + keyring.encoded().getFirst() + "\n";
+            return new KeyFileSource(
+                    config, new KeyFile(Files.writeString(keyFile(config.agent().name()), text)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Sidecar launch(Launch launch) {
+        try {
+            Config config = launch.source.config();
+            Keyring keys = launch.source.keyring(config);
+            Sidecar agent = sharesThreads
+                    ? Sidecar.start(config, keys, launch.source, "test", launch.observers, AgentThreads::shared)
+                    : Sidecar.start(config, keys, launch.source, "test", launch.observers);
+            launches.put(config.agent().name(), launch);
             agents.add(agent);
             started++;
             if (!bystanders.isEmpty()) {
@@ -102,7 +210,7 @@ public final class TestSwarm implements AutoCloseable {
                         "the test's agents are in different groups");
             }
             return agent;
-        } catch (StoreException | IOException | InterruptedException e) {
+        } catch (ConfigException | StoreException | IOException | InterruptedException e) {
             throw new IllegalStateException(e);
         }
     }
@@ -174,7 +282,8 @@ public final class TestSwarm implements AutoCloseable {
 
     /** Returns the configuration of the next agent, overridden by environment variables. */
     public Config config(Map<String, String> variables, String... overrides) {
-        List<String> documents = new ArrayList<>(List.of(overrides));
+        List<String> documents = new ArrayList<>(common);
+        documents.addAll(List.of(overrides));
         if (!bystanders.isEmpty()) {
             documents.addAll(List.of(TREE, placement(), "{agent: {leave: 100ms}}"));
         }
@@ -208,14 +317,23 @@ public final class TestSwarm implements AutoCloseable {
         return "127.0.0.1:" + agent.node().self().address().port();
     }
 
-    /** Blocks until every running agent sees all of them as live. Without bystanders, they must fit into one group. */
+    /** Blocks until the reason for one of an agent's troubles contains a text. */
+    public static void awaitTrouble(Sidecar agent, Trouble trouble, String part) {
+        var _ = Eventually.read(() -> agent.node().troubles().reason(trouble), reason -> reason.contains(part));
+    }
+
+    /** Blocks until the swarm {@link #isComplete} or, if it was created as a tree, until that has settled. */
     public void awaitMembers() {
-        if (!bystanders.isEmpty()) {
+        if (!bystanders.isEmpty() || common.contains(TREE)) {
             awaitTree();
             return;
         }
-        Eventually.until(() ->
-                agents.stream().allMatch(agent -> agent.node().view().roster().live() == agents.size()));
+        Eventually.until(this::isComplete);
+    }
+
+    /** Returns whether every running agent sees all of them as live, for which they must fit into one group. */
+    public boolean isComplete() {
+        return agents.stream().allMatch(agent -> agent.node().view().roster().live() == agents.size());
     }
 
     /** Blocks until all agents have the same entries of scope swarm. */
@@ -259,6 +377,7 @@ public final class TestSwarm implements AutoCloseable {
     public void close() {
         all().forEach(this::stop);
         bystanders.clear();
+        launches.clear();
         started = 0;
     }
 }

@@ -4,5 +4,10 @@ package io.murmur.sidecar.testing;
 public enum Topology {
     FLAT,
     /** A tree of at least three groups. */
-    TREE
+    TREE;
+
+    /** Returns the settings of a {@link TestSwarm} that has no bystanders. */
+    public String settings() {
+        return this == TREE ? TestSwarm.TREE : "{}";
+    }
 }

@@ -9,6 +9,7 @@ import io.murmur.protocol.testing.Eventually;
 import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.Launched;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.File;
@@ -102,19 +103,8 @@ final class MixedAgents implements AutoCloseable {
     /** @param settings environment variables */
     void startOld(int agent, String topology, int seed, Map<String, String> settings) throws Exception {
         Path config = Files.writeString(folder.resolve("a" + agent + ".yaml"), config(agent, topology, seed));
-        List<String> command = List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Xmx96m",
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
-                "-cp",
-                oldClassPath(),
-                "io.murmur.sidecar.Main",
-                "agent",
-                "--config",
-                config.toString());
+        List<String> command =
+                Launched.murmur(oldClassPath(), List.of("-Xmx96m"), "agent", "--config", config.toString());
         Map<String, String> variables = new HashMap<>(settings);
         variables.put("MURMUR_SECURITY_KEYS", swarm.keyring().encoded().getFirst());
         Program program = Program.start("a" + agent, folder, command, variables);

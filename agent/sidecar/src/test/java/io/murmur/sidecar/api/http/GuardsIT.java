@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.state.OwnedName;
-import io.murmur.sidecar.cli.CommandRun;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.InitSwarm;
 import io.murmur.sidecar.trust.access.AccessRole;
 import io.murmur.sidecar.trust.access.Tokens;
@@ -110,7 +110,7 @@ class GuardsIT {
     @Test
     void aProgramWritesButNeitherReadsAKeyNorActsAsTheAgent() throws Exception {
         Sidecar ada = swarm.start("ada", Map.of());
-        InitSwarm.soon(ada, "keys", "add");
+        CommandRun.soon(ada, "keys", "add");
         Requests api = Requests.to(ada);
         assertEquals(200, api.put("/v1/entries/colour", "red").statusCode());
         for (String name : List.of("keyring", "issuer", "join-token/0123456789abcdef", "enrolled/0123456789abcdef")) {
@@ -141,7 +141,7 @@ class GuardsIT {
     @Test
     void aCommandUsesOnlyTheSocketOfTheAgentThatItWasSentTo() throws Exception {
         Sidecar ada = swarm.start("ada", Map.of());
-        Sidecar ben = swarm.join("ben", InitSwarm.soon(ada, "invite"));
+        Sidecar ben = swarm.join("ben", CommandRun.soon(ada, "invite"));
         assertFalse(CommandRun.at(ada, "doctor").out().contains("access:"));
         Path socket = Path.of(ada.node().config().api().socket());
         assertEquals(
@@ -160,7 +160,7 @@ class GuardsIT {
         Files.writeString(file, Files.readString(file).replaceAll("  (role|socket): .*\n", ""));
         Sidecar ada = swarm.start("ada", Map.of());
 
-        assertTrue(InitSwarm.soon(ada, "doctor").contains("access: every program"));
+        assertTrue(CommandRun.soon(ada, "doctor").contains("access: every program"));
         assertEquals(200, Requests.to(ada).post("/v1/join-tokens", "").statusCode());
     }
 }

@@ -8,8 +8,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.cli.demo.RunningDevSwarm;
 import io.murmur.sidecar.cli.demo.RunningDevSwarm.Agent;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.feature.ledger.LockDocuments.SessionDocument;
+import io.murmur.sidecar.testing.CommandRun;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -125,7 +125,7 @@ class SwarmPageViewsIT {
         for (JsonNode command : commands) {
             String[] words = command.valueStream().map(JsonNode::asText).toArray(String[]::new);
             if (!command.toString().contains("watch\"")) {
-                CommandResult result = Eventually.read(() -> CommandResult.of(words), it -> it.code() % 2 == 0);
+                CommandRun result = Eventually.read(() -> CommandRun.of(words), it -> it.code() % 2 == 0);
                 assertEquals(0, result.code(), () -> command + ": " + result);
             }
         }
@@ -279,8 +279,8 @@ class SwarmPageViewsIT {
     @Test
     void showsTheFiguresOfAnAggregate() throws Exception {
         String here = "--api=" + agents.getFirst().api();
-        CommandResult.of("aggregate", "define", "load", "--with=top:3", here).assertSuccess();
-        CommandResult.of("report", "load", "0.125", here).assertSuccess();
+        CommandRun.succeed("aggregate", "define", "load", "--with=top:3", here);
+        CommandRun.succeed("report", "load", "0.125", here);
         open("#/aggregates");
         awaitOnlyRow("#values", "top:30.125");
         browser.click("#values tbody a");
@@ -368,15 +368,14 @@ class SwarmPageViewsIT {
         open("#/decisions");
         browser.awaitText("#voters", "5 voters");
         String here = "--api=" + agents.getFirst().api();
-        String id = CommandResult.of("propose", "Ship " + MARKUP, "--until=1h", here)
-                .assertSuccess();
+        String id = CommandRun.succeed("propose", "Ship " + MARKUP, "--until=1h", here);
         browser.awaitText("#open", "Ship " + MARKUP);
         browser.click("#open h3 a");
         browser.awaitText("#question", "murmur vote");
         assertUsable(); // casts this agent's vote
         Eventually.until(() -> {
-            agents.forEach(agent -> CommandResult.of("vote", id, "1", "--api=" + agent.api()));
-            return CommandResult.of("decisions", id, "--wait=1s", here).code() == 0;
+            agents.forEach(agent -> CommandRun.of("vote", id, "1", "--api=" + agent.api()));
+            return CommandRun.of("decisions", id, "--wait=1s", here).code() == 0;
         });
         browser.awaitText(".heading", "decided");
         assertUsable();

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.protocol.testing.Ports;
-import io.murmur.sidecar.cli.CommandRun;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.net.DatagramSocket;
 import java.net.InetAddress;

@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Encodings;
-import io.murmur.sidecar.cli.CommandRun;
 import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.host.node.LyingAgent;
 import io.murmur.sidecar.host.store.DiskStore;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.InitSwarm;
 import io.murmur.sidecar.testing.Launched;
 import io.murmur.sidecar.testing.Program;
@@ -52,15 +52,15 @@ class SecurityIT {
 
     private Sidecar secondIssuer() throws Exception {
         Sidecar ben = swarm.join("ben", swarm.token());
-        InitSwarm.soon(ada, "delegate", "--member=ben", swarm.key());
+        CommandRun.soon(ada, "delegate", "--member=ben", swarm.key());
         return ben;
     }
 
     @Test
     void aMemberCanNeitherActForOthersNorAdmitNorChangeTheKeys() throws Exception {
         Sidecar ben = swarm.join("ben", swarm.token());
-        InitSwarm.soon(ada, "put", "kept", "value");
-        assertEquals("value", InitSwarm.soon(ben, "get", "kept").strip());
+        CommandRun.soon(ada, "put", "kept", "value");
+        assertEquals("value", CommandRun.soon(ben, "get", "kept").strip());
         CommandRun.at(ben, "put", "owned", "value", "--writers=ada").expect(1);
         assertTrue(CommandRun.at(ben, "keys", "add").expectError(1).contains("permit"));
         assertTrue(CommandRun.at(ben, "invite").expectError(1).contains("not an issuer"));
@@ -74,13 +74,13 @@ class SecurityIT {
                     .contains(Encodings.hex(ben.node().self().id()));
         });
 
-        assertEquals("value", InitSwarm.soon(ada, "get", "kept").strip());
+        assertEquals("value", CommandRun.soon(ada, "get", "kept").strip());
         assertEquals(Lifecycle.READY, ada.node().view().stage());
     }
 
     @Test
     void neitherAStrangerNorTheKeyAloneGetsIn() throws Exception {
-        InitSwarm.soon(ada, "put", "secret", "value");
+        CommandRun.soon(ada, "put", "secret", "value");
         Map<String, String> variables = Map.of(
                 "MURMUR_AGENT_JOIN",
                 TestSwarm.address(ada),
@@ -93,16 +93,16 @@ class SecurityIT {
 
         // A member that starts after them gets the entry.
         swarm.setUp("ben", "join", swarm.token()).expect(0);
-        InitSwarm.soon(swarm.start("ben", Map.of()), "get", "secret");
+        CommandRun.soon(swarm.start("ben", Map.of()), "get", "secret");
 
         outsiders.forEach(each -> CommandRun.at(each, "get", "secret").expect(1));
-        assertEquals(2, ada.node().view().roster().live());
+        assertEquals(2, Eventually.read(() -> ada.node().view().roster().live(), live -> live > 1));
     }
 
     @Test
     void anExpelledMachineLosesItsPassportTokenSpareIdentityAndKey() throws Exception {
         Sidecar ben = secondIssuer();
-        String token = InitSwarm.soon(ada, "invite", "--uses=unlimited", "--ttl=never");
+        String token = CommandRun.soon(ada, "invite", "--uses=unlimited", "--ttl=never");
         Sidecar cleo = swarm.join("cleo", token);
         Sidecar eve = swarm.join("eve", token);
         JoinToken parsed = JoinToken.parse(token);
@@ -117,19 +117,19 @@ class SecurityIT {
         String keep = "--keep="
                 + Encodings.hex(DiskStore.identity(folder.resolve("off/data")).id());
         Eventually.read(
-                () -> InitSwarm.soon(ada, "invite", "enrolled", Encodings.hex(parsed.id())),
+                () -> CommandRun.soon(ada, "invite", "enrolled", Encodings.hex(parsed.id())),
                 out -> out.matches("(?s).*spare +\\w+ +absent.*"));
-        assertTrue(InitSwarm.soon(ada, "expel", "eve", "--dry-run").contains("would revoke the absent agent off"));
+        assertTrue(CommandRun.soon(ada, "expel", "eve", "--dry-run").contains("would revoke the absent agent off"));
         assertTrue(
                 CommandRun.at(ada, "expel", "ben", swarm.key()).expectError(1).contains("is an issuer"));
 
         CommandRun.at(ada, "expel", "eve", keep, "--grace=1ms", swarm.key()).expect(0);
 
         Sidecar spare = swarm.start("spare", Map.of());
-        InitSwarm.soon(cleo, "put", "later", "value");
-        InitSwarm.soon(swarm.start("off", Map.of()), "get", "later");
+        CommandRun.soon(cleo, "put", "later", "value");
+        CommandRun.soon(swarm.start("off", Map.of()), "get", "later");
         assertTrue(swarm.setUp("again", "join", atBen).expectError(1).contains("deleted"));
-        assertTrue(InitSwarm.soon(ben, "invite", "enrolled").matches("(?s).*spare +\\w+ +revoked.*"));
+        assertTrue(CommandRun.soon(ben, "invite", "enrolled").matches("(?s).*spare +\\w+ +revoked.*"));
         for (Sidecar out : List.of(eve, spare)) {
             CommandRun.at(out, "get", "later").expect(1);
             assertTrue(Collections.disjoint(
@@ -142,7 +142,7 @@ class SecurityIT {
     void anAbsentIssuerLeavesAnExpulsionInDoubt() throws Exception {
         Sidecar ben = secondIssuer();
         swarm.join("eve", swarm.token());
-        Eventually.until(() -> InitSwarm.soon(ada, "invite", "enrolled").contains("eve"));
+        Eventually.until(() -> CommandRun.soon(ada, "invite", "enrolled").contains("eve"));
         swarm.leave(ben);
         Eventually.until(
                 () -> CommandRun.at(ada, "expel", "eve", "--dry-run").err().contains("may still redeem"));
@@ -153,7 +153,7 @@ class SecurityIT {
         Path file = Files.writeString(folder.resolve("token"), swarm.token());
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
         Sidecar ben = secondIssuer();
-        JoinToken both = JoinToken.parse(InitSwarm.soon(ben, "invite"));
+        JoinToken both = JoinToken.parse(CommandRun.soon(ben, "invite"));
         String atBen = new JoinToken(
                         both.key(),
                         both.fingerprint(),
@@ -162,18 +162,18 @@ class SecurityIT {
                 .text();
         swarm.setUp("pod", "join", atBen).expect(0);
         swarm.leave(ben);
-        InitSwarm.soon(ada, "revoke", "--member=ben", "--force", swarm.key());
-        InitSwarm.soon(
+        CommandRun.soon(ada, "revoke", "--member=ben", "--force", swarm.key());
+        CommandRun.soon(
                 ada,
                 "invite",
                 "delete",
                 Encodings.hex(JoinToken.parse(swarm.token()).id()));
-        InitSwarm.soon(ada, "keys", "rotate", "--grace=1ms");
+        CommandRun.soon(ada, "keys", "rotate", "--grace=1ms");
         // as fsGroup does
         Files.setPosixFilePermissions(swarm.keys("pod").path(), PosixFilePermissions.fromString("rw-rw----"));
 
         try (Program pod = launch("--token-file=" + file)) {
-            Files.writeString(file, InitSwarm.soon(ada, "invite"));
+            Files.writeString(file, CommandRun.soon(ada, "invite"));
             pod.await("its return", () -> ada.node().view().roster().live() == 2);
             assertFalse(pod.log().contains("not used"), pod.log());
         }
@@ -182,11 +182,11 @@ class SecurityIT {
     @Test
     void issuersThatRestartTogetherRedeemTokensOnceTheyMeetAndReviveNone() throws Exception {
         Sidecar ben = secondIssuer();
-        String token = InitSwarm.soon(ben, "invite");
+        String token = CommandRun.soon(ben, "invite");
         String deleted = Encodings.hex(JoinToken.parse(swarm.token()).id());
-        Eventually.until(() -> InitSwarm.soon(ben, "invite", "list").contains(deleted));
+        Eventually.until(() -> CommandRun.soon(ben, "invite", "list").contains(deleted));
         swarm.leave(ada);
-        InitSwarm.soon(ben, "invite", "delete", deleted);
+        CommandRun.soon(ben, "invite", "delete", deleted);
         swarm.leave(ben);
 
         for (String name : List.of("ada", "ben")) {

@@ -10,13 +10,15 @@ import io.murmur.config.ConfigReader;
 import io.murmur.config.HostPort;
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.protocol.testing.Ports;
-import io.murmur.sidecar.cli.CommandRun;
 import io.murmur.sidecar.cli.base.InputFile;
+import io.murmur.sidecar.feature.admin.ConfigSource;
 import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.host.store.DiskStore;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.Launched;
 import io.murmur.sidecar.testing.Program;
+import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.trust.security.KeyFile;
 import io.murmur.sidecar.trust.security.Keyring;
 import java.io.IOException;
@@ -47,11 +49,11 @@ class SetupIT {
     @TempDir
     private Path folder = Path.of("");
 
-    private final List<Sidecar> agents = new ArrayList<>();
+    private final TestSwarm running = new TestSwarm();
 
     @AfterEach
     void stopAgents() {
-        agents.forEach(Sidecar::close);
+        running.close();
     }
 
     private static String freeAddress() {
@@ -84,8 +86,7 @@ class SetupIT {
     private Sidecar start(String name) throws Exception {
         Config config = saved(name);
         List<String> keys = new KeyFile(Path.of(config.security().keyFile())).read();
-        agents.add(Sidecar.start(config, Keyring.of(config.swarm().id(), keys), "test", List.of()));
-        return agents.getLast();
+        return running.start(ConfigSource.of(config, Keyring.of(config.swarm().id(), keys)));
     }
 
     private Map<Path, Integer> files() throws IOException {
@@ -243,9 +244,9 @@ class SetupIT {
         List<String> survivors = List.of("ben", "cleo");
         for (String name : survivors) {
             setUp("join", name, token).expect(0);
-            awaitProtectedSwarm(start(name), agents.size());
+            awaitProtectedSwarm(start(name), running.size());
         }
-        Sidecar ben = agents.get(1);
+        Sidecar ben = running.agents().get(1);
         ada.node().kill();
 
         Path key = folder.resolve("next/authority.key");
@@ -366,8 +367,8 @@ class SetupIT {
                     .expect(0);
             start("issuer-" + i);
         }
-        awaitProtectedSwarm(agents.getLast(), 2);
-        agents.getFirst().leave();
+        awaitProtectedSwarm(running.agents().getLast(), 2);
+        running.agents().getFirst().leave();
 
         setUp("join", "ben", "--token-file", secret + "/join.token").expect(0);
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.authority.PassportRequest;
 import io.murmur.sidecar.trust.authority.SwarmFile;
@@ -25,7 +25,7 @@ class DelegateCommandTest {
 
     DelegateCommandTest(@TempDir Path folder) {
         this.folder = folder;
-        CommandResult.of("ca", "init", "--out=" + folder).assertSuccess();
+        CommandRun.succeed("ca", "init", "--out=" + folder);
     }
 
     private String request(String name) throws IOException {
@@ -34,8 +34,8 @@ class DelegateCommandTest {
                 .toString();
     }
 
-    private CommandResult delegate(String first, String second) {
-        return CommandResult.of("ca", "delegate", "--key=" + folder.resolve("authority.key"), first, second);
+    private CommandRun delegate(String first, String second) {
+        return CommandRun.of("ca", "delegate", "--key=" + folder.resolve("authority.key"), first, second);
     }
 
     @Test

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.cli.base.Display;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.trust.authority.RollRequest;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.roll.RollFile;
@@ -41,8 +41,8 @@ class RollCommandsTest {
         SwarmFile.AUTHORITY.create(folder.resolve("authority.pub"), AUTHORITY.publicKey());
     }
 
-    private CommandResult sign(String... words) {
-        return CommandResult.of(Stream.concat(
+    private CommandRun sign(String... words) {
+        return CommandRun.of(Stream.concat(
                         Stream.of("ca", "roll", "--key=" + folder.resolve("authority.key"), "--out=" + roll),
                         Stream.of(words))
                 .toArray(String[]::new));
@@ -53,16 +53,16 @@ class RollCommandsTest {
         return Files.writeString(folder.resolve(name), text).toString();
     }
 
-    private CommandResult verify(CensusCertificate certificate) throws IOException {
+    private CommandRun verify(CensusCertificate certificate) throws IOException {
         return verify(SwarmFile.CENSUS.text(certificate), "--roll=" + roll);
     }
 
-    private CommandResult verify(String certificate, String option) throws IOException {
+    private CommandRun verify(String certificate, String option) throws IOException {
         Path file = Files.writeString(folder.resolve("certificate"), certificate);
-        return CommandResult.of("verify", file.toString(), "--authority=" + folder.resolve("authority.pub"), option);
+        return CommandRun.of("verify", file.toString(), "--authority=" + folder.resolve("authority.pub"), option);
     }
 
-    private static void assertResult(int code, String text, CommandResult result) {
+    private static void assertResult(int code, String text, CommandRun result) {
         assertContains(result.out() + result.err(), text);
         assertEquals(code, result.code());
     }

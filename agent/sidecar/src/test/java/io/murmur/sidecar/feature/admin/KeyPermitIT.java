@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.admin;
 
+import static io.murmur.sidecar.testing.CommandRun.at;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,9 +12,10 @@ import io.murmur.protocol.testing.Eventually;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Requests;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.host.publish.Publisher;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.TestAuthority;
+import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.trust.authority.KeyPermit;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.security.Keyring;
@@ -21,7 +23,6 @@ import io.murmur.sidecar.trust.security.WrappedKey;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,18 +33,17 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @Tag("slow")
 class KeyPermitIT {
-    @TempDir
-    private Path folder = Path.of("");
+    private final Path folder;
+    private final TestAuthority authority;
 
-    private static CommandResult at(Sidecar agent, String... words) {
-        String api = "--api=127.0.0.1:" + Requests.to(agent).address().getPort();
-        return CommandResult.of(Stream.concat(Stream.of(words), Stream.of(api)).toArray(String[]::new));
+    KeyPermitIT(@TempDir Path folder) {
+        this.folder = folder;
+        this.authority = TestAuthority.create(folder);
     }
 
     private String permit(Sidecar agent) {
         String id = Encodings.hex(agent.node().self().id());
-        CommandResult.of("ca", "permit", id, "--key=" + folder.resolve("authority.key"), "--out=" + folder)
-                .assertSuccess();
+        authority.sign("permit", id, "--out=" + folder);
         return folder.resolve(id + ".permit").toString();
     }
 
@@ -67,9 +67,9 @@ class KeyPermitIT {
 
     @Test
     void theOthersFollowOnlyTheAgentThatThePermitNamesUntilItIsRevoked() throws Exception {
-        CommandResult.of("ca", "init", "--out=" + folder).assertSuccess();
-        String settings = "security: {envelopeMin: 3, authority: '%s'}".formatted(folder.resolve("authority.pub"));
-        try (RotatingSwarm swarm = new RotatingSwarm(folder, settings)) {
+
+        String settings = "security: {envelopeMin: 3, authority: '%s'}".formatted(authority.publicFile());
+        try (TestSwarm swarm = new TestSwarm("api: {writeWait: 30s}", settings).withKeyFiles(folder)) {
             Sidecar trusted = swarm.start();
             Sidecar liar = swarm.start();
             List<Integer> first = keys(trusted);
@@ -90,8 +90,7 @@ class KeyPermitIT {
             List<Integer> second = keys(trusted);
             KeyPermit stolen = SwarmFile.KEY_PERMIT.read(Path.of(permit(liar)));
             String id = Encodings.hex(liar.node().self().id());
-            at(trusted, "revoke", "--member=" + id, "--key=" + folder.resolve("authority.key"))
-                    .assertSuccess();
+            at(trusted, "revoke", "--member=" + id, authority.keyOption()).assertSuccess();
             Eventually.until(
                     () -> Requests.to(trusted).get("/v1/revocations").body().contains(id));
             forge(liar, stolen, trusted);

@@ -6,11 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.agent.Outcome;
+import io.murmur.protocol.host.Event;
+import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.feature.admin.OperationException.Reason;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.NodeSwarm;
+import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.trust.security.KeyFile;
 import io.murmur.sidecar.trust.security.Keyring;
 import java.nio.file.Files;
@@ -18,15 +23,17 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,23 +46,30 @@ class KeyRotationIT {
     /** The number of keys that each writer cycles through. */
     private static final int KEYS = 50;
 
-    @TempDir
-    private Path directory = Path.of("");
+    private final TestSwarm swarm;
 
-    private static void await(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() < end, "not in time: " + what);
-            LockSupport.parkNanos(5_000_000);
-        }
+    /** The members that any agent suspected or declared dead. */
+    private final Queue<String> suspected = new ConcurrentLinkedQueue<>();
+
+    KeyRotationIT(@TempDir Path directory) {
+        // long probe timeouts, so that a busy machine is not mistaken for a key mismatch
+        swarm = new TestSwarm("{api: {writeWait: 30s}, membership: {probeInterval: 6s, probeTimeout: 3s}}")
+                .withKeyFiles(directory);
     }
 
-    private static void awaitAll(RotatingSwarm swarm, int live) {
-        await(
-                "the agents have met",
-                () -> swarm.agents().stream()
-                        .filter(agent -> agent.node().running())
-                        .allMatch(agent -> agent.node().view().roster().live() == live));
+    @AfterEach
+    void stop() {
+        swarm.close();
+    }
+
+    private final class SuspicionRecorder implements Observer {
+        @Override
+        public void event(Event event) {
+            if (event instanceof Event.MemberChanged(var member, @Nullable Status _)
+                    && (member.status() == Status.SUSPECT || member.status() == Status.DEAD)) {
+                suspected.add(member.name() + " " + member.status());
+            }
+        }
     }
 
     private static List<Integer> numbers(Sidecar agent) {
@@ -67,13 +81,11 @@ class KeyRotationIT {
     }
 
     /** Waits until every agent reports these keys for every agent. */
-    private static void awaitKeys(RotatingSwarm swarm, Integer... keys) {
+    private void awaitKeys(Integer... keys) {
         List<Integer> wanted = List.of(keys);
-        await(
-                "all have " + wanted,
-                () -> swarm.agents().stream()
-                        .flatMap(agent -> holders(agent.operations().keys()).stream())
-                        .allMatch(holder -> holder.numbers().equals(wanted)));
+        Eventually.until(() -> swarm.agents().stream()
+                .flatMap(agent -> holders(agent.operations().keys()).stream())
+                .allMatch(holder -> holder.numbers().equals(wanted)));
     }
 
     /** Returns whether an agent has a writer's last value for each key. */
@@ -98,20 +110,19 @@ class KeyRotationIT {
 
     @Test
     void rotationUnderLoadLosesNoWriteAndSuspectsNoAgent() throws Exception {
-        try (RotatingSwarm swarm = new RotatingSwarm(directory);
-                ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < AGENTS; i++) {
-                swarm.start();
+                swarm.start("{}", new SuspicionRecorder());
             }
-            awaitAll(swarm, AGENTS);
-            swarm.suspected().clear();
+            swarm.awaitMembers();
+            suspected.clear();
             AtomicBoolean stop = new AtomicBoolean();
             List<Future<Integer>> writing = new ArrayList<>();
             swarm.agents().forEach(agent -> writing.add(writers.submit(writer(agent.node(), stop))));
             int old = numbers(swarm.agents().getFirst()).getFirst();
             int next;
             try {
-                next = rotate(swarm, old);
+                next = rotate(old);
             } finally {
                 stop.set(true);
             }
@@ -119,91 +130,83 @@ class KeyRotationIT {
                 int written = writing.get(i).get();
                 assertTrue(written > AGENTS, "agent " + i + " wrote " + written);
                 String writer = "agent-" + i + "/";
-                await(
-                        writer + " is complete everywhere",
+                Eventually.until(
                         () -> swarm.agents().stream().allMatch(agent -> hasAllWrites(agent.node(), writer, written)));
-                assertEquals(1, new KeyFile(swarm.file(i)).read().size());
-                assertEquals(
-                        next, Keyring.keyId(new KeyFile(swarm.file(i)).read().getFirst()));
+                List<String> saved = new KeyFile(swarm.keyFile("agent-" + i)).read();
+                assertEquals(1, saved.size());
+                assertEquals(next, Keyring.keyId(saved.getFirst()));
             }
-            assertEquals(List.of(), List.copyOf(swarm.suspected()));
+            assertEquals(List.of(), List.copyOf(suspected));
             swarm.agents()
                     .forEach(agent -> assertEquals(
                             List.of(), List.copyOf(agent.node().troubles().active())));
         }
     }
 
-    private static int rotate(RotatingSwarm swarm, int old) throws OperationException {
+    private int rotate(int old) throws OperationException {
         KeyRotation first = swarm.agents().getFirst().operations().keys();
         KeyRotation last = swarm.agents().getLast().operations().keys();
         int next = first.add();
-        awaitKeys(swarm, old, next);
+        awaitKeys(old, next);
         assertEquals(
                 Reason.CUT,
                 assertThrows(OperationException.class, () -> last.remove(old)).reason(),
                 "all agents encrypt with it");
         last.use(next);
-        awaitKeys(swarm, next, old);
+        awaitKeys(next, old);
         first.remove(old);
-        awaitKeys(swarm, next);
+        awaitKeys(next);
         return next;
     }
 
     @Test
     @Tag("slow")
     void anAgentWithOnlyTheOldKeyJoinsBeforeThatKeyIsRemoved() throws Exception {
-        try (RotatingSwarm swarm = new RotatingSwarm(directory)) {
-            swarm.start();
-            swarm.start();
-            awaitAll(swarm, 2);
-            KeyRotation keys = swarm.agents().getFirst().operations().keys();
-            int old = numbers(swarm.agents().getFirst()).getFirst();
-            int next = keys.add();
-            keys.use(next);
-            Sidecar late = swarm.start();
-            awaitAll(swarm, 3);
-            await("it has the new key", () -> numbers(late).equals(List.of(next, old)));
-            assertEquals(2, new KeyFile(swarm.file(2)).read().size());
-        }
+        swarm.start();
+        swarm.start();
+        swarm.awaitMembers();
+        KeyRotation keys = swarm.agents().getFirst().operations().keys();
+        int old = numbers(swarm.agents().getFirst()).getFirst();
+        int next = keys.add();
+        keys.use(next);
+        Sidecar late = swarm.start();
+        swarm.awaitMembers();
+        Eventually.until(() -> numbers(late).equals(List.of(next, old)));
+        assertEquals(2, new KeyFile(swarm.keyFile("agent-2")).read().size());
     }
 
     @Test
     @Tag("slow")
     void rejectsUsingAKeyThatAnAgentCouldNotSave() throws Exception {
-        try (RotatingSwarm swarm = new RotatingSwarm(directory)) {
-            swarm.start();
-            Sidecar other = swarm.start();
-            awaitAll(swarm, 2);
-            Files.delete(swarm.file(1));
-            KeyRotation keys = swarm.agents().getFirst().operations().keys();
-            int next = keys.add();
-            OperationException cut = assertThrows(OperationException.class, () -> keys.use(next));
-            assertEquals(Reason.CUT, cut.reason());
-            assertTrue(String.valueOf(cut.getMessage()).contains("agent-1"), cut.getMessage());
-            assertTrue(other.node().troubles().reason(Trouble.KEYRING).contains("cannot save"));
-            Files.copy(swarm.file(0), swarm.file(1));
-            var _ = other.operations().reload().run(); // the agent's own retry may have applied the file already
-            await(
-                    "it has published the new key",
-                    () -> holders(keys).getLast().numbers().contains(next));
-            keys.use(next);
-            assertEquals(next, numbers(other).getFirst());
-            assertEquals("", other.node().troubles().reason(Trouble.KEYRING));
-        }
+        swarm.start();
+        Sidecar other = swarm.start();
+        swarm.awaitMembers();
+        Files.delete(swarm.keyFile("agent-1"));
+        KeyRotation keys = swarm.agents().getFirst().operations().keys();
+        int next = keys.add();
+        OperationException cut = assertThrows(OperationException.class, () -> keys.use(next));
+        assertEquals(Reason.CUT, cut.reason());
+        assertTrue(String.valueOf(cut.getMessage()).contains("agent-1"), cut.getMessage());
+        assertTrue(other.node().troubles().reason(Trouble.KEYRING).contains("cannot save"));
+        Files.copy(swarm.keyFile("agent-0"), swarm.keyFile("agent-1"));
+        var _ = other.operations().reload().run(); // the agent's own retry may have applied the file already
+        Eventually.until(() -> holders(keys).getLast().numbers().contains(next));
+        keys.use(next);
+        assertEquals(next, numbers(other).getFirst());
+        assertEquals("", other.node().troubles().reason(Trouble.KEYRING));
     }
 
     @Test
     void distributesAKeyThatWasAddedByHand() throws Exception {
-        try (RotatingSwarm swarm = new RotatingSwarm(directory)) {
-            Sidecar first = swarm.start();
-            Sidecar other = swarm.start();
-            awaitAll(swarm, 2);
-            String own = Keyring.generate(new SecureRandom());
-            Files.writeString(swarm.file(0), Files.readString(swarm.file(0)) + "# by hand\n" + own + "\n");
-            first.operations().reload().run();
-            first.operations().keys().share(Keyring.keyId(own));
-            assertTrue(numbers(other).contains(Keyring.keyId(own)));
-            assertTrue(Files.readString(swarm.file(0)).contains("# by hand\n" + own));
-        }
+        Sidecar first = swarm.start();
+        Sidecar other = swarm.start();
+        swarm.awaitMembers();
+        String own = Keyring.generate(new SecureRandom());
+        Files.writeString(
+                swarm.keyFile("agent-0"), Files.readString(swarm.keyFile("agent-0")) + "# by hand\n" + own + "\n");
+        first.operations().reload().run();
+        first.operations().keys().share(Keyring.keyId(own));
+        assertTrue(numbers(other).contains(Keyring.keyId(own)));
+        assertTrue(Files.readString(swarm.keyFile("agent-0")).contains("# by hand\n" + own));
     }
 }

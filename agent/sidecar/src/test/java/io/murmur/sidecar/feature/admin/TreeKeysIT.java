@@ -13,6 +13,7 @@ import io.murmur.sidecar.feature.admin.OperationException.Reason;
 import io.murmur.sidecar.feature.admin.SwarmKeys.Tally;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,16 +34,15 @@ import org.junit.jupiter.api.io.TempDir;
 class TreeKeysIT {
     private static final int AGENTS = 6;
 
-    private final RotatingSwarm swarm;
+    private final TestSwarm swarm;
     private final KeyRotation keys;
     /** The agents of other groups than that of {@link #keys}. */
     private final List<Sidecar> others;
 
     TreeKeysIT(@TempDir Path directory) throws Exception {
         // A silent group must not count as lost before a gather, which takes 3 s, has missed it.
-        swarm = new RotatingSwarm(
-                directory,
-                "swarm: {topology: hierarchical}\ntree: {groupMax: 4, groupMin: 2, report: 300ms, vanished: 8s}");
+        swarm = new TestSwarm(TestSwarm.TREE, "{api: {writeWait: 30s}, tree: {report: 300ms, vanished: 8s}}")
+                .withKeyFiles(directory);
         for (int i = 0; i < AGENTS; i++) {
             swarm.start();
         }
@@ -126,14 +126,11 @@ class TreeKeysIT {
     /** Returns the page of the agents' keys, once both of its gathers have covered all agents. */
     private JsonNode page(String after) throws Exception {
         Requests api = Requests.to(swarm.agents().getFirst());
-        JsonNode[] page = new JsonNode[1];
-        Eventually.until(() -> {
-            page[0] = new ObjectMapper()
-                    .readTree(api.get("/v1/keys?limit=2" + after).body());
-            return page[0].path("total").asInt() == AGENTS
-                    && page[0].at("/sets/0/agents").asInt() == AGENTS;
-        });
-        return page[0];
+        return Eventually.read(
+                () -> new ObjectMapper()
+                        .readTree(api.get("/v1/keys?limit=2" + after).body()),
+                page -> page.path("total").asInt() == AGENTS
+                        && page.at("/sets/0/agents").asInt() == AGENTS);
     }
 
     @Test
@@ -158,7 +155,7 @@ class TreeKeysIT {
     @Test
     void refusesAStepThatWouldCutOffAnAgentOfAnotherGroupOrThatItCannotCheck() throws Exception {
         Sidecar lagging = others.getLast();
-        Files.delete(swarm.file(swarm.agents().indexOf(lagging)));
+        Files.delete(swarm.keyFile(lagging.node().self().name()));
         int next = keys.add();
 
         Eventually.until(() -> {

@@ -10,10 +10,10 @@ import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Eventually;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.write.Condition;
 import io.murmur.sidecar.os.health.Trouble;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.Topology;
 import io.murmur.voting.chain.Passports;
 import java.nio.file.Path;
@@ -65,9 +65,9 @@ class AdmissionIT {
             swarm.issue(0);
             swarm.start(1, "key");
             swarm.awaitMembers();
-            Eventually.until(() -> swarm.command(0, "doctor").out().contains("have presented no valid one: agent-1"));
+            Eventually.until(() -> swarm.at(0, "doctor").out().contains("have presented no valid one: agent-1"));
             swarm.issue(1);
-            Eventually.until(() -> swarm.command(0, "doctor").out().contains("all 2 members"));
+            Eventually.until(() -> swarm.at(0, "doctor").out().contains("all 2 members"));
             swarm.start(0, "passport");
             swarm.awaitMembers();
             swarm.start(1, "passport");
@@ -95,7 +95,7 @@ class AdmissionIT {
             Node revoked = swarm.node(2);
             assertEquals(
                     "the passport of agent " + id(revoked) + " is revoked",
-                    swarm.command(0, "revoke", "--member=agent-2", swarm.keyOption())
+                    swarm.at(0, "revoke", "--member=agent-2", swarm.authority.keyOption())
                             .assertSuccess());
             Eventually.until(() -> !revocations(swarm.node(1)).isEmpty() && !swarm.hasPeers(2));
             for (Entry entry : revocations(swarm.node(0))) {
@@ -108,8 +108,8 @@ class AdmissionIT {
             Eventually.until(() -> isGone(swarm, 2));
             Eventually.until(() -> trouble(revoked).startsWith("this agent is not admitted: its passport is revoked"));
             assertFalse(swarm.hasPeers(2));
-            assertTrue(swarm.command(2, "put", "late", "write").err().contains("its passport is revoked"));
-            assertTrue(swarm.command(0, "revoke", "--member=0123456789abcdef", swarm.keyOption())
+            assertTrue(swarm.at(2, "put", "late", "write").err().contains("its passport is revoked"));
+            assertTrue(swarm.at(0, "revoke", "--member=0123456789abcdef", swarm.authority.keyOption())
                     .err()
                     .contains("no member has the id"));
         }
@@ -122,11 +122,11 @@ class AdmissionIT {
             assertTrue(trouble(swarm.node(0)).startsWith("this agent is not admitted: it has no passport"));
             assertEquals(
                     1,
-                    swarm.command(0, "revoke", "--member=agent-0", "--member=agent-7", swarm.keyOption())
+                    swarm.at(0, "revoke", "--member=agent-0", "--member=agent-7", swarm.authority.keyOption())
                             .code());
             assertEquals(
                     2,
-                    CommandResult.of("ca", "revoke", "--id=agent-0", swarm.keyOption())
+                    CommandRun.of("ca", "revoke", "--id=agent-0", swarm.authority.keyOption())
                             .code());
             assertEquals(List.of(), revocations(swarm.node(0)));
         }
@@ -139,12 +139,10 @@ class AdmissionIT {
         try (PassportSwarm swarm = new PassportSwarm(folder, topology)) {
             swarm.form(10);
             String id = id(swarm.node(9));
-            CommandResult.of("ca", "revoke", "--id=" + id, "--out=" + folder, swarm.keyOption())
-                    .assertSuccess();
+            swarm.authority.sign("revoke", "--id=" + id, "--out=" + folder);
             assertTrue(swarm.hasPeers(9));
             long start = System.nanoTime();
-            swarm.command(0, "revoke", folder.resolve(id + ".revocation").toString())
-                    .assertSuccess();
+            swarm.at(0, "revoke", folder.resolve(id + ".revocation").toString()).assertSuccess();
             Eventually.until(() ->
                     swarm.others(9).stream().noneMatch(node -> revocations(node).isEmpty()) && !swarm.hasPeers(9));
             Duration took = Duration.ofNanos(System.nanoTime() - start);

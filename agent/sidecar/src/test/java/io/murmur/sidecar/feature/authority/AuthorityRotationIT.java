@@ -13,10 +13,10 @@ import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.cli.demo.TreeCheck;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.pair.Credentials;
@@ -86,12 +86,12 @@ class AuthorityRotationIT {
             List<String> written = writer.stop();
 
             // Even the new keys and a new token do not bring the revoked agent back.
-            swarm.stop("revoked");
+            swarm.leave(swarm.agent("revoked"));
             for (String kind : List.of("key", "pub")) {
                 Files.write(swarm.file("revoked", kind), Files.readAllBytes(swarm.file("issuer", kind)));
             }
             swarm.invite("revoked");
-            Node back = swarm.resume("revoked").node();
+            Node back = swarm.restart("revoked").node();
             swarm.enrol("late");
             Eventually.until(() -> back.troubles().reason(Trouble.ENROLMENT).contains("revoked"));
             Eventually.until(() -> swarm.knowsRevocation("late"));
@@ -113,14 +113,11 @@ class AuthorityRotationIT {
 
     /** Returns the id of a question that only the first voter has answered. */
     private static String appointVotersAndAsk(SecureSwarm swarm) throws IOException {
-        List<String> found = new ArrayList<>(List.of("--out=" + swarm.file("founding.epoch")));
+        List<Path> requests = new ArrayList<>();
         for (String voter : VOTERS) {
-            Path request = Files.copy(swarm.file(voter, "request"), swarm.file(voter + ".request"));
-            swarm.ca("issue", "--voter", request.toString());
-            found.add(swarm.file(voter + ".passport").toString());
+            requests.add(Files.copy(swarm.file(voter, "request"), swarm.file(voter + ".request")));
         }
-        swarm.ca("found", found.toArray(String[]::new));
-        swarm.at("issuer", "found", swarm.file("founding.epoch").toString()).assertSuccess();
+        swarm.at("issuer", "found", swarm.authority.found(requests).toString()).assertSuccess();
         String asked = swarm.at("issuer", "propose", "roll out v2", "--until=1h", "--json")
                 .assertSuccess();
         String id = new JsonMapper().readTree(asked).get("id").asText();
@@ -136,13 +133,11 @@ class AuthorityRotationIT {
                 SwarmFile.FOUNDING.read(swarm.file("next.key.epoch")),
                 swarm.agent("issuer").voting().board().view().currentEpoch());
         String certificate = swarm.file("v2.certificate").toString();
-        Eventually.until(() ->
-                swarm.at("late", "decisions", question, "--out=" + certificate).code() == 0);
-        CommandResult.of("verify", certificate, "--authority=" + swarm.file("next.pub"))
-                .assertSuccess();
+        CommandRun.soon(swarm.agent("late"), "decisions", question, "--out=" + certificate);
+        CommandRun.succeed("verify", certificate, "--authority=" + swarm.file("next.pub"));
         assertEquals(
                 1,
-                CommandResult.of("verify", certificate, "--authority=" + swarm.file("authority.pub"))
+                CommandRun.of("verify", certificate, "--authority=" + swarm.file("authority.pub"))
                         .code());
     }
 
@@ -192,9 +187,9 @@ class AuthorityRotationIT {
     void anAgentThatWasOffCatchesUpUntilTheOldKeyIsRetired() throws Exception {
         try (SecureSwarm swarm = new SecureSwarm(folder, "{}")) {
             swarm.enrol("off");
-            swarm.stop("off");
+            swarm.leave(swarm.agent("off"));
             assertTrue(swarm.rotate("issuer", "--keep-old").assertSuccess().contains("is still trusted"));
-            swarm.resume("off");
+            swarm.restart("off");
             Eventually.until(() -> swarm.agent("issuer").node().view().roster().live() == 2);
             assertTrue(swarm.rotate("issuer").assertSuccess().contains("is retired"));
             assertNull(SwarmFile.CREDENTIAL
@@ -205,7 +200,7 @@ class AuthorityRotationIT {
                             new VoteSignatures(),
                             new Hasher()));
 
-            String oldKey = "--key=" + swarm.file("authority.key");
+            String oldKey = swarm.authority.keyOption();
             assertTrue(
                     swarm.at("issuer", "revoke", "--member=off", oldKey).err().contains("did not sign"));
             assertTrue(swarm.at("off", "keys", "rotate", oldKey).err().contains("not signed"));
@@ -227,7 +222,7 @@ class AuthorityRotationIT {
         try (SecureSwarm swarm = new SecureSwarm(folder, "{}")) {
             swarm.enrol("ada");
             swarm.issue("stuck");
-            CommandResult.of("ca", "init", "--out=" + swarm.file("next")).assertSuccess();
+            CommandRun.succeed("ca", "init", "--out=" + swarm.file("next"));
             String[] rotate = {
                 "ca",
                 "rotate",
@@ -246,7 +241,7 @@ class AuthorityRotationIT {
                 Eventually.until(
                         () -> swarm.agent(name).voting().authorities().all().size() == 2);
             }
-            CommandResult held = swarm.at("ada", rotate);
+            CommandRun held = swarm.at("ada", rotate);
             assertEquals(1, held.code());
             assertTrue(held.err().contains("stuck without the new key"), held.err());
 
@@ -269,18 +264,17 @@ class AuthorityRotationIT {
         try (SecureSwarm swarm = new SecureSwarm(folder, "{}")) {
             swarm.enrol("revoked");
             swarm.revoke();
-            swarm.stop("revoked");
-            swarm.stop("issuer");
-            CommandResult.of("ca", "init", "--out=" + swarm.file("next")).assertSuccess();
+            swarm.leave(swarm.agent("revoked"));
+            swarm.leave(swarm.agent("issuer"));
+            CommandRun.succeed("ca", "init", "--out=" + swarm.file("next"));
             Files.write(swarm.file("issuer", "pub"), Files.readAllBytes(swarm.file("next/authority.pub")));
             Path key = swarm.file("next/authority.key");
-            CommandResult.of(
-                            "ca",
-                            "delegate",
-                            "--key=" + key,
-                            swarm.file("issuer", "request").toString())
-                    .assertSuccess();
-            swarm.resume("issuer");
+            CommandRun.succeed(
+                    "ca",
+                    "delegate",
+                    "--key=" + key,
+                    swarm.file("issuer", "request").toString());
+            swarm.restart("issuer");
             Eventually.until(() -> swarm.isAdmitted("issuer"));
             assertFalse(swarm.knowsRevocation("issuer"));
 

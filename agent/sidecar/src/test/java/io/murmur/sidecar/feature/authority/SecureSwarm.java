@@ -9,12 +9,13 @@ import io.murmur.protocol.testing.Ports;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.cli.base.Client;
-import io.murmur.sidecar.feature.admin.ConfigSource;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.CommandRun;
+import io.murmur.sidecar.testing.KeyFileSource;
+import io.murmur.sidecar.testing.TestAuthority;
 import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.security.KeyFile;
@@ -24,90 +25,59 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** Real agents that require passports. Each has its own key file and its own copy of the authority's key. */
-final class SecureSwarm implements AutoCloseable {
+final class SecureSwarm extends TestSwarm {
     /** Long probe timeouts, so that a busy machine is not mistaken for a lost key. */
     private static final String PROBES = "{membership: {probeInterval: 2s, probeTimeout: 1s}}";
 
-    private final Path folder;
-    private final String topology;
-    private final TestSwarm settings = new TestSwarm();
-    private final Map<String, Sidecar> running = new LinkedHashMap<>();
-    private final Map<String, Config> configs = new HashMap<>();
+    final TestAuthority authority;
 
     /** The names of the members that any agent declared dead. */
     final Set<String> dead = ConcurrentHashMap.newKeySet();
 
     private String revokedId = "none";
 
-    private record FileSource(Config config, KeyFile file) implements ConfigSource {
-        @Override
-        public Keyring keyring(Config named) throws IOException {
-            return Keyring.of(named.swarm().id(), file.read());
-        }
-
-        @Override
-        public KeyFile keyFile(Config named) {
-            return file;
-        }
-    }
-
     /** Creates the authority, and starts the agent {@code issuer}. */
     SecureSwarm(Path folder, String topology) throws Exception {
-        this.folder = folder;
-        this.topology = topology;
-        CommandResult.of("ca", "init", "--out=" + folder).assertSuccess();
-        start("issuer", "delegation: '%s'".formatted(file("issuer", "delegation")));
-        ca("delegate", "--permit", file("issuer", "request").toString());
+        super(topology, PROBES, "{security: {envelopeMin: 3, admission: passport, deliverKey: true}}");
+        authority = TestAuthority.create(folder);
+        add("issuer", "delegation: '%s'".formatted(file("issuer", "delegation")));
+        authority.sign("delegate", "--permit", file("issuer", "request"));
         Eventually.until(() -> isAdmitted("issuer"));
     }
 
     Path file(String name) {
-        return folder.resolve(name);
+        return authority.folder().resolve(name);
     }
 
     Path file(String agent, String kind) {
-        return folder.resolve(agent).resolve(agent + "." + kind);
+        return authority.file(agent, kind);
     }
 
     Bytes publicKey(String name) throws IOException {
         return SwarmFile.AUTHORITY.read(file(name));
     }
 
-    /** Runs a command of the first authority. */
-    void ca(String command, String... words) {
-        Stream<String> head = Stream.of("ca", command, "--key=" + file("authority.key"));
-        CommandResult.of(Stream.concat(head, Stream.of(words)).toArray(String[]::new))
-                .assertSuccess();
-    }
-
     /** Starts an agent with the issuer's present keys, and more settings of the section {@code security}. */
-    Sidecar start(String name, String security) throws Exception {
-        Files.createDirectories(folder.resolve(name));
-        String seed = running.isEmpty() ? "" : "'" + TestSwarm.address(agent("issuer")) + "'";
-        if (running.isEmpty()) {
+    private void add(String name, String security) throws Exception {
+        Files.createDirectories(file(name));
+        String seed = agents().isEmpty() ? "" : "'" + address(agent("issuer")) + "'";
+        if (agents().isEmpty()) {
             Files.writeString(file(name, "key"), Keyring.generate(new SecureRandom()));
             Files.copy(file("authority.pub"), file(name, "pub"));
         } else {
             Files.copy(file("issuer", "key"), file(name, "key"));
             Files.copy(file("issuer", "pub"), file(name, "pub"));
         }
-        String own = """
-                {agent: {name: %s, bind: '127.0.0.1:%d', join: [%s], leave: 100ms}, store: {dataDir: '%s'},
-                 security: {authority: '%s', envelopeMin: 3, admission: passport, deliverKey: true,
-                            passport: '%s', %s}}""".formatted(
-                name, Ports.free(), seed, folder.resolve(name), file(name, "pub"), file(name, "passport"), security);
-        configs.put(name, settings.config(topology, PROBES, own));
-        return resume(name);
+        String own = "{agent: {bind: '127.0.0.1:%d', join: [%s], leave: 100ms}, security: {authority: '%s', %s}}"
+                .formatted(Ports.free(), seed, file(name, "pub"), security);
+        Config config = config(authority.settings(name), own);
+        start(new KeyFileSource(config, new KeyFile(file(name, "key"))), deathsSeenBy(name));
     }
 
     /** Gives an agent a new token of one use. */
@@ -121,23 +91,20 @@ final class SecureSwarm implements AutoCloseable {
     void enrol(String... names) throws Exception {
         for (String name : names) {
             invite(name);
-            start(name, "joinTokenFile: '%s'".formatted(file(name + ".token")));
+            add(name, "joinTokenFile: '%s'".formatted(file(name + ".token")));
         }
         Eventually.until(() -> Stream.of(names).allMatch(this::isAdmitted));
     }
 
     /** Starts an agent with a passport from the authority itself. */
     void issue(String name) throws Exception {
-        start(name, "");
-        ca("issue", file(name, "request").toString());
+        add(name, "");
+        authority.sign("issue", file(name, "request"));
         Eventually.until(() -> isAdmitted(name));
     }
 
-    /** Starts an agent again from its files. */
-    Sidecar resume(String name) throws Exception {
-        Config config = Objects.requireNonNull(configs.get(name));
-        FileSource source = new FileSource(config, new KeyFile(file(name, "key")));
-        Observer deaths = new Observer() {
+    private Observer deathsSeenBy(String name) {
+        return new Observer() {
             @Override
             public void event(Event event) {
                 if (event instanceof Event.MemberChanged changed
@@ -147,24 +114,12 @@ final class SecureSwarm implements AutoCloseable {
                 }
             }
         };
-        Sidecar agent = Sidecar.start(config, source.keyring(config), source, "test", List.of(deaths));
-        running.put(name, agent);
-        return agent;
-    }
-
-    void stop(String name) {
-        Objects.requireNonNull(running.remove(name)).leave();
-    }
-
-    Sidecar agent(String name) {
-        return Objects.requireNonNull(running.get(name));
     }
 
     /** Returns the running agents, except for the one named {@code revoked}. */
     List<Sidecar> honest() {
-        return running.keySet().stream()
-                .filter(name -> !name.equals("revoked"))
-                .map(this::agent)
+        return agents().stream()
+                .filter(agent -> !agent.node().self().name().equals("revoked"))
                 .toList();
     }
 
@@ -175,16 +130,9 @@ final class SecureSwarm implements AutoCloseable {
                 && (name.equals("issuer") || node.hasJoined());
     }
 
-    /** Runs a command against an agent. */
-    CommandResult at(String name, String... words) {
-        String api = "--api=127.0.0.1:"
-                + Objects.requireNonNull(agent(name).api()).bound().getPort();
-        return CommandResult.of(Stream.concat(Stream.of(words), Stream.of(api)).toArray(String[]::new));
-    }
-
     /** Replaces {@code authority.key} with {@code next.key}. */
-    CommandResult rotate(String name, String... more) {
-        Stream<String> head = Stream.of("ca", "rotate", "--key=" + file("authority.key"), "--new=" + file("next.key"));
+    CommandRun rotate(String name, String... more) {
+        Stream<String> head = Stream.of("ca", "rotate", authority.keyOption(), "--new=" + file("next.key"));
         return at(name, Stream.concat(head, Stream.of(more)).toArray(String[]::new));
     }
 
@@ -192,11 +140,8 @@ final class SecureSwarm implements AutoCloseable {
     void revoke() {
         long id = agent("revoked").node().self().id();
         revokedId = Encodings.hex(id);
-        Eventually.until(() -> at("issuer", "revoke", "--member=" + revokedId, "--key=" + file("authority.key"))
-                        .code()
-                == 0);
-        Eventually.until(() ->
-                agent("revoked").node().troubles().reason(Trouble.ADMISSION).contains("revoked"));
+        CommandRun.soon(agent("issuer"), "revoke", "--member=" + revokedId, authority.keyOption());
+        awaitTrouble(agent("revoked"), Trouble.ADMISSION, "revoked");
         for (Sidecar agent : honest()) {
             Node node = agent.node();
             // in this order: until it has the revocation, an agent may agree on a new pair key
@@ -206,13 +151,8 @@ final class SecureSwarm implements AutoCloseable {
     }
 
     boolean knowsRevocation(String name) {
-        String api =
-                "127.0.0.1:" + Objects.requireNonNull(agent(name).api()).bound().getPort();
-        return new Client(api, "", "").get("/v1/revocations").contains(revokedId);
-    }
-
-    @Override
-    public void close() {
-        running.values().forEach(Sidecar::close);
+        return new Client(CommandRun.api(agent(name)), "", "")
+                .get("/v1/revocations")
+                .contains(revokedId);
     }
 }

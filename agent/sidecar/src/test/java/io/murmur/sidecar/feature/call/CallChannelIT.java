@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.api.http.Frame;
 import io.murmur.sidecar.api.http.Requests;
-import io.murmur.sidecar.cli.CommandRun;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.trust.access.AccessRole;
 import io.murmur.sidecar.trust.access.SelfSignedCertificate;

@@ -9,10 +9,11 @@ import io.murmur.sidecar.api.http.Events;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.feature.census.CensusDocuments.CensusDocument;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.InBothTopologies;
+import io.murmur.sidecar.testing.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,13 +37,13 @@ class CensusIT extends InBothTopologies {
     void theRollVotesAndItsCertificateVerifies(@TempDir Path temporary) throws Exception {
         folder = temporary;
         agents.clear();
-        assertEquals(0, CommandResult.of("ca", "init", "--out=" + folder).code());
+        TestAuthority authority = TestAuthority.create(folder);
         start("roll: '" + folder.resolve("swarm.roll") + "'", "");
         start("", "");
         start("", "{on: question, name: 'roll out', run: ['true']}");
         start("", "");
         try {
-            signRoll();
+            signRoll(authority);
             certify();
             split();
             cancel();
@@ -62,7 +62,7 @@ class CensusIT extends InBothTopologies {
                         security)));
     }
 
-    private void signRoll() throws IOException {
+    private void signRoll(TestAuthority authority) throws IOException {
         refused(0, "there is no file", "propose", "early", "--until=10m", "--census");
         refused(1, "set security.roll", "propose", "early", "--until=10m", "--census");
         Eventually.until(() ->
@@ -71,15 +71,7 @@ class CensusIT extends InBothTopologies {
                 .mapToObj(agent -> succeed(agent, "census", "request") + "\n")
                 .collect(Collectors.joining());
         Path file = Files.writeString(folder.resolve("requests"), requests);
-        assertEquals(
-                0,
-                CommandResult.of(
-                                "ca",
-                                "roll",
-                                file.toString(),
-                                "--key=" + folder.resolve("authority.key"),
-                                "--out=" + folder.resolve("swarm.roll"))
-                        .code());
+        authority.sign("roll", file, "--out=" + folder.resolve("swarm.roll"));
         Eventually.until(
                 () -> agents.getFirst().node().troubles().reason(Trouble.CENSUS).isEmpty());
         refused(0, "at most 30 days", "propose", "late", "--until=721h", "--census");
@@ -101,7 +93,7 @@ class CensusIT extends InBothTopologies {
         String certificate = folder.resolve("v2.certificate").toString();
         refused(1, "which asked, has the certificate", "decisions", id, "--out", certificate);
         assertContains(succeed(0, "decisions", id, "--wait=10s", "--out", certificate), ": accept (accept 3, ");
-        CommandResult verified = CommandResult.of(
+        CommandRun verified = CommandRun.of(
                 "verify",
                 certificate,
                 "--json",
@@ -144,7 +136,7 @@ class CensusIT extends InBothTopologies {
     /** The agent still has the earlier roll, but must not ask it. */
     private void damageRoll() throws IOException {
         Files.writeString(folder.resolve("swarm.roll"), "damaged");
-        CommandResult first = await(
+        CommandRun first = await(
                 0,
                 result -> result.code() == 0 || result.err().contains("is not a roll"),
                 "propose",
@@ -168,19 +160,7 @@ class CensusIT extends InBothTopologies {
                 1, await(agent, result -> result.err().contains(reason), words).code());
     }
 
-    private CommandResult await(int agent, Predicate<CommandResult> expected, String... words) {
-        String api =
-                "--api=127.0.0.1:" + Requests.to(agents.get(agent)).address().getPort();
-        List<CommandResult> results = new ArrayList<>();
-        try {
-            Eventually.until(() -> {
-                results.add(CommandResult.of(
-                        Stream.concat(Stream.of(words), Stream.of(api)).toArray(String[]::new)));
-                return expected.test(results.getLast());
-            });
-        } catch (AssertionError timeout) {
-            throw new AssertionError(results.getLast().toString(), timeout);
-        }
-        return results.getLast();
+    private CommandRun await(int agent, Predicate<CommandRun> expected, String... words) {
+        return Eventually.read(() -> CommandRun.at(agents.get(agent), words), expected);
     }
 }

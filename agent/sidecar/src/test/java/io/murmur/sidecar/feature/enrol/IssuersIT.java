@@ -1,23 +1,24 @@
 package io.murmur.sidecar.feature.enrol;
 
+import static io.murmur.sidecar.testing.CommandRun.at;
+import static io.murmur.sidecar.testing.TestSwarm.awaitTrouble;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.Config;
 import io.murmur.config.HostPort;
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokenDocument;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokensDocument;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.VoterDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.VotersDocument;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.TestAuthority;
 import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.trust.authority.DelegationFile;
 import java.io.IOException;
@@ -25,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,13 +38,14 @@ import org.junit.jupiter.api.io.TempDir;
 class IssuersIT {
     private final TestSwarm swarm = new TestSwarm();
     private final Path folder;
+    private final TestAuthority authority;
     private final String key;
     private String topology = "{}";
 
     IssuersIT(@TempDir Path folder) {
         this.folder = folder;
-        this.key = "--key=" + folder.resolve("authority.key");
-        CommandResult.of("ca", "init", "--out=" + folder).assertSuccess();
+        this.authority = TestAuthority.create(folder);
+        this.key = authority.keyOption();
     }
 
     @AfterEach
@@ -52,29 +53,17 @@ class IssuersIT {
         swarm.close();
     }
 
-    private Config config(String name, String token) {
-        Path data = folder.resolve(name);
-        return swarm.config(topology, """
-                {agent: {name: %s}, store: {dataDir: '%s'},
-                 security: {authority: '%s', envelopeMin: 3, admission: passport, passport: '%s', joinToken: '%s',
-                            deliverKey: true}}""".formatted(
-                        name, data, folder.resolve("authority.pub"), data.resolve("agent.passport"), token));
-    }
-
     private Sidecar start(String name, String token) {
-        return swarm.start(config(name, token));
+        String security =
+                "security: {envelopeMin: 3, admission: passport, passport: '%s', joinToken: '%s', deliverKey: true}"
+                        .formatted(folder.resolve(name + "/agent.passport"), token);
+        return swarm.start(swarm.config(topology, authority.settings(name), security));
     }
 
     private Sidecar startFirst() {
         Sidecar first = start("first", "");
         at(first, "delegate", "--member=self", "--days=100", key).assertSuccess();
         return first;
-    }
-
-    private static CommandResult at(Sidecar agent, String... words) {
-        String api =
-                "--api=127.0.0.1:" + Objects.requireNonNull(agent.api()).bound().getPort();
-        return CommandResult.of(Stream.concat(Stream.of(words), Stream.of(api)).toArray(String[]::new));
     }
 
     private static JoinTokenDocument invite(Sidecar issuer, String uses) {
@@ -98,10 +87,6 @@ class IssuersIT {
                 .mapToInt(JoinTokenDocument::used)
                 .findAny()
                 .orElse(-1);
-    }
-
-    private static void awaitTrouble(Sidecar agent, String part) {
-        Eventually.until(() -> agent.node().troubles().reason(Trouble.ENROLMENT).contains(part));
     }
 
     private static Set<String> voters(Sidecar agent) {
@@ -143,7 +128,7 @@ class IssuersIT {
         Eventually.until(() -> used(second, token) == before);
         start("third", only(second, token));
         Eventually.until(() -> used(first, token) == before + 1);
-        awaitTrouble(start("late", only(first, token)), "no uses left");
+        awaitTrouble(start("late", only(first, token)), Trouble.ENROLMENT, "no uses left");
         at(second, "invite", "delete", token.id()).assertSuccess();
         Eventually.until(() -> used(first, token) == -1);
     }
@@ -174,10 +159,9 @@ class IssuersIT {
         Sidecar first = startFirst();
         JoinTokenDocument spent = invite(first, "1");
         JoinTokenDocument deleted = invite(first, "unlimited");
-        Config config = first.node().config();
         swarm.stop(first);
         copy(folder.resolve("first"), folder.resolve("backup"));
-        first = swarm.start(config);
+        first = swarm.restart("first");
         Sidecar ada = start("ada", only(first, invite(first, "1")));
         Eventually.until(() -> ada.node().view().roster().live() == 2);
         Sidecar bob = start("bob", only(first, spent));
@@ -188,11 +172,11 @@ class IssuersIT {
         swarm.stop(first);
         Files.move(folder.resolve("first"), folder.resolve("lost"));
         copy(folder.resolve("backup"), folder.resolve("first"));
-        Sidecar restored = swarm.start(config("first", ""));
+        Sidecar restored = start("first", "");
         Sidecar eve = start("eve", only(restored, spent));
         Sidecar mal = start("mal", only(restored, deleted));
-        awaitTrouble(eve, "no uses left");
-        awaitTrouble(mal, "was deleted");
+        awaitTrouble(eve, Trouble.ENROLMENT, "no uses left");
+        awaitTrouble(mal, Trouble.ENROLMENT, "was deleted");
         assertFalse(Files.exists(folder.resolve("eve").resolve("agent.passport")));
         assertFalse(Files.exists(folder.resolve("mal").resolve("agent.passport")));
     }
@@ -241,7 +225,7 @@ class IssuersIT {
         Sidecar agent = start("ada", "");
         Path request = Files.writeString(
                 folder.resolve("ada.request"), at(agent, "request").assertSuccess());
-        CommandResult.of("ca", "delegate", key, request.toString()).assertSuccess();
+        authority.sign("delegate", request);
         String listed = at(agent, "delegate", folder.resolve("ada.delegation").toString())
                 .assertSuccess();
         assertEquals(

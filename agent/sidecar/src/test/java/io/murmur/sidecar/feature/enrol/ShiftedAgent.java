@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.protocol.testing.Ports;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.ProcessSwarm;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.trust.authority.Credential;
@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -48,8 +47,7 @@ final class ShiftedAgent implements AutoCloseable {
                 "--dir=" + folder.resolve(name),
                 "--bind=127.0.0.1:" + ports.getFirst(),
                 "--api=127.0.0.1:" + ports.getLast());
-        return CommandResult.of(Stream.concat(Stream.of(words), options).toArray(String[]::new))
-                .assertSuccess();
+        return CommandRun.succeed(Stream.concat(Stream.of(words), options).toArray(String[]::new));
     }
 
     /** The agent sees the change within a second. */
@@ -64,8 +62,7 @@ final class ShiftedAgent implements AutoCloseable {
     }
 
     private Program launch(String log, String... words) throws IOException {
-        List<String> command = new ArrayList<>(ProcessSwarm.command());
-        command.removeLast();
+        List<String> command = ProcessSwarm.murmur();
         command.addAll(List.of(words));
         return Program.start(
                 log,
@@ -104,8 +101,8 @@ final class ShiftedAgent implements AutoCloseable {
     }
 
     /** Runs a command against the agent, on the real clock. */
-    CommandResult command(String... words) {
-        return CommandResult.of(withApi(words));
+    CommandRun command(String... words) {
+        return CommandRun.of(withApi(words));
     }
 
     /** Runs a command against the agent, on the agent's clock. */

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.trust.security.KeyFile;
 import io.murmur.sidecar.trust.security.Keyring;
 import io.murmur.voting.epoch.Passport;
@@ -169,7 +169,7 @@ class ShiftedClockIT {
     /** Versions never go back, so after a clock was ahead, they prove only that it has reached the day. */
     private boolean writesOnItsClock(ShiftedAgent agent) {
         String name = "write-" + ++writes;
-        CommandResult entry =
+        CommandRun entry =
                 agent.command("put", name, "value").code() == 0 ? agent.command("get", name, "--json") : null;
         return entry != null
                 && entry.code() == 0

@@ -13,7 +13,7 @@ import io.murmur.ledger.format.FramedFiles;
 import io.murmur.sidecar.Main;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerKeysDocument;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.testing.CommandRun;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -49,13 +49,12 @@ class BackupCommandsIT {
                         .contains(keys + " keys"));
                 assertEquals(keys * BALANCE, listedSum(agents));
             }
-            assertTrue(CommandResult.of("ledger", "backup", "--verify", file.toString())
-                    .assertSuccess()
+            assertTrue(CommandRun.succeed("ledger", "backup", "--verify", file.toString())
                     .contains("is intact"));
             agents.at("ada", "ledger put later yes").assertSuccess();
 
             Path damaged = Files.write(folder.resolve("damaged"), flipped(file));
-            assertFails(1, "is damaged", CommandResult.of("ledger", "backup", "--verify", damaged.toString()));
+            assertFails(1, "is damaged", CommandRun.of("ledger", "backup", "--verify", damaged.toString()));
             assertFails(1, "is damaged", agents.at("ada", "ledger restore --replace", damaged.toString()));
             assertFails(1, "--replace", agents.at("ada", "ledger restore", file.toString()));
             assertFails(1, "margin", agents.at("ada", "ledger restore --replace --margin 0", file.toString()));
@@ -82,9 +81,9 @@ class BackupCommandsIT {
         String from = "--from=" + folder.resolve("old/ada");
         try (LocalLedger agents = start("old", "ada")) {
             fill(ledger(agents), 300);
-            assertFails(2, "stop it first", CommandResult.of("ledger", "recover", file, from));
+            assertFails(2, "stop it first", CommandRun.of("ledger", "recover", file, from));
         }
-        String report = CommandResult.of("ledger", "recover", file, from).assertSuccess();
+        String report = CommandRun.succeed("ledger", "recover", file, from);
         assertEquals(
                 3, report.lines().filter(line -> line.contains("may be lost")).count(), report);
         assertTrue(report.contains("300 keys"), report);
@@ -92,12 +91,9 @@ class BackupCommandsIT {
         Path lost =
                 FramedFiles.list(folder.resolve("old/ada/ledger/shards"), "").getLast();
         Files.move(lost, folder.resolve("elsewhere"));
-        assertFails(1, "shard 2 has no usable copy", CommandResult.of("ledger", "recover", file, from));
-        assertTrue(CommandResult.of("ledger", "backup", "--verify", file)
-                .assertSuccess()
-                .contains("300 keys"));
-        report = CommandResult.of("ledger", "recover", file, from, "--allow-missing")
-                .assertSuccess();
+        assertFails(1, "shard 2 has no usable copy", CommandRun.of("ledger", "recover", file, from));
+        assertTrue(CommandRun.succeed("ledger", "backup", "--verify", file).contains("300 keys"));
+        report = CommandRun.succeed("ledger", "recover", file, from, "--allow-missing");
         assertTrue(report.contains("shard 2: no usable copy") && !report.contains("300 keys"), report);
     }
 
@@ -144,8 +140,7 @@ class BackupCommandsIT {
                 Main.class.getName(),
                 "ledger"));
         command.addAll(List.of(words));
-        command.add("--api=127.0.0.1:"
-                + requireNonNull(agents.agent("ada").api()).bound().getPort());
+        command.add("--api=" + CommandRun.api(agents.agent("ada")));
         long transferred = transfers.committed.get();
         long startNanos = System.nanoTime();
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -184,7 +179,7 @@ class BackupCommandsIT {
     }
 
     private static long listedSum(LocalLedger agents) {
-        CommandResult listed = agents.at("ada", "ledger list --json --prefix account/");
+        CommandRun listed = agents.at("ada", "ledger list --json --prefix account/");
         assertEquals("", listed.err());
         return listed.assertSuccess()
                 .lines()
@@ -199,7 +194,7 @@ class BackupCommandsIT {
         return bytes;
     }
 
-    private static void assertFails(int code, String words, CommandResult ran) {
+    private static void assertFails(int code, String words, CommandRun ran) {
         assertEquals(code, ran.code(), ran::toString);
         assertTrue(ran.err().contains(words), ran::toString);
     }

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.feature.ledger;
 
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.ProcessSwarm;
 import io.murmur.sidecar.testing.Program;
 import java.io.IOException;
@@ -107,16 +107,16 @@ final class ChaosHost implements AutoCloseable {
         agent = Program.start(name, folder, command, environment);
     }
 
-    CommandResult status() {
+    CommandRun status() {
         return ledger("status", "--json");
     }
 
     /** Runs a subcommand of {@code murmur ledger} against this agent. */
-    CommandResult ledger(String... words) {
+    CommandRun ledger(String... words) {
         List<String> command = new ArrayList<>(List.of("ledger"));
         command.addAll(List.of(words));
         command.add("--api=unix:" + socket());
-        return CommandResult.of(command.toArray(String[]::new));
+        return CommandRun.of(command.toArray(String[]::new));
     }
 
     /** Flips a bit, zeroes a page, truncates or deletes one file of a replica. The agent must be stopped. */

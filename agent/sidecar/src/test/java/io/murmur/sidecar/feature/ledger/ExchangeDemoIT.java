@@ -2,6 +2,7 @@ package io.murmur.sidecar.feature.ledger;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.sidecar.testing.CommandRun;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -9,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class ExchangeDemoIT {
     @Test
     void theBooksBalanceAlthoughLeadersAreStopped() {
-        String output = LocalLedger.CommandResult.of("demo", "exchange").assertSuccess();
+        String output = CommandRun.succeed("demo", "exchange");
         System.out.println(output);
 
         assertTrue(output.contains("is stopped") && output.contains("the books balance"), output);

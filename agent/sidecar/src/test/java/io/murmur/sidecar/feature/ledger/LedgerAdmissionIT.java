@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.murmur.ledger.api.Ledger;
 import io.murmur.protocol.testing.Eventually;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.testing.CommandRun;
+import io.murmur.sidecar.testing.TestAuthority;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,24 +24,20 @@ import org.junit.jupiter.api.io.TempDir;
 class LedgerAdmissionIT {
     private static final List<String> NAMES = List.of("ada", "ben", "cleo");
 
-    @TempDir
-    private Path folder = Path.of("");
+    private final Path folder;
+    private final TestAuthority authority;
 
-    private Path file(String agent, String kind) {
-        return folder.resolve(agent).resolve(agent + "." + kind);
-    }
-
-    private void sign(String command, Path file) {
-        CommandResult.of("ca", command, "--key=" + folder.resolve("authority.key"), file.toString())
-                .assertSuccess();
+    LedgerAdmissionIT(@TempDir Path folder) {
+        this.folder = folder;
+        this.authority = TestAuthority.create(folder);
     }
 
     private Map<String, String> settings(String agent, boolean admission) {
         return Map.of(
                 "security.authority",
-                folder.resolve("authority.pub").toString(),
+                authority.publicFile().toString(),
                 "security.passport",
-                file(agent, "passport").toString(),
+                authority.file(agent, "passport").toString(),
                 "security.envelopeMin",
                 admission ? "3" : "1",
                 "security.admission",
@@ -53,19 +50,19 @@ class LedgerAdmissionIT {
 
     private static void awaitStatus(LocalLedger ledger, String agent, String words) {
         Eventually.until(() -> {
-            CommandResult status = ledger.at(agent, "ledger status");
+            CommandRun status = ledger.at(agent, "ledger status");
             return (status.out() + status.err()).contains(words);
         });
     }
 
     @Test
     void aRevokedAgentNeitherReadsNorFollowsTheLedger() throws Exception {
-        CommandResult.of("ca", "init", "--out=" + folder).assertSuccess();
+
         try (LocalLedger ledger = new LocalLedger(folder, NAMES.toArray(String[]::new))) {
             for (String name : NAMES) {
                 ledger.start(name, settings(name, false));
-                Eventually.until(() -> Files.exists(file(name, "request")));
-                sign("issue", file(name, "request"));
+                Eventually.until(() -> Files.exists(authority.file(name, "request")));
+                authority.sign("issue", authority.file(name, "request"));
             }
             ledger.awaitLeaders();
             for (String name : NAMES) {
@@ -74,8 +71,8 @@ class LedgerAdmissionIT {
                 NAMES.forEach(each -> awaitWrite(ledger, each));
             }
 
-            sign("revoke", file("cleo", "passport"));
-            ledger.at("ada", "revoke " + file("cleo", "revocation")).assertSuccess();
+            authority.sign("revoke", authority.file("cleo", "passport"));
+            ledger.at("ada", "revoke " + authority.file("cleo", "revocation")).assertSuccess();
             String refusal =
                     "cleo is missing (127.0.0.1:" + ledger.port("cleo") + " is refused: its passport is revoked)";
             awaitStatus(ledger, "ada", refusal);

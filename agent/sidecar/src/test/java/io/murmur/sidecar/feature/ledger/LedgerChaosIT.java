@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerStatusDocument;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.ShardDocument;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.Program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -171,7 +171,7 @@ class LedgerChaosIT {
         Files.deleteIfExists(Path.of(backup()));
         host.agent().awaitNone("a backup succeeds", () -> {
             exchange(working, "backup");
-            CommandResult attempt = host.ledger("backup", backup());
+            CommandRun attempt = host.ledger("backup", backup());
             return attempt.code() == 0 ? List.of() : List.of(attempt.err());
         });
         exchange(working, "saved");

@@ -15,7 +15,7 @@ import io.murmur.ledger.link.PeerRequest;
 import io.murmur.ledger.link.SwarmTls;
 import io.murmur.ledger.state.Sharding;
 import io.murmur.protocol.testing.Eventually;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.testing.TestAuthority;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -48,8 +48,13 @@ class LedgerRevocationIT {
             IntStream.range(0, 10).mapToObj(number -> "agent-" + number).toList();
     private static final Duration GOAL = Duration.ofSeconds(5);
 
-    @TempDir
-    private Path folder = Path.of("");
+    private final Path folder;
+    private final TestAuthority authority;
+
+    LedgerRevocationIT(@TempDir Path folder) {
+        this.folder = folder;
+        this.authority = TestAuthority.create(folder);
+    }
 
     @Test
     void aRevokedLeaderAmongTenIsRefusedByAllWithinFiveSeconds() throws Exception {
@@ -58,7 +63,7 @@ class LedgerRevocationIT {
             String revoked = leaderThatAlsoFollows(ledger);
             List<String> others =
                     NAMES.stream().filter(name -> !name.equals(revoked)).toList();
-            sign("revoke", file(revoked, "passport"));
+            authority.sign("revoke", authority.file(revoked, "passport"));
             LedgerSwarm identity = host(ledger, revoked).swarm();
             SwarmTls tls = new SwarmTls(identity::secrets, identity.identity());
             try (PeerLinks open = new PeerLinks(tls.forClient());
@@ -68,7 +73,7 @@ class LedgerRevocationIT {
                 assertFalse(connections.isEmpty());
 
                 long start = System.nanoTime();
-                ledger.at(others.getFirst(), "revoke " + file(revoked, "revocation"))
+                ledger.at(others.getFirst(), "revoke " + authority.file(revoked, "revocation"))
                         .assertSuccess();
                 Future<Duration> closed = threads.submit(() -> {
                     Eventually.until(() -> Collections.disjoint(connections, connectionsTo(ledger.port(revoked))));
@@ -100,21 +105,21 @@ class LedgerRevocationIT {
     }
 
     private void form(LocalLedger ledger) throws Exception {
-        CommandResult.of("ca", "init", "--out=" + folder).assertSuccess();
+
         for (String name : NAMES) {
             ledger.start(
                     name,
                     Map.of(
-                            "security.authority",
-                                    folder.resolve("authority.pub").toString(),
-                            "security.passport", file(name, "passport").toString(),
+                            "security.authority", authority.publicFile().toString(),
+                            "security.passport",
+                                    authority.file(name, "passport").toString(),
                             "security.envelopeMin", "3",
                             "security.admission", "passport",
                             "ledger.shards", "8",
                             "ledger.replicas", "3",
                             "ledger.electionTimeout", "400ms"));
-            Eventually.until(() -> Files.exists(file(name, "request")));
-            sign("issue", file(name, "request"));
+            Eventually.until(() -> Files.exists(authority.file(name, "request")));
+            authority.sign("issue", authority.file(name, "request"));
         }
         ledger.awaitLeaders();
         Eventually.until(
@@ -179,14 +184,5 @@ class LedgerRevocationIT {
 
     private static LedgerHost host(LocalLedger ledger, String agent) {
         return requireNonNull(ledger.agent(agent).ledger());
-    }
-
-    private Path file(String agent, String kind) {
-        return folder.resolve(agent).resolve(agent + "." + kind);
-    }
-
-    private void sign(String command, Path file) {
-        CommandResult.of("ca", command, "--key=" + folder.resolve("authority.key"), file.toString())
-                .assertSuccess();
     }
 }

@@ -8,14 +8,14 @@ import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerKeyDocument;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerKeysDocument;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerProofDocument;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.feature.telemetry.Dashboards;
-import io.murmur.sidecar.feature.telemetry.ObservedSwarm;
 import io.murmur.sidecar.feature.telemetry.OtlpReceiver;
 import io.murmur.sidecar.feature.telemetry.OtlpReceiver.ReceivedSpan;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.InBothTopologies;
+import io.murmur.sidecar.testing.PlainHttp;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -73,7 +73,7 @@ class LedgerSwarmIT extends InBothTopologies {
                             "127.0.0.1:" + METRICS.get(NAMES.indexOf(name))));
         }
         ledger.awaitLeaders();
-        ObservedSwarm.send(ObservedSwarm.request(ledger.agent("ben"), "/v1/ledger/traced")
+        PlainHttp.send(PlainHttp.request(ledger.agent("ben"), "/v1/ledger/traced")
                 .header("traceparent", "00-" + TRACE + "-00f067aa0ba902b7-01")
                 .PUT(BodyPublishers.ofString("value")));
     }
@@ -119,7 +119,7 @@ class LedgerSwarmIT extends InBothTopologies {
         assertEquals(1, ledger.at("ada", "ledger holders job").code());
     }
 
-    private CompletableFuture<CommandResult> lock(String agent, String words, String script, String argument) {
+    private CompletableFuture<CommandRun> lock(String agent, String words, String script, String argument) {
         return CompletableFuture.supplyAsync(
                 () -> ledger.at(agent, "lock --wait=1m " + words, "--", "sh", "-c", script, argument),
                 Thread.ofPlatform()::start);
@@ -164,8 +164,8 @@ class LedgerSwarmIT extends InBothTopologies {
         assertEquals(1, ledger.at("ben", "ledger proof bid --at-version=999999").code());
     }
 
-    private static CommandResult verify(String proof, String trusted) throws IOException {
-        return CommandResult.of(
+    private static CommandRun verify(String proof, String trusted) throws IOException {
+        return CommandRun.of(
                 "ledger",
                 "verify",
                 trusted,
@@ -181,7 +181,7 @@ class LedgerSwarmIT extends InBothTopologies {
         missing.removeIf(metric -> metric.startsWith("murmur_lock_")); // not in the basic set
         assertTrue(missing.size() > 10);
         for (int port : METRICS) {
-            String scraped = ObservedSwarm.get(URI.create("http://127.0.0.1:" + port + "/metrics"), "text/plain");
+            String scraped = PlainHttp.get(URI.create("http://127.0.0.1:" + port + "/metrics"), "text/plain");
             missing.removeIf(metric -> scraped.contains("\n" + metric + "{"));
         }
         assertEquals(Set.of(), missing);
@@ -215,7 +215,7 @@ class LedgerSwarmIT extends InBothTopologies {
     @Order(Integer.MAX_VALUE)
     void aDeadAgentLosesItsLocksAndAMinorityServesNoReads() throws Exception {
         Path pid = folder.resolve(topology + ".pid");
-        CompletableFuture<CommandResult> holder =
+        CompletableFuture<CommandRun> holder =
                 lock("cleo", "--ttl=15s chief", "echo $$ >$0; exec sleep 170", pid.toString());
         receiver.await("the command runs", () -> pid.toFile().length() > 0);
         assertEquals(1, ledger.at("ada", "lock --wait=0s chief", "--", "true").code());
@@ -235,7 +235,7 @@ class LedgerSwarmIT extends InBothTopologies {
             assertEquals(
                     503,
                     http.send(
-                                    ObservedSwarm.request(alone, "/v1/ledger/traced?deadline=200ms")
+                                    PlainHttp.request(alone, "/v1/ledger/traced?deadline=200ms")
                                             .build(),
                                     BodyHandlers.discarding())
                             .statusCode());

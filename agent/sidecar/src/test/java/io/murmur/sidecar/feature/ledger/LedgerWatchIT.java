@@ -11,7 +11,7 @@ import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.cli.Murmur;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerKeysDocument;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.testing.CommandRun;
 import java.io.BufferedReader;
 import java.io.PipedReader;
 import java.io.PipedWriter;
@@ -22,7 +22,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,8 +78,7 @@ class LedgerWatchIT {
             PipedReader printed = new PipedReader();
             PrintWriter out = new PrintWriter(new PipedWriter(printed), true);
             StringWriter err = new StringWriter();
-            String address = "--api=127.0.0.1:"
-                    + Objects.requireNonNull(swarm.agent("ada").api()).bound().getPort();
+            String address = "--api=" + CommandRun.api(swarm.agent("ada"));
             String since = "--since=" + cursor(api);
             CompletableFuture<Integer> command = CompletableFuture.supplyAsync(
                     () -> Murmur.run(out, new PrintWriter(err, true), "ledger", "watch", address, since),
@@ -98,7 +96,7 @@ class LedgerWatchIT {
             }
             assertEquals(3, command.join());
             assertTrue(err.toString().contains("cut off") && err.toString().contains(cursor), err.toString());
-            CommandResult status = swarm.at("ada", "ledger status");
+            CommandRun status = swarm.at("ada", "ledger status");
             assertEquals(1, status.code());
             assertTrue(status.out().contains("replicas answer only at ada"), status.out());
         }
@@ -108,8 +106,8 @@ class LedgerWatchIT {
     @Tag("slow")
     void theCommandReconnectsAfterSilenceAndEndsIfThatFails() throws Exception {
         try (ServerSocket frozen = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            CompletableFuture<CommandResult> command = CompletableFuture.supplyAsync(
-                    () -> CommandResult.of(
+            CompletableFuture<CommandRun> command = CompletableFuture.supplyAsync(
+                    () -> CommandRun.of(
                             "ledger", "watch", "--idle-timeout=2s", "--api=127.0.0.1:" + frozen.getLocalPort()),
                     Thread::startVirtualThread);
             try (Socket first = frozen.accept()) {

@@ -1,17 +1,13 @@
 package io.murmur.sidecar.feature.ledger;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import io.murmur.config.ConfigReader;
 import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.protocol.testing.Ports;
-import io.murmur.sidecar.cli.Murmur;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.TestSwarm;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,22 +27,6 @@ public final class LocalLedger implements AutoCloseable {
     private final Path folder;
     private final List<String> names;
     private final List<Integer> ports;
-
-    /** The exit code and output of a command. */
-    public record CommandResult(int code, String out, String err) {
-        public static CommandResult of(String... words) {
-            StringWriter out = new StringWriter();
-            StringWriter err = new StringWriter();
-            int code = Murmur.run(new PrintWriter(out, true), new PrintWriter(err, true), words);
-            return new CommandResult(code, out.toString().strip(), err.toString());
-        }
-
-        /** Asserts that the command succeeded, and returns its output. */
-        public String assertSuccess() {
-            assertEquals(0, code, out + err);
-            return out;
-        }
-    }
 
     public LocalLedger(Path folder, String... founders) {
         this(new TestSwarm(), folder, founders);
@@ -100,12 +80,11 @@ public final class LocalLedger implements AutoCloseable {
     }
 
     /** Runs a command against an agent. {@code command} is split at spaces; {@code more} is passed unchanged. */
-    public CommandResult at(String name, String command, String... more) {
+    public CommandRun at(String name, String command, String... more) {
         List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
-        words.add("--api=127.0.0.1:"
-                + Objects.requireNonNull(agent(name).api()).bound().getPort());
+        words.add("--api=" + CommandRun.api(agent(name)));
         words.addAll(List.of(more));
-        return CommandResult.of(words.toArray(String[]::new));
+        return CommandRun.of(words.toArray(String[]::new));
     }
 
     public void stop(String name) {

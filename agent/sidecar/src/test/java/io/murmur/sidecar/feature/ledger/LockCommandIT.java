@@ -1,17 +1,16 @@
 package io.murmur.sidecar.feature.ledger;
 
+import static io.murmur.sidecar.testing.ProcessSwarm.murmur;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.murmur.sidecar.api.http.Json;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.feature.ledger.LockDocuments.LockDocument;
 import io.murmur.sidecar.os.process.Processes;
-import io.murmur.sidecar.testing.ProcessSwarm;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.Program;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -78,10 +77,10 @@ class LockCommandIT {
         LockHandover orphaned = new LockHandover(own, "orphaned");
         List<LockHandover> all = List.of(frozen, revoked, orphaned);
         Process frozenHolder = launch(murmur(frozen.holder(api("ada"), TTL)));
-        List<CompletableFuture<CommandResult>> holders = List.of(
+        List<CompletableFuture<CommandRun>> holders = List.of(
                 LockHandover.run(revoked.holder(api("ada"), TTL)), LockHandover.run(orphaned.holder(api("cleo"), TTL)));
         all.forEach(LockHandover::awaitHolder);
-        List<CompletableFuture<CommandResult>> successors = all.stream()
+        List<CompletableFuture<CommandRun>> successors = all.stream()
                 .map(one -> LockHandover.run(one.successor(api("ben"))))
                 .toList();
         all.forEach(one ->
@@ -118,7 +117,7 @@ class LockCommandIT {
                 awaitOutput(name);
             }
         }
-        CommandResult other = swarm.at("ben", "lock --wait=" + TTL + " signals", "--", "true");
+        CommandRun other = swarm.at("ben", "lock --wait=" + TTL + " signals", "--", "true");
         assertEquals(1, other.code(), "the lock outlasts its ttl while the command stops: " + other.err());
         type(lock, "stopped\n");
         assertEquals(7, lock.waitFor());
@@ -229,7 +228,7 @@ class LockCommandIT {
     }
 
     private static String api(String agent) {
-        return "127.0.0.1:" + requireNonNull(swarm.agent(agent).api()).bound().getPort();
+        return CommandRun.api(swarm.agent(agent));
     }
 
     private static LockDocument lock(String name) {
@@ -238,13 +237,6 @@ class LockCommandIT {
 
     private static List<String> locked(String name, String script) throws IOException {
         return murmur("lock", name, "--api=" + api("ada"), "--ttl=" + TTL, "--", "sh", "-c", script);
-    }
-
-    private static List<String> murmur(String... words) throws IOException {
-        List<String> command = new ArrayList<>(ProcessSwarm.command());
-        command.removeLast();
-        command.addAll(List.of(words));
-        return command;
     }
 
     private Process launch(List<String> command) throws IOException {

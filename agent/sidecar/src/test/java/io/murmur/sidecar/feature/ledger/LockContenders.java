@@ -7,7 +7,6 @@ import io.murmur.sidecar.testing.ProcessSwarm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +40,7 @@ final class LockContenders implements AutoCloseable {
         while (running.size() < 2) {
             ChaosHost host = hosts.get(started % hosts.size());
             String id = Integer.toString(started++);
-            List<String> command = new ArrayList<>(ProcessSwarm.command());
-            command.removeLast();
+            List<String> command = ProcessSwarm.murmur();
             command.addAll(List.of("lock", "--api=unix:" + host.socket(), "--ttl=4s", "command", "--"));
             command.addAll(List.of("sh", "-c", COMMAND, id));
             Process process = new ProcessBuilder(command)

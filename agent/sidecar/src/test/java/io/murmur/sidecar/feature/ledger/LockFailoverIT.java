@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.api.http.Json;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.feature.ledger.LockDocuments.LockDocument;
 import io.murmur.sidecar.os.process.Processes;
+import io.murmur.sidecar.testing.CommandRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -85,27 +85,27 @@ class LockFailoverIT {
         List<LockHandover> locks = IntStream.range(0, TOGETHER)
                 .mapToObj(number -> new LockHandover(folder, round + "-" + number))
                 .toList();
-        List<CompletableFuture<CommandResult>> holders = locks.stream()
+        List<CompletableFuture<CommandRun>> holders = locks.stream()
                 .map(lock -> LockHandover.run(lock.holder(api(victim), TTL)))
                 .toList();
         locks.forEach(LockHandover::awaitHolder);
-        List<CompletableFuture<CommandResult>> successors = locks.stream()
+        List<CompletableFuture<CommandRun>> successors = locks.stream()
                 .map(lock -> LockHandover.run(lock.successor(api(other))))
                 .toList();
         for (int i = 0; i < TOGETHER; i++) {
             LockHandover lock = locks.get(i);
-            CompletableFuture<CommandResult> successor = successors.get(i);
+            CompletableFuture<CommandRun> successor = successors.get(i);
             Processes.await("a successor waits for " + lock.lock(), () -> successor.isDone() || hasWaiter(other, lock));
         }
         int waiting =
                 (int) locks.stream().filter(lock -> hasWaiter(other, lock)).count();
 
         AutoCloseable repair = inject(fault, victim);
-        for (CompletableFuture<CommandResult> successor : successors) {
+        for (CompletableFuture<CommandRun> successor : successors) {
             successor.get(1, TimeUnit.MINUTES).assertSuccess();
         }
         repair.close();
-        for (CompletableFuture<CommandResult> holder : holders) {
+        for (CompletableFuture<CommandRun> holder : holders) {
             assertEquals(3, holder.get(1, TimeUnit.MINUTES).code());
         }
         locks.forEach(LockHandover::assertNoOverlap);
@@ -124,7 +124,7 @@ class LockFailoverIT {
     }
 
     private static boolean hasWaiter(ChaosHost host, LockHandover lock) {
-        CommandResult holders = CommandResult.of("ledger", "holders", "--json", "--api=" + api(host), lock.lock());
+        CommandRun holders = CommandRun.of("ledger", "holders", "--json", "--api=" + api(host), lock.lock());
         return holders.code() == 0
                 && Json.read(holders.out(), LockDocument.class).waiting() == 1;
     }

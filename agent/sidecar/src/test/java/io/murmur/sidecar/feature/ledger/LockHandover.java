@@ -2,8 +2,8 @@ package io.murmur.sidecar.feature.ledger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.os.process.Processes;
+import io.murmur.sidecar.testing.CommandRun;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,9 +33,9 @@ record LockHandover(Path folder, String lock) {
         return folder.resolve(lock + ".tokens");
     }
 
-    static CompletableFuture<CommandResult> run(String... words) {
+    static CompletableFuture<CommandRun> run(String... words) {
         return CompletableFuture.supplyAsync(
-                () -> CommandResult.of(words), Thread.ofPlatform().daemon()::start);
+                () -> CommandRun.of(words), Thread.ofPlatform().daemon()::start);
     }
 
     void awaitHolder() {

@@ -3,25 +3,21 @@ package io.murmur.sidecar.feature.swarm;
 import static io.murmur.sidecar.api.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.testing.Eventually;
-import io.murmur.sidecar.api.http.ApiServer;
 import io.murmur.sidecar.api.http.Events;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.Requests;
-import io.murmur.sidecar.cli.Murmur;
 import io.murmur.sidecar.feature.swarm.TreeDocuments.CountDocument;
 import io.murmur.sidecar.feature.swarm.TreeDocuments.GroupDocument;
 import io.murmur.sidecar.feature.swarm.TreeDocuments.LeaderDocument;
 import io.murmur.sidecar.feature.swarm.TreeDocuments.NodeDocument;
 import io.murmur.sidecar.feature.swarm.TreeDocuments.TreeDocument;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -105,24 +101,18 @@ class TreeIT {
     /** Waits until all agents are known to have the entry, then checks the command's output. */
     private static void awaitHolders(Sidecar agent, int agents) throws Exception {
         await(agent, "/v1/count/greeting", "\"holders\":" + agents);
-        StringWriter out = new StringWriter();
-        PrintWriter nowhere = new PrintWriter(new StringWriter(), true);
-        assertEquals(
-                0, Murmur.run(new PrintWriter(out, true), nowhere, "count", "--key", "greeting", "--api", url(agent)));
-        assertTrue(out.toString().startsWith(agents + " agents in 1 group:"), out.toString());
-        assertTrue(out.toString().contains(agents + " hold it"), out.toString());
+        String out = CommandRun.at(url(agent), "count", "--key", "greeting").expect(0);
+        assertTrue(out.startsWith(agents + " agents in 1 group:"), out);
+        assertTrue(out.contains(agents + " hold it"), out);
     }
 
     private static String url(Sidecar agent) {
-        ApiServer api = agent.api();
-        assertNotNull(api);
-        return "http://127.0.0.1:" + api.bound().getPort();
+        return "http://" + CommandRun.api(agent);
     }
 
     /** Waits until the leader counts all members, then checks its view of the group. */
     private static void awaitSummary(Sidecar leader, int members) throws Exception {
-        await(leader, "/v1/tree", "\"live\":" + members);
-        TreeDocument tree = Json.read(Requests.to(leader).get("/v1/tree").body(), TreeDocument.class);
+        TreeDocument tree = Json.read(await(leader, "/v1/tree", "\"live\":" + members), TreeDocument.class);
         GroupDocument group = tree.groups().getFirst();
         assertEquals("leader", group.role());
         assertTrue(group.acts());
@@ -132,15 +122,11 @@ class TreeIT {
     }
 
     private static void assertCommandsShowTree(Sidecar agent) {
-        StringWriter out = new StringWriter();
-        String url = url(agent);
-        PrintWriter nowhere = new PrintWriter(new StringWriter(), true);
-        assertEquals(0, Murmur.run(new PrintWriter(out, true), nowhere, "tree", "--api", url));
-        assertTrue(out.toString().contains(agent.node().self().name()), out.toString());
-        assertTrue(out.toString().contains(", this agent"), out.toString());
-        assertEquals(0, Murmur.run(new PrintWriter(out, true), nowhere, "leader", "--api", url));
-        assertEquals(
-                0, Murmur.run(new PrintWriter(out, true), nowhere, "leader", "--watch", "--count", "1", "--api", url));
+        String out = CommandRun.at(url(agent), "tree").expect(0);
+        assertTrue(out.contains(agent.node().self().name()), out);
+        assertTrue(out.contains(", this agent"), out);
+        CommandRun.at(url(agent), "leader").expect(0);
+        CommandRun.at(url(agent), "leader", "--watch", "--count", "1").expect(0);
     }
 
     @Test
@@ -245,8 +231,8 @@ class TreeIT {
         return found;
     }
 
-    private static void await(Sidecar agent, String path, String expected) throws Exception {
-        var _ = Eventually.read(() -> Requests.to(agent).get(path).body(), body -> body.contains(expected));
+    private static String await(Sidecar agent, String path, String expected) throws Exception {
+        return Eventually.read(() -> Requests.to(agent).get(path).body(), body -> body.contains(expected));
     }
 
     private static LeaderDocument leader(Sidecar agent) {

@@ -54,7 +54,7 @@ class BasicIT {
                             1_000,
                             8));
                 }
-                run.await("membership converges", swarm::complete);
+                run.await("membership converges", swarm::isComplete);
                 Set<String> queried = queried(prometheus);
                 assertTrue(queried.size() > 30, queried.toString());
                 prometheus.program().awaitNone("series of the basic set", () -> {

@@ -3,6 +3,7 @@ package io.murmur.sidecar.feature.telemetry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.murmur.sidecar.testing.PlainHttp;
 import io.murmur.sidecar.testing.Program;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -70,7 +71,7 @@ class CollectorIT {
 
     /** Returns all series with their values. */
     private static List<String> shown() throws Exception {
-        return ObservedSwarm.get(collector.metricsUrl(), "text/plain")
+        return PlainHttp.get(collector.metricsUrl(), "text/plain")
                 .lines()
                 .filter(line -> !line.startsWith("#"))
                 .toList();

@@ -59,7 +59,7 @@ class NamesIT {
                         8);
                 swarm.join(ObservedSwarm.withMetrics(both, set));
             }
-            run.await("membership converges", swarm::complete);
+            run.await("membership converges", swarm::isComplete);
             for (int i = 0; i < SETS.size(); i++) {
                 MetricSet set = SETS.get(i);
                 String agent = "murmur_agent_name=\"agent-" + i + "\"";

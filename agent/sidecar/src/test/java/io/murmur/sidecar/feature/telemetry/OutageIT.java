@@ -8,6 +8,7 @@ import io.murmur.config.TelemetryConfig;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Ports;
+import io.murmur.sidecar.testing.PlainHttp;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.telemetry.metric.MetricSet;
 import java.net.URI;
@@ -58,7 +59,7 @@ class OutageIT {
         Pattern pattern = Pattern.compile(series);
         run.await(
                 series,
-                () -> pattern.matcher(ObservedSwarm.get(shown, "text/plain")).find());
+                () -> pattern.matcher(PlainHttp.get(shown, "text/plain")).find());
     }
 
     /** Writes until a trace arrives, because new spans are dropped while the queue is still full. */

@@ -7,6 +7,7 @@ import io.murmur.config.TelemetryConfig;
 import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.PlainHttp;
 import io.murmur.telemetry.metric.MetricSet;
 import java.net.URI;
 import java.nio.file.Files;
@@ -40,7 +41,7 @@ class OwnEndpointIT {
             Sidecar agent = swarm.join(both);
             ObservedSwarm.put(agent, "a", "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01");
             receiver.await("a span", () -> !receiver.spans().isEmpty());
-            String scraped = ObservedSwarm.get(metrics, "text/plain");
+            String scraped = PlainHttp.get(metrics, "text/plain");
             assertEquals("0.0", store(scraped), scraped);
             String reference = Files.readString(REFERENCE);
             List<String> unknown = NAME.matcher(scraped)
@@ -51,7 +52,7 @@ class OwnEndpointIT {
             assertEquals(List.of(), unknown, "metrics missing from the reference");
 
             agent.node().troubles().raise(Trouble.STORE, "the disk is full");
-            scraped = ObservedSwarm.get(metrics, "text/plain");
+            scraped = PlainHttp.get(metrics, "text/plain");
             assertEquals("1.0", store(scraped), scraped);
         }
     }

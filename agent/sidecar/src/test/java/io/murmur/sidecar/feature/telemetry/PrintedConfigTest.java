@@ -3,7 +3,7 @@ package io.murmur.sidecar.feature.telemetry;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.testing.CommandRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -14,7 +14,7 @@ class PrintedConfigTest {
     void theEndpointLosesItsCredentialsAndTheCommandSaysSo(@TempDir Path folder) throws Exception {
         Path file =
                 Files.writeString(folder.resolve("m.yaml"), "telemetry: {endpoint: 'http://u:hunter2@127.0.0.1:1'}");
-        CommandResult printed = CommandResult.of("agent", "--print-config", "--config", file.toString());
+        CommandRun printed = CommandRun.of("agent", "--print-config", "--config", file.toString());
 
         assertTrue(printed.assertSuccess().contains("endpoint: 'http://127.0.0.1:1'"));
         assertTrue(printed.err().contains("telemetry.endpoint"), printed.err());
@@ -23,7 +23,7 @@ class PrintedConfigTest {
 
     @Test
     void aMissingFileGivesTheDefaults(@TempDir Path folder) throws Exception {
-        CommandResult printed = CommandResult.of("agent", "--print-config", "--config=" + folder.resolve("new.yaml"));
+        CommandRun printed = CommandRun.of("agent", "--print-config", "--config=" + folder.resolve("new.yaml"));
         assertTrue(printed.assertSuccess().contains("telemetry:"));
         assertTrue(printed.err().contains("does not exist"), printed.err());
     }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.murmur.protocol.testing.Ports;
+import io.murmur.sidecar.testing.PlainHttp;
 import io.murmur.sidecar.testing.Program;
 import java.io.IOException;
 import java.net.URI;
@@ -123,7 +124,7 @@ public final class Prometheus implements AutoCloseable {
 
     /** Returns the {@code data} field of an API response. */
     public JsonNode get(String path) throws Exception {
-        JsonNode response = JSON.readTree(ObservedSwarm.get(URI.create(address + path), "application/json"));
+        JsonNode response = JSON.readTree(PlainHttp.get(URI.create(address + path), "application/json"));
         if (!response.path("status").asText().equals("success")) {
             throw new AssertionError(path + ": " + response);
         }

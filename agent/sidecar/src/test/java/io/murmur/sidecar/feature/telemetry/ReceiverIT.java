@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.testing.Launched;
+import io.murmur.sidecar.testing.PlainHttp;
 import io.murmur.sidecar.testing.ProcessSwarm;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.trust.security.Keyring;
@@ -96,12 +96,11 @@ class ReceiverIT {
     }
 
     private JsonNode health() throws Exception {
-        return new ObjectMapper()
-                .readTree(ObservedSwarm.get(URI.create("http://" + api + "/v1/health"), "application/json"));
+        return PlainHttp.json(URI.create("http://" + api + "/v1/health"));
     }
 
     private String trouble() throws Exception {
-        return ObservedSwarm.get(URI.create("http://" + metrics + "/metrics"), "text/plain")
+        return PlainHttp.get(URI.create("http://" + metrics + "/metrics"), "text/plain")
                 .lines()
                 .filter(line -> line.startsWith("murmur_agent_troubles{") && line.contains("\"telemetry\""))
                 .map(line -> line.substring(line.lastIndexOf(' ') + 1))

@@ -17,6 +17,7 @@ import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.ledger.LocalLedger;
 import io.murmur.sidecar.feature.telemetry.OtlpReceiver.Mode;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.PlainHttp;
 import io.murmur.telemetry.FeatureRecorder;
 import io.murmur.telemetry.Telemetry;
 import io.murmur.telemetry.export.AgentResource;
@@ -117,11 +118,11 @@ class SeriesIT {
             Sidecar agent = swarm.join(new TelemetryConfig(
                     receiver.endpoint(), ConfigDuration.parse("100ms"), address, "", MetricSet.BASIC, 1, 1, 1_000, 8));
             swarm.join(ObservedSwarm.exportingTo(receiver, 1));
-            receiver.await("membership converges", swarm::complete);
+            receiver.await("membership converges", swarm::isComplete);
             Set<String> before = ObservedSwarm.series(shown);
             for (String method : List.of("GET", "PUT", "GET", "DELETE", "GET")) {
-                ObservedSwarm.send(
-                        ObservedSwarm.request(agent, "/v1/entries/cup").method(method, BodyPublishers.ofString("tea")));
+                PlainHttp.send(
+                        PlainHttp.request(agent, "/v1/entries/cup").method(method, BodyPublishers.ofString("tea")));
             }
             receiver.await("what the SDK counts", () -> receiver.hasMetric("otel.sdk.processor.span.processed"));
 
@@ -188,7 +189,7 @@ class SeriesIT {
             assertEquals(documented("each replica"), count(series, "murmur_ledger_shard=\"0\""), series.toString());
             assertEquals(documented("with a [ledger]"), count(series, "^murmur_ledger_(?!.*murmur_ledger_shard)"));
             assertEquals(documented("each kind of error"), count(series, "^murmur_ledger_request_duration"));
-            String text = ObservedSwarm.get(shown, "text/plain");
+            String text = PlainHttp.get(shown, "text/plain");
             assertTrue(text.matches("(?s).*\nmurmur_state_writes_total\\{(?!error)[^}]*} 1\\.0\n.*"), text);
         }
     }
@@ -212,7 +213,7 @@ class SeriesIT {
             for (Route route : agent.routes()) { // the unknown parameter makes each fail without any effect
                 String path = route.path().replaceAll("\\{[^}]*}", "x") + "?unknown=1";
                 for (String method : List.of(route.method(), "OPTIONS")) {
-                    ObservedSwarm.send(ObservedSwarm.request(agent, path).method(method, BodyPublishers.noBody()));
+                    PlainHttp.send(PlainHttp.request(agent, path).method(method, BodyPublishers.noBody()));
                 }
             }
 

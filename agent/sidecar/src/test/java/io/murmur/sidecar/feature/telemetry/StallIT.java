@@ -60,7 +60,7 @@ class StallIT {
             for (int i = 0; i < 2; i++) {
                 swarm.join(ObservedSwarm.exportingTo(receiver, 1));
             }
-            receiver.await("membership converges", swarm::complete);
+            receiver.await("membership converges", swarm::isComplete);
             receiver.setMode(Mode.STALL);
             receiver.await("a stalled export", () -> receiver.waiting() > 0);
             write(swarm, WRITES);
@@ -81,7 +81,7 @@ class StallIT {
             receiver.setMode(Mode.REJECT);
             swarm.join(ObservedSwarm.exportingTo(receiver, 1));
             swarm.join(ObservedSwarm.exportingTo(receiver, 1));
-            receiver.await("membership converges", swarm::complete);
+            receiver.await("membership converges", swarm::isComplete);
             write(swarm, 500);
             receiver.await("every update is everywhere", () -> swarm.allHaveEntries(500));
             receiver.setMode(Mode.ACCEPT);

@@ -7,11 +7,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Contract;
 import io.murmur.sidecar.api.http.Requests;
-import io.murmur.sidecar.cli.CommandRun;
 import io.murmur.sidecar.feature.ledger.LocalLedger;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.CommandRun;
+import io.murmur.sidecar.testing.TestAuthority;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -326,7 +326,7 @@ class TracedRoutesIT {
     @Test
     @Tag("slow")
     void amongVoters(@TempDir Path folder) throws Exception {
-        CommandResult.of("ca", "init", "--out=" + folder).assertSuccess();
+        TestAuthority authority = TestAuthority.create(folder);
         for (String name : List.of("agent-0", "agent-1")) {
             swarm.start(
                     "{store: {dataDir: '%1$s/%2$s'}, security: {authority: '%1$s/authority.pub', roll: '%1$s/roll'}, %3$s}"
@@ -334,7 +334,7 @@ class TracedRoutesIT {
         }
         Sidecar asker = swarm.agents().getFirst();
         swarm.awaitMembers();
-        calls.call(asker, FOUND.request, enrolFirstAgent(folder), FOUND.work, FOUND.agents);
+        calls.call(asker, FOUND.request, enrolFirstAgent(authority), FOUND.work, FOUND.agents);
         Eventually.until(() -> swarm.agents().stream()
                         .allMatch(agent -> agent.voting().board().view().currentEpoch() != null)
                 && asker.node().troubles().reason(Trouble.CENSUS).isEmpty());
@@ -352,18 +352,13 @@ class TracedRoutesIT {
     }
 
     /** Makes the first agent the only voter, and the only one on the roll. Returns the founding. */
-    private byte[] enrolFirstAgent(Path folder) throws IOException {
-        String key = "--key=" + folder.resolve("authority.key");
-        String agent = folder.resolve("agent-0/agent-0").toString();
+    private byte[] enrolFirstAgent(TestAuthority authority) throws IOException {
+        Path folder = authority.folder();
         String place =
                 CommandRun.at(swarm.agents().getFirst(), "census", "request").expect(0);
         Path places = Files.writeString(folder.resolve("places"), place);
-        CommandResult.of("ca", "roll", places.toString(), key, "--out=" + folder.resolve("roll"))
-                .assertSuccess();
-        CommandResult.of("ca", "issue", "--voter", key, agent + ".request").assertSuccess();
-        CommandResult.of("ca", "found", "--out=" + folder.resolve("epoch"), key, agent + ".passport")
-                .assertSuccess();
-        return Files.readAllBytes(folder.resolve("epoch"));
+        authority.sign("roll", places, "--out=" + folder.resolve("roll"));
+        return Files.readAllBytes(authority.found(List.of(authority.file("agent-0", "request"))));
     }
 
     private String send(Sidecar agent, Call call) throws Exception {

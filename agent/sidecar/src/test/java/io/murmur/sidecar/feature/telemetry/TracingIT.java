@@ -8,6 +8,7 @@ import io.murmur.config.TelemetryConfig;
 import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.feature.telemetry.OtlpReceiver.ReceivedSpan;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.PlainHttp;
 import io.murmur.telemetry.metric.MetricSet;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.io.InputStream;
@@ -37,7 +38,7 @@ class TracingIT {
             for (int i = 0; i < 5; i++) {
                 swarm.join(ObservedSwarm.exportingTo(receiver, 0));
             }
-            receiver.await("membership converges", swarm::complete);
+            receiver.await("membership converges", swarm::isComplete);
             assertEquals(200, ObservedSwarm.put(swarm.agents().get(2), "followed", TRACEPARENT));
             receiver.await("six spans", () -> trace(receiver).size() >= 6);
 
@@ -68,7 +69,7 @@ class TracingIT {
                 ObservedSwarm swarm = new ObservedSwarm()) {
             swarm.join(ObservedSwarm.exportingTo(receiver, 0));
             swarm.join(ObservedSwarm.exportingTo(receiver, 0));
-            receiver.await("membership converges", swarm::complete);
+            receiver.await("membership converges", swarm::isComplete);
             String unsampled = "00-" + TRACE + "-" + APPLICATION + "-00";
             assertEquals(200, ObservedSwarm.put(swarm.agents().getFirst(), "unsampled", unsampled));
             assertEquals(200, ObservedSwarm.put(swarm.agents().getFirst(), "sampled", TRACEPARENT));
@@ -83,10 +84,10 @@ class TracingIT {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 ObservedSwarm swarm = new ObservedSwarm()) {
             Sidecar agent = swarm.join(ObservedSwarm.exportingTo(receiver, 0));
-            HttpRequest.Builder twice = ObservedSwarm.request(agent, "/v1/members")
+            HttpRequest.Builder twice = PlainHttp.request(agent, "/v1/members")
                     .header("traceparent", TRACEPARENT)
                     .header("traceparent", TRACEPARENT);
-            HttpRequest.Builder watch = ObservedSwarm.request(agent, "/v1/watch?prefix=a;b")
+            HttpRequest.Builder watch = PlainHttp.request(agent, "/v1/watch?prefix=a;b")
                     .header("traceparent", TRACEPARENT)
                     .header("tracestate", "one=1")
                     .header("tracestate", "two=2");
@@ -123,12 +124,12 @@ class TracingIT {
                     1_000,
                     8);
             swarm.join(ObservedSwarm.withMetrics(both, MetricSet.ALL));
-            receiver.await("membership converges", swarm::complete);
+            receiver.await("membership converges", swarm::isComplete);
             assertEquals(200, ObservedSwarm.put(swarm.agents().getFirst(), "scraped", TRACEPARENT));
             receiver.await("the entry is everywhere", () -> swarm.allHaveEntries(1));
             receiver.await("the spans", () -> trace(receiver).size() >= 3);
 
-            String scraped = ObservedSwarm.get(
+            String scraped = PlainHttp.get(
                     URI.create("http://127.0.0.1:" + port + "/metrics"), "application/openmetrics-text; version=1.0.0");
             String exemplar = scraped.lines()
                     .filter(line -> line.startsWith("murmur_gossip_propagation_delay_seconds_bucket"))
@@ -175,7 +176,7 @@ class TracingIT {
                     "", ConfigDuration.parse("1s"), "", file.toString(), MetricSet.BASIC, 1, 1, 1_000, 8);
             swarm.join(declared);
             swarm.join(declared);
-            receiver.await("membership converges", swarm::complete);
+            receiver.await("membership converges", swarm::isComplete);
             Sidecar writer = swarm.agents().getFirst();
             assertEquals(200, ObservedSwarm.put(writer, "declared", TRACEPARENT));
             receiver.await("the trace", () -> trace(receiver).size() >= 3);

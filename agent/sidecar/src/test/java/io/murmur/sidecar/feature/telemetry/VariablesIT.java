@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.murmur.sidecar.feature.telemetry.OtlpReceiver.Mode;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.PlainHttp;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.nio.file.Files;
@@ -109,8 +110,7 @@ class VariablesIT {
             run.await("the trace", () -> hasTrace(receiver));
             run.await(
                     "the metrics",
-                    () -> ObservedSwarm.get(collector.metricsUrl(), "text/plain")
-                            .contains("murmur_state_writes_total"));
+                    () -> PlainHttp.get(collector.metricsUrl(), "text/plain").contains("murmur_state_writes_total"));
             assertEquals("", health(agent));
         }
     }

@@ -4,11 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.murmur.protocol.testing.Ports;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
-import io.murmur.sidecar.feature.telemetry.ObservedSwarm;
+import io.murmur.sidecar.testing.CommandRun;
+import io.murmur.sidecar.testing.PlainHttp;
 import io.murmur.sidecar.testing.ProcessSwarm;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.trust.security.Keyring;
@@ -80,17 +79,13 @@ class KilledVotersIT {
             agents.get(voter)
                     .await(
                             "every agent sees all members",
-                            () -> get(health).path("members").asInt() == VOTERS);
+                            () -> PlainHttp.json(health).path("members").asInt() == VOTERS);
         }
         return agents;
     }
 
     private Path store(int voter) {
         return folder.resolve("store-" + voter);
-    }
-
-    private static JsonNode get(URI uri) throws IOException, InterruptedException {
-        return new ObjectMapper().readTree(ObservedSwarm.get(uri, "application/json"));
     }
 
     private void found() {
@@ -102,19 +97,19 @@ class KilledVotersIT {
             issue.add(store(voter).resolve("agent-" + voter + ".request").toString());
             found.add(store(voter).resolve("agent-" + voter + ".passport").toString());
         }
-        VotingSwarm.succeed(issue.toArray(String[]::new));
-        VotingSwarm.succeed(found.toArray(String[]::new));
-        VotingSwarm.succeed("found", epoch, "--api=" + api(0));
+        CommandRun.succeed(issue.toArray(String[]::new));
+        CommandRun.succeed(found.toArray(String[]::new));
+        CommandRun.succeed("found", epoch, "--api=" + api(0));
     }
 
     /** Submits a voter's answer. This may fail, because the voter is killed or has not received the question. */
     private void vote(int voter, String id) {
-        var _ = CommandResult.of("vote", id, asked.getOrDefault(id, ""), "--api=" + api(voter));
+        var _ = CommandRun.of("vote", id, asked.getOrDefault(id, ""), "--api=" + api(voter));
     }
 
     /** Records the result that an agent reports, if any. */
     private void recordResult(int voter, String id) throws IOException {
-        CommandResult response = CommandResult.of("decisions", id, "--json", "--wait=5s", "--api=" + api(voter));
+        CommandRun response = CommandRun.of("decisions", id, "--json", "--wait=5s", "--api=" + api(voter));
         if (response.code() == 0) {
             String choice =
                     new ObjectMapper().readTree(response.out()).path("choice").asText();
@@ -127,13 +122,13 @@ class KilledVotersIT {
 
     @Test
     void nothingDecidedIsLostOrContradicted() throws Exception {
-        VotingSwarm.succeed("ca", "init", "--out=" + folder);
+        CommandRun.succeed("ca", "init", "--out=" + folder);
         List<Program> agents = start();
         try {
             found();
             for (int kill = 0; kill < KILLS; kill++) {
                 String text = "question " + kill;
-                String id = VotingSwarm.succeed("propose", text, "--until=24h", "--api=" + api(kill % VOTERS));
+                String id = CommandRun.succeed("propose", text, "--until=24h", "--api=" + api(kill % VOTERS));
                 asked.put(id, CHOICES.get(random.nextInt(CHOICES.size())));
                 List<Future<?>> pending = new ArrayList<>();
                 try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -171,7 +166,7 @@ class KilledVotersIT {
                 for (int other = 0; other < VOTERS; other++) {
                     vote(other, id);
                 }
-                return CommandResult.of("decisions", id, "--api=" + api(each)).code() == 0;
+                return CommandRun.of("decisions", id, "--api=" + api(each)).code() == 0;
             });
             recordResult(voter, id);
         }

@@ -9,6 +9,7 @@ import io.murmur.sidecar.api.http.Events;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.feature.voting.PostQuantumDocuments.CountersignaturesDocument;
 import io.murmur.sidecar.feature.voting.PostQuantumDocuments.CountersignerDocument;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.Topology;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,24 +37,21 @@ class PostQuantumIT {
             swarm.found(VOTERS);
             String id = swarm.ask(0, "roll out v2");
             for (int voter = 0; voter < 3; voter++) {
-                int agent = voter;
-                Eventually.until(
-                        () -> swarm.command(agent, "vote", id, "accept").code() == 0);
+                CommandRun.soon(swarm.agent(voter), "vote", id, "accept");
             }
             swarm.result(id);
             String file = folder.resolve("v2.certificate").toString();
             String[] save = {"decisions", id, "--out=" + file, "--post-quantum"};
-            Eventually.until(() -> swarm.command(agents - 1, save).err().contains("murmur ca attest"));
+            Eventually.until(() -> swarm.at(agents - 1, save).err().contains("murmur ca attest"));
 
             String[] watch = {"decisions", id, "--post-quantum", "--watch"};
-            Eventually.until(() -> swarm.command(agents - 1, watch).err().contains("murmur ca attest"));
+            Eventually.until(() -> swarm.at(agents - 1, watch).err().contains("murmur ca attest"));
             assertEquals(400, swarm.post(0, "/v1/post-quantum/attestation", "no attestation"));
             String attestation = attest(swarm);
-            Eventually.until(() ->
-                    swarm.command(0, "attestation", "publish", attestation).code() == 0);
-            Eventually.until(() -> swarm.command(agents - 1, watch).out().contains(", a quorum; signed: "));
-            Eventually.until(() -> swarm.command(agents - 1, save).code() == 0);
-            String verdict = VotingSwarm.succeed(
+            CommandRun.soon(swarm.agent(0), "attestation", "publish", attestation);
+            Eventually.until(() -> swarm.at(agents - 1, watch).out().contains(", a quorum; signed: "));
+            CommandRun.soon(swarm.agent(agents - 1), save);
+            String verdict = CommandRun.succeed(
                     "verify", file, "--authority=" + folder.resolve("authority-pq.pub"), "--post-quantum");
             assertTrue(verdict.contains("security  post-quantum"), verdict);
 
@@ -71,7 +69,7 @@ class PostQuantumIT {
                 Eventually.until(() ->
                         swarm.get(0, path).matches(".*needs 3; missing: (agent-[23] \\(no response\\)(, )?){2}.*"));
                 watchUntilTheVotersReturn(swarm, id);
-                Eventually.until(() -> swarm.command(2, save).code() == 0);
+                CommandRun.soon(swarm.agent(2), save);
             }
         }
     }
@@ -84,7 +82,7 @@ class PostQuantumIT {
             assertEquals(
                     List.of("no response", "no response"),
                     pending.missing().stream().map(CountersignerDocument::cause).toList());
-            swarm.start();
+            swarm.startAll();
             CountersignaturesDocument complete = await(events, CountersignaturesDocument::hasQuorum);
             assertEquals(List.of(3L, 3L), List.of(complete.weight(), complete.quorum()));
             assertEquals(
@@ -110,16 +108,14 @@ class PostQuantumIT {
     }
 
     private String attest(VotingSwarm swarm) {
-        List<String> words = new ArrayList<>(List.of(
-                "ca",
-                "attest",
-                "--key=" + folder.resolve("authority.key"),
-                folder.resolve("founding.epoch").toString()));
+        List<String> words =
+                new ArrayList<>(List.of(folder.resolve("founding.epoch").toString()));
+
         for (int voter = 0; voter < VOTERS; voter++) {
             words.add(folder.resolve(voter + ".pqkey").toString());
             swarm.succeedAt(voter, "attestation", "key", "--out=" + words.getLast());
         }
-        VotingSwarm.succeed(words.toArray(String[]::new));
+        swarm.authority.sign("attest", words.toArray());
         return folder.resolve("founding.attestation").toString();
     }
 }

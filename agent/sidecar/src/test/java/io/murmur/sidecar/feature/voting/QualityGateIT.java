@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.testing.Eventually;
-import io.murmur.sidecar.cli.CommandRun;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.Topology;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ class QualityGateIT {
     private Path folder = Path.of("");
 
     private CommandRun found(VotingSwarm swarm, String... options) {
-        List<String> words = new ArrayList<>(List.of("ca", "found", "--key=" + folder.resolve("authority.key")));
+        List<String> words = new ArrayList<>(List.of("ca", "found", swarm.authority.keyOption()));
         IntStream.range(0, VOTERS)
                 .forEach(agent -> words.add(swarm.passport(agent).toString()));
         words.addAll(List.of("--after=" + folder.resolve("founding.epoch"), "--out=" + folder.resolve("next.epoch")));
@@ -47,7 +47,7 @@ class QualityGateIT {
             assertFalse(Files.exists(folder.resolve("next.epoch")));
 
             String support = "--support=" + folder.resolve("voters.support");
-            Eventually.until(() -> swarm.command(agents - 1, "voters", support).code() == 0);
+            CommandRun.soon(swarm.agent(agents - 1), "voters", support);
             assertTrue(found(swarm, factors, support).expect(0).contains("at most 25.0 %"));
             swarm.succeedAt(0, "found", folder.resolve("next.epoch").toString());
             Eventually.until(
@@ -61,8 +61,7 @@ class QualityGateIT {
     private String verifiedResult(VotingSwarm swarm, String text) {
         String id = swarm.succeedAt(0, "propose", text, "--until=10m");
         Path file = folder.resolve(id + ".certificate");
-        Eventually.until(() ->
-                swarm.command(0, "decisions", id, "--wait=5s", "--out=" + file).code() == 0);
-        return VotingSwarm.succeed("verify", file.toString(), "--authority=" + swarm.authorityFile());
+        CommandRun.soon(swarm.agent(0), "decisions", id, "--wait=5s", "--out=" + file);
+        return CommandRun.succeed("verify", file.toString(), "--authority=" + swarm.authority.publicFile());
     }
 }

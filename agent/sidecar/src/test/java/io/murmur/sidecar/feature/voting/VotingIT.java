@@ -8,12 +8,15 @@ import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedKey;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
+import io.murmur.sidecar.testing.CommandRun;
+import io.murmur.sidecar.testing.TestAuthority;
 import io.murmur.sidecar.testing.Topology;
+import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import io.murmur.voting.agreement.QuestionOutcome;
 import io.murmur.voting.agreement.QuestionResult;
@@ -49,13 +52,14 @@ class VotingIT {
             swarm.found(VOTERS);
             String id = swarm.ask(0, "roll out v2");
             vote(swarm, 0, QUORUM - 1, id);
-            assertEquals(1, swarm.command(6, "decisions", id).code(), "four of seven are no quorum");
+            assertEquals(1, swarm.at(6, "decisions", id).code(), "four of seven are no quorum");
             vote(swarm, QUORUM - 1, QUORUM, id);
             Path file = folder.resolve("v2.certificate");
             for (int agent = 0; agent < agents; agent++) {
                 String output = swarm.succeedAt(agent, "decisions", id, "--wait=60s", "--out=" + file);
                 assertTrue(output.startsWith("roll out v2: accept (accept 5, "), output);
-                String verdict = VotingSwarm.succeed("verify", file.toString(), "--authority=" + swarm.authorityFile());
+                String verdict =
+                        CommandRun.succeed("verify", file.toString(), "--authority=" + swarm.authority.publicFile());
                 assertTrue(verdict.startsWith("verified") && verdict.contains("roll out v2"), verdict);
             }
         }
@@ -82,8 +86,8 @@ class VotingIT {
                     voters);
             assertTrue(voters.contains("hold a quorum: no"), voters);
 
-            swarm.start();
-            swarm.await(() -> node.troubles().reason(Trouble.QUORUM).isEmpty());
+            swarm.startAll();
+            Eventually.until(() -> node.troubles().reason(Trouble.QUORUM).isEmpty());
             assertTrue(swarm.succeedAt(0, "voters").contains("hold a quorum: yes"));
         }
     }
@@ -154,11 +158,11 @@ class VotingIT {
             for (int agent = 0; agent < VOTERS; agent++) {
                 swarm.kill(agent);
             }
-            swarm.start();
+            swarm.startAll();
             assertEquals(before, swarm.result(decided));
             // the last voter has not voted yet, so it may have crashed before it saved the question
             swarm.await(() -> !swarm.voting(QUORUM - 1).board().view().open().isEmpty());
-            CommandResult failed = swarm.command(0, "vote", open, "reject");
+            CommandRun failed = swarm.at(0, "vote", open, "reject");
             assertEquals(1, failed.code());
             assertTrue(failed.err().startsWith("murmur: The agent has already answered: "), failed.err());
             vote(swarm, QUORUM - 1, QUORUM, open);
@@ -174,9 +178,7 @@ class VotingIT {
             swarm.await(() -> swarm.nodes().stream()
                     .allMatch(node -> passports(swarm, node).passport(revoked) != null));
 
-            String secret = "--key=" + folder.resolve("authority.key");
-            String output = VotingSwarm.succeed(
-                    "ca", "revoke", secret, swarm.passport(1).toString());
+            String output = swarm.authority.sign("revoke", swarm.passport(1));
             String file = swarm.passport(1).toString().replace(".passport", ".revocation");
             assertTrue(output.endsWith("murmur revoke " + file), output);
             assertRejected(
@@ -193,7 +195,9 @@ class VotingIT {
 
     /** Returns the passports and revocations in an agent's entries. */
     private static Passports passports(VotingSwarm swarm, Node node) {
-        Passports passports = new Passports(swarm.authority(), new VoteSignatures(), new Hasher());
+        Bytes authority =
+                Authorities.read(swarm.authority.publicFile().toString()).current();
+        Passports passports = new Passports(authority, new VoteSignatures(), new Hasher());
         node.view().state().forEach(Scope.SWARM, entry -> {
             if (OwnedKey.isOwned(entry.keyBytes())) {
                 String name = new String(OwnedKey.name(entry.keyBytes()), StandardCharsets.UTF_8);
@@ -216,18 +220,20 @@ class VotingIT {
     @Test
     void everyRejectionStatesItsReasonInOneLine() throws Exception {
         try (VotingSwarm swarm = new VotingSwarm(folder, 4)) {
-            swarm.start();
-            Path otherAuthority = folder.resolve("other");
-            VotingSwarm.succeed("ca", "init", "--out=" + otherAuthority);
-            Path forged = swarm.founding(3, otherAuthority);
-            Path founding = swarm.founding(3, folder);
+            swarm.startAll();
+            Path forged = TestAuthority.create(folder.resolve("other")).found(swarm.requests(3));
+            Path founding = swarm.authority.found(swarm.requests(3));
             assertRejected(swarm, 0, "There are no voters yet", "propose", "anything", "--until=1m");
             assertRejected(swarm, 0, "The authority did not sign this", "found", forged.toString());
             assertRejected(
-                    swarm, 0, "Invalid request", "found", swarm.authorityFile().toString());
+                    swarm,
+                    0,
+                    "Invalid request",
+                    "found",
+                    swarm.authority.publicFile().toString());
             String output = swarm.succeedAt(0, "found", founding.toString());
             assertTrue(output.contains("nothing is decided if one voter fails"), output);
-            swarm.await(() -> swarm.voting(3).board().view().currentEpoch() != null);
+            swarm.awaitVoters();
             assertRejected(swarm, 0, "Invalid request", "propose", "anything", "--until=yesterday");
             assertRejected(swarm, 0, "Invalid request", "propose", "anything", "--choice=one", "--until=1m");
             assertRejected(swarm, 0, "Invalid request: text", "propose", "caf\uFFFD", "--until=1m");
@@ -277,20 +283,13 @@ class VotingIT {
     void verifyRejectsFormerVotersWhenGivenTheCurrentOnes() throws Exception {
         try (VotingSwarm swarm = new VotingSwarm(folder, 2)) {
             swarm.found(1);
-            String key = "--key=" + folder.resolve("authority.key");
             Path first = folder.resolve("founding.epoch");
             Path next = folder.resolve("next.epoch");
             Path current = folder.resolve("current.voters");
             Path before = certificate(swarm, 0, "before");
             Path request = swarm.passport(1).resolveSibling("agent-1.request");
-            VotingSwarm.succeed("ca", "issue", "--voter", key, request.toString());
-            VotingSwarm.succeed(
-                    "ca",
-                    "found",
-                    key,
-                    "--after=" + first,
-                    "--out=" + next,
-                    swarm.passport(1).toString());
+            swarm.authority.sign("issue", "--voter", request);
+            swarm.authority.sign("found", "--after=" + first, "--out=" + next, swarm.passport(1));
             swarm.succeedAt(0, "found", next.toString());
             swarm.await(() -> swarm.voting(1).board().view().self() == 0);
             swarm.succeedAt(1, "voters", "--out=" + current);
@@ -300,11 +299,11 @@ class VotingIT {
             assertEquals(0, verify(swarm, after, first).code(), "the authority named its voters later");
             for (Path voters : List.of(next, current)) {
                 assertEquals(0, verify(swarm, after, voters).code());
-                CommandResult failed = verify(swarm, before, voters);
+                CommandRun failed = verify(swarm, before, voters);
                 assertEquals(1, failed.code());
                 assertTrue(failed.out().startsWith("REFUSED: former voters signed it"), failed.out());
             }
-            assertEquals(2, verify(swarm, after, swarm.authorityFile()).code());
+            assertEquals(2, verify(swarm, after, swarm.authority.publicFile()).code());
         }
     }
 
@@ -314,15 +313,8 @@ class VotingIT {
             swarm.found(2);
             swarm.kill(1);
             Path next = folder.resolve("next.epoch");
-            String key = "--key=" + folder.resolve("authority.key");
             String after = "--after=" + folder.resolve("founding.epoch");
-            VotingSwarm.succeed(
-                    "ca",
-                    "found",
-                    key,
-                    after,
-                    "--out=" + next,
-                    swarm.passport(0).toString());
+            swarm.authority.sign("found", after, "--out=" + next, swarm.passport(0));
 
             String output = swarm.succeedAt(0, "found", next.toString());
 
@@ -338,13 +330,13 @@ class VotingIT {
         return file;
     }
 
-    private static CommandResult verify(VotingSwarm swarm, Path certificate, Path voters) {
-        return CommandResult.of(
-                "verify", certificate.toString(), "--authority=" + swarm.authorityFile(), "--voters=" + voters);
+    private static CommandRun verify(VotingSwarm swarm, Path certificate, Path voters) {
+        return CommandRun.of(
+                "verify", certificate.toString(), "--authority=" + swarm.authority.publicFile(), "--voters=" + voters);
     }
 
     private static void assertRejected(VotingSwarm swarm, int agent, String why, String... words) {
-        CommandResult failed = swarm.command(agent, words);
+        CommandRun failed = swarm.at(agent, words);
         assertEquals(1, failed.code(), failed::toString);
         assertTrue(failed.err().startsWith("murmur: " + why), failed.err());
         assertEquals(1, failed.err().lines().count(), failed.err());

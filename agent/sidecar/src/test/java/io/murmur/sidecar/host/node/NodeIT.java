@@ -3,6 +3,7 @@ package io.murmur.sidecar.host.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Sockets;
@@ -73,9 +74,8 @@ class NodeIT {
             killed.kill();
             left.leave().join();
             left.close();
-            swarm.await(
-                    "one dead", () -> swarm.hasStatus(observer, killed.self().id(), Status.DEAD));
-            swarm.await("one left", () -> swarm.hasStatus(observer, left.self().id(), Status.LEFT));
+            Eventually.until(() -> swarm.hasStatus(observer, killed.self().id(), Status.DEAD));
+            Eventually.until(() -> swarm.hasStatus(observer, left.self().id(), Status.LEFT));
             NodeSwarm.put(observer, "still", "here");
             swarm.awaitEverywhere("still", "here");
         }
@@ -89,7 +89,7 @@ class NodeIT {
             swarm.awaitComplete();
             List<CompletableFuture<Outcome>> writes = writes(writer);
             writes.forEach(write -> assertInstanceOf(Outcome.Written.class, write.join()));
-            swarm.await("all arrived", () -> reader.view().state().size() == WRITES);
+            Eventually.until(() -> reader.view().state().size() == WRITES);
         }
     }
 
@@ -101,7 +101,10 @@ class NodeIT {
             swarm.awaitComplete();
             List<CompletableFuture<Outcome>> writes = writes(writer);
             writer.kill();
-            swarm.await("all writes completed", () -> writes.stream().allMatch(CompletableFuture::isDone));
+            // no longer than api.writeWait, after which they would time out
+            assertTimeout(
+                    Duration.ofSeconds(30),
+                    () -> Eventually.until(() -> writes.stream().allMatch(CompletableFuture::isDone)));
         }
     }
 
@@ -135,7 +138,7 @@ class NodeIT {
             Outcome outcome = writer.putLarge(new byte[] {1}, value, Scope.SWARM, Lifetime.FOREVER, Condition.NONE)
                     .join();
             Entry entry = assertInstanceOf(Outcome.Written.class, outcome).entry();
-            swarm.await("the reference arrived", () -> reader.view().find(Scope.SWARM, entry.key()) != null);
+            Eventually.until(() -> reader.view().find(Scope.SWARM, entry.key()) != null);
             Bytes fetched = reader.content(entry).join();
             assertEquals(Bytes.copyOf(value, 0, value.length), fetched);
         }
@@ -157,7 +160,7 @@ class NodeIT {
             assertTrue(second.self().incarnation() > first.self().incarnation());
             assertNotNull(second.view().find(Scope.AGENT, NodeSwarm.place(Scope.AGENT, "mine")));
             assertEquals("over the restart", NodeSwarm.text(second, "kept"));
-            swarm.await("the new incarnation is known", () -> {
+            Eventually.until(() -> {
                 var member = observer.view().roster().find(second.self().id());
                 return member != null
                         && member.incarnation() >= second.self().incarnation()

@@ -5,13 +5,13 @@ import io.murmur.config.HostPort;
 import io.murmur.config.Sockets;
 import io.murmur.config.TransportConfig;
 import io.murmur.protocol.agent.Outcome;
-import io.murmur.protocol.host.Event;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.host.store.EphemeralStore;
 import io.murmur.sidecar.host.store.Store;
 import io.murmur.sidecar.os.health.Troubles;
@@ -24,24 +24,21 @@ import io.netty.channel.EventLoopGroup;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Real {@link Node}s on loopback, without an API, and methods that wait for their state. */
 public final class NodeSwarm implements AutoCloseable {
-    private static final long TIMEOUT_NANOS = 30_000_000_000L;
 
     private final Keyring keyring = Keyring.of("party", List.of(Keyring.generate(new SecureRandom())));
     private final EventLoopGroup loops;
     private final Sockets sockets;
     private final List<Node> nodes = new ArrayList<>();
-    private final Map<OpenResult, Integer> openings = new EnumMap<>(OpenResult.class);
-    private final Object changed = new Object();
+    private final Map<OpenResult, Integer> openings = new ConcurrentHashMap<>();
 
     public NodeSwarm(Sockets sockets) {
         this.sockets = sockets;
@@ -76,7 +73,7 @@ public final class NodeSwarm implements AutoCloseable {
                 .with(transport)
                 .with(TestSwarm.parse("api: {writeWait: 30s}").api());
         Node node = Node.start(
-                config, keyring, store, loops.next(), List.of(new Signaller()), new Troubles(), Admission.OPEN);
+                config, keyring, store, loops.next(), List.of(new OpeningCounter()), new Troubles(), Admission.OPEN);
         nodes.add(node);
         return node;
     }
@@ -89,35 +86,17 @@ public final class NodeSwarm implements AutoCloseable {
         return nodes;
     }
 
-    /** Blocks until a condition holds, and fails on timeout. */
-    public void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long end = System.nanoTime() + TIMEOUT_NANOS;
-        synchronized (changed) {
-            while (!condition.getAsBoolean()) {
-                long left = end - System.nanoTime();
-                if (left <= 0) {
-                    throw new AssertionError("timed out: " + what);
-                }
-                // views are published shortly after the events
-                TimeUnit.NANOSECONDS.timedWait(changed, Math.min(left, 5_000_000));
-            }
-        }
-    }
-
-    public void awaitComplete() throws InterruptedException {
+    public void awaitComplete() {
         long running = nodes.stream().filter(Node::running).count();
-        await(
-                "all agents know each other",
-                () -> nodes.stream()
-                        .filter(Node::running)
-                        .allMatch(node -> node.view().roster().live() == running));
+        Eventually.until(() -> nodes.stream()
+                .filter(Node::running)
+                .allMatch(node -> node.view().roster().live() == running));
     }
 
     /** Blocks until every running agent has a text under a key, or has no entry if the text is null. */
-    public void awaitEverywhere(String key, @Nullable String text) throws InterruptedException {
-        await(
-                key + " is " + text + " everywhere",
-                () -> nodes.stream().filter(Node::running).allMatch(node -> Objects.equals(text, text(node, key))));
+    public void awaitEverywhere(String key, @Nullable String text) {
+        Eventually.until(() ->
+                nodes.stream().filter(Node::running).allMatch(node -> Objects.equals(text, text(node, key))));
     }
 
     public static @Nullable String text(Node node, String key) {
@@ -141,9 +120,7 @@ public final class NodeSwarm implements AutoCloseable {
 
     /** Returns how many datagrams had this result, over all agents. */
     int count(OpenResult opening) {
-        synchronized (changed) {
-            return openings.getOrDefault(opening, 0);
-        }
+        return openings.getOrDefault(opening, 0);
     }
 
     @Override
@@ -152,24 +129,10 @@ public final class NodeSwarm implements AutoCloseable {
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
     }
 
-    private final class Signaller implements Observer {
-        @Override
-        public void event(Event event) {
-            signal(null);
-        }
-
+    private final class OpeningCounter implements Observer {
         @Override
         public void received(OpenResult opening, int bytes) {
-            signal(opening);
-        }
-
-        private void signal(@Nullable OpenResult opening) {
-            synchronized (changed) {
-                if (opening != null) {
-                    openings.merge(opening, 1, Integer::sum);
-                }
-                changed.notifyAll();
-            }
+            openings.merge(opening, 1, Integer::sum);
         }
     }
 }

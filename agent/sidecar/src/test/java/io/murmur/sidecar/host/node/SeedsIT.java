@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.config.Sockets;
 import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.host.store.DiskStore;
 import io.murmur.sidecar.os.health.Troubles;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ class SeedsIT {
             store.save();
 
             other.leave().join();
-            swarm.await("it has left", () -> swarm.hasStatus(last, other.self().id(), Status.LEFT));
+            Eventually.until(() -> swarm.hasStatus(last, other.self().id(), Status.LEFT));
             store.save();
         }
         try (DiskStore store = DiskStore.open(directory, 1 << 20, Duration.ofDays(1), new Troubles())) {

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sidecar.feature.ledger.LocalLedger.CommandResult;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.trust.security.MlDsa;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.PostQuantumKey;
@@ -98,10 +98,10 @@ class PostQuantumCertificateTest {
         return Files.writeString(folder.resolve(name), text).toString();
     }
 
-    private CommandResult verify(String certificate, String... options) throws IOException {
+    private CommandRun verify(String certificate, String... options) throws IOException {
         Stream<String> words = Stream.of(
                 "verify", write("certificate", certificate), "--authority=" + write("keys", authority.publicKeys()));
-        return CommandResult.of(Stream.concat(words, Stream.of(options)).toArray(String[]::new));
+        return CommandRun.of(Stream.concat(words, Stream.of(options)).toArray(String[]::new));
     }
 
     private String file(Countersignatures countersignatures) {
@@ -113,7 +113,7 @@ class PostQuantumCertificateTest {
         assertFails(1, reason, verify(file(new Countersignatures(attested, blocks)), "--post-quantum", "--json"));
     }
 
-    private static void assertFails(int code, String message, CommandResult result) {
+    private static void assertFails(int code, String message, CommandRun result) {
         assertEquals(code, result.code(), result::toString);
         assertTrue((result.out() + result.err()).contains(message), result::toString);
     }
@@ -128,11 +128,11 @@ class PostQuantumCertificateTest {
         assertFails(1, "truncated", verify(file(valid).substring(0, 20_000)));
         String oneKey = write("authority.pub", SwarmFile.AUTHORITY.text(signed.authority()));
         String certificate = write("both", file(valid));
-        CommandResult.of("verify", certificate, "--authority=" + oneKey).assertSuccess();
+        CommandRun.succeed("verify", certificate, "--authority=" + oneKey);
         assertFails(
                 2,
                 "no post-quantum key",
-                CommandResult.of("verify", certificate, "--authority=" + oneKey, "--post-quantum"));
+                CommandRun.of("verify", certificate, "--authority=" + oneKey, "--post-quantum"));
     }
 
     @Test
@@ -194,7 +194,7 @@ class PostQuantumCertificateTest {
         }
     }
 
-    private CommandResult attest(VoterKey... keys) throws IOException {
+    private CommandRun attest(VoterKey... keys) throws IOException {
         Path secret = folder.resolve("authority.key");
         if (Files.notExists(secret)) {
             SwarmFile.AUTHORITY_KEY.createPrivate(secret, signed.authorityKey());
@@ -204,7 +204,7 @@ class PostQuantumCertificateTest {
         for (VoterKey key : keys) {
             words.add(write(words.size() + ".pqkey", SwarmFile.VOTER_KEY.text(key)));
         }
-        return CommandResult.of(words.toArray(String[]::new));
+        return CommandRun.of(words.toArray(String[]::new));
     }
 
     @Test
@@ -241,8 +241,7 @@ class PostQuantumCertificateTest {
             assertEquals(countersignatures, SwarmFile.COUNTERSIGNATURES.parse(released));
             assertTrue(released.startsWith(authority.publicKeys()));
             String file = write("released", released);
-            CommandResult.of("verify", file, "--authority=" + file, "--post-quantum")
-                    .assertSuccess();
+            CommandRun.succeed("verify", file, "--authority=" + file, "--post-quantum");
         }
     }
 }
