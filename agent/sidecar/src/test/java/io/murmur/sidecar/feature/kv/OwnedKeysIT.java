@@ -63,6 +63,12 @@ class OwnedKeysIT extends InBothTopologies {
         return Json.read(response.body(), EntryDocument.class);
     }
 
+    /** Repeats a request whose writers were not found: in a tree, that takes a gather, which may be partial. */
+    private static HttpResponse<String> resolved(Eventually.Read<HttpResponse<String>, Exception> request)
+            throws Exception {
+        return Eventually.read(request, response -> !response.body().contains("the search is partial"));
+    }
+
     private String identity(int index) throws IOException, InterruptedException {
         return String.valueOf(Json.read(api(index).get("/v1/version").body(), VersionDocument.class)
                 .identity());
@@ -76,10 +82,10 @@ class OwnedKeysIT extends InBothTopologies {
         for (String owner : List.of("ada", written.owner(), identity(0))) {
             assertEquals(
                     "fine",
-                    entry(api(1).get("/v1/entries/mood/now?writers=" + owner)).value());
+                    entry(resolved(() -> api(1).get("/v1/entries/mood/now?writers=" + owner))).value());
         }
-        assertEquals("key-owner", kind(403, api(1).put("/v1/entries/mood/now?writers=ada", "bad")));
-        assertEquals("key-owner", kind(403, api(1).delete("/v1/entries/mood/now?writers=ada")));
+        assertEquals("key-owner", kind(403, resolved(() -> api(1).put("/v1/entries/mood/now?writers=ada", "bad"))));
+        assertEquals("key-owner", kind(403, resolved(() -> api(1).delete("/v1/entries/mood/now?writers=ada"))));
         // the same name with another owner, or with none, is a different key
         entry(api(1).put("/v1/entries/mood/now?writers=self", "other"));
         assertProblem(404, api(1).get("/v1/entries/mood/now"));
@@ -95,14 +101,14 @@ class OwnedKeysIT extends InBothTopologies {
     @Test
     void aKeyWithSeveralWritersIsWritableOnlyByThem() throws Exception {
         String third = identity(2).substring(0, 16);
-        entry(api(0).put("/v1/entries/plan?writers=ada,ben," + third + everywhere(), "first"));
-        entry(api(2).put("/v1/entries/plan?writers=self,ben,ada" + everywhere(), "second"));
+        entry(resolved(() -> api(0).put("/v1/entries/plan?writers=ada,ben," + third + everywhere(), "first")));
+        entry(resolved(() -> api(2).put("/v1/entries/plan?writers=self,ben,ada" + everywhere(), "second")));
         String path = "/v1/entries/plan?writers=" + third + ",ben,ada";
-        EntryDocument read = entry(api(3).get(path));
+        EntryDocument read = entry(resolved(() -> api(3).get(path)));
         assertEquals("second", read.value());
         assertEquals("plan", read.name());
         assertEquals(3, read.writers() == null ? 0 : read.writers().size());
-        assertEquals("key-owner", kind(403, api(3).put(path, "intruder")));
+        assertEquals("key-owner", kind(403, resolved(() -> api(3).put(path, "intruder"))));
         assertProblem(404, api(3).get("/v1/entries/plan?writers=ada,ben"));
     }
 
@@ -201,8 +207,8 @@ class OwnedKeysIT extends InBothTopologies {
     void rejectsAnInvalidWriteWithAOneLineMessage(int status, String kind, String path, String expected)
             throws Exception {
         // in a tree, names resolve through a gather that may be partial or cached
-        Eventually.until(() -> api(0).put("/v1/entries/" + path, "value").statusCode() == status);
-        HttpResponse<String> response = api(0).put("/v1/entries/" + path, "value");
+        HttpResponse<String> response = Eventually.read(
+                () -> api(0).put("/v1/entries/" + path, "value"), received -> received.statusCode() == status);
         assertEquals(kind, kind(status, response));
         String detail = assertProblem(status, response).detail();
         assertTrue(detail.contains(expected), detail);

@@ -108,8 +108,9 @@ class TreeValuesIT {
     void aWriterInAnotherGroupCanBeNamed() throws Exception {
         Sidecar other = inGroup(2);
         Requests api = Requests.to(inGroup(0));
-        HttpResponse<String> written =
-                api.put("/v1/entries/plan?writers=self," + other.node().self().name(), "v1");
+        String path = "/v1/entries/plan?writers=self," + other.node().self().name();
+        HttpResponse<String> written = Eventually.read(
+                () -> api.put(path, "v1"), response -> !response.body().contains("the search is partial"));
         assertEquals(200, written.statusCode(), written.body());
         List<String> writers = Json.read(written.body(), EntryDocument.class).writers();
         assertTrue(

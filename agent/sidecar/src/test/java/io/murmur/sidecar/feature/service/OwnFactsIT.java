@@ -8,6 +8,7 @@ import io.murmur.hierarchical.query.facts.FactNames;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Eventually;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.net.InetAddress;
@@ -120,7 +121,7 @@ class OwnFactsIT {
         Sidecar peer = swarm.start();
         Sidecar first = start(FLAT);
         Services.Search healthy = new Services.Search(List.of(), false, false, 1);
-        try (ServerSocket service = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket service = new ServerSocket(Ports.free(), 8, InetAddress.getLoopbackAddress())) {
             String spec = "{port: 80, check: {tcp: '127.0.0.1:%d', every: 1m}}".formatted(service.getLocalPort());
             first.registrations().register(ServiceSpec.read("web", spec)).join();
             Eventually.until(() -> !peer.services().find("web", healthy).isEmpty());

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpServer;
 import io.murmur.config.Config;
 import io.murmur.protocol.testing.Eventually;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.schema.MurmurAttributes.ServiceHealth;
 import io.murmur.sidecar.api.http.Events;
 import io.murmur.sidecar.api.http.Json;
@@ -75,7 +76,7 @@ class ServicesIT extends InBothTopologies {
     void othersFindAServiceOnlyWhileItsPortAcceptsConnections() throws Exception {
         Requests ada = join("", "");
         Requests ben = join("", "");
-        try (ServerSocket web = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket web = new ServerSocket(Ports.free(), 50, InetAddress.getLoopbackAddress())) {
             int port = web.getLocalPort();
             String body = "{\"port\":%d,\"check\":{\"tcp\":\"127.0.0.1:%d\",\"every\":\"1s\"}}".formatted(port, port);
             InstanceDocument registered = register(ada, "web", body);
@@ -220,10 +221,10 @@ class ServicesIT extends InBothTopologies {
                 ada.put("/v1/services/web", "{\"port\":80,\"check\":{\"command\":[\"/bin/true\"]}}");
         assertProblem(403, command);
         assertTrue(command.body().contains("only from the configuration file"), command.body());
-        assertEquals(
-                List.of(),
-                Json.read(ada.get("/v1/services").body(), ServiceDocuments.ServicesDocument.class)
-                        .services());
+        // A tree lists the services of an earlier test until it knows that their agent has left.
+        Eventually.until(() -> Json.read(ada.get("/v1/services").body(), ServiceDocuments.ServicesDocument.class)
+                .services()
+                .isEmpty());
     }
 
     @Test

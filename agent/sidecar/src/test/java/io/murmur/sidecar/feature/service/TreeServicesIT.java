@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -85,6 +86,22 @@ class TreeServicesIT {
         return Json.read(Requests.to(agent).get("/v1/services/" + query).body(), InstancesDocument.class);
     }
 
+    /** A gather is partial if a stall of the machine outlasts its deadline. */
+    private static InstancesDocument whole(String query) throws Exception {
+        return Eventually.read(() -> find(query), found -> !isPartial(found.coverage()));
+    }
+
+    private static ServicesDocument services(String query) throws Exception {
+        Requests api = Requests.to(seeker());
+        return Eventually.read(
+                () -> Json.read(api.get("/v1/services?" + query).body(), ServicesDocument.class),
+                page -> !isPartial(page.coverage()));
+    }
+
+    private static boolean isPartial(@Nullable CoverageDocument coverage) {
+        return Objects.requireNonNull(coverage).partial();
+    }
+
     private static int targets(String query) throws Exception {
         HttpResponse<String> response = Requests.to(seeker()).get("/v1/targets?" + query);
         return response.statusCode() == 200 ? response.body().split("\"targets\"", -1).length - 1 : -1;
@@ -103,16 +120,18 @@ class TreeServicesIT {
                 seeker().node().self().name(),
                 find("web").instances().getFirst().agentName());
         for (int i = 0; i < AGENTS; i++) {
+            // An agent publishes its tags after its services.
+            String query = "web?where=number=" + i;
             assertEquals(
                     List.of(agents.get(i).node().self().name()),
-                    find("web?where=number=" + i).instances().stream()
+                    Eventually.read(() -> find(query).instances(), some -> !some.isEmpty()).stream()
                             .map(InstanceDocument::agentName)
                             .toList());
         }
         assertEquals(
                 seeker().node().view().roster().live(),
                 find("web?group=true").instances().size());
-        assertTrue(isWhole(find("nothing"), 0));
+        assertTrue(isWhole(whole("nothing"), 0));
         assertEquals(List.of(), find("No%20Name").instances());
     }
 
@@ -123,11 +142,11 @@ class TreeServicesIT {
         Eventually.until(
                 () -> Objects.equals(all, find("many?most=5").total()) && isWhole(find("many?most=1000"), all));
         for (int i = 0; i < AGENTS; i++) {
-            assertEquals(MANY, find("many?where=number=" + i).instances().size());
+            assertEquals(MANY, whole("many?where=number=" + i).instances().size());
         }
         List<InstanceDocument> paged = new ArrayList<>();
         for (String after = ""; after != null; ) {
-            InstancesDocument page = find("many?limit=40" + after);
+            InstancesDocument page = whole("many?limit=40" + after);
             paged.addAll(page.instances());
             after = page.next() == null ? null : "&after=" + page.next();
         }
@@ -140,11 +159,9 @@ class TreeServicesIT {
     @Test
     @Order(3)
     void listsTheServicesOfAllGroups() throws Exception {
-        Requests api = Requests.to(seeker());
-        ServicesDocument first = Json.read(api.get("/v1/services?limit=1").body(), ServicesDocument.class);
+        ServicesDocument first = services("limit=1");
         assertEquals(List.of(new ServiceDocument("many", AGENTS * MANY, AGENTS * MANY)), first.services());
-        ServicesDocument rest =
-                Json.read(api.get("/v1/services?after=" + first.next()).body(), ServicesDocument.class);
+        ServicesDocument rest = services("after=" + first.next());
         assertEquals(List.of(new ServiceDocument("web", AGENTS, AGENTS)), rest.services());
         assertNull(rest.next());
     }
@@ -189,11 +206,10 @@ class TreeServicesIT {
     void aWatchOfALargeServiceFindsInstancesBeyondTheIndex() throws Exception {
         for (int i = 0; i < AGENTS; i++) {
             try (Events events = Requests.to(seeker()).events("/v1/services/many/watch?where=number=" + i, null)) {
-                assertEquals(
-                        MANY,
-                        Json.read(events.next().data(), InstancesDocument.class)
-                                .instances()
-                                .size());
+                InstancesDocument first = Eventually.read(
+                        () -> Json.read(events.next().data(), InstancesDocument.class),
+                        found -> !isPartial(found.coverage()));
+                assertEquals(MANY, first.instances().size());
             }
         }
     }

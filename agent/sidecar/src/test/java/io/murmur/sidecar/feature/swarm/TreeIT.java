@@ -18,7 +18,6 @@ import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
@@ -44,46 +43,25 @@ class TreeIT {
         for (Sidecar sidecar : swarm.agents()) {
             await(sidecar, "/v1/members", "\"live\":" + AGENTS);
         }
-        List<LeaderDocument> views = watchUntil(swarm.agents(), document -> document.leader() != null);
-        assertEquals(
-                1,
-                views.stream()
-                        .map(LeaderDocument::leader)
-                        .map(TreeIT::id)
-                        .distinct()
-                        .count());
-        assertEquals(1, views.stream().map(LeaderDocument::term).distinct().count());
-        Sidecar leader =
-                swarm.agents().stream().filter(TreeIT::leads).findFirst().orElseThrow();
-        watchUntil(List.of(leader), LeaderDocument::acts);
-        assertEquals(1, swarm.agents().stream().filter(TreeIT::acts).count());
-        awaitSummary(leader, AGENTS);
-        awaitDeputies(leader);
+        watchUntil(swarm.agents(), document -> document.leader() != null);
+        awaitWholeGroup();
         for (Sidecar sidecar : swarm.agents()) {
             awaitCount(sidecar, AGENTS);
         }
 
+        Sidecar leader = awaitLeader(swarm.agents());
         long term = leader(leader).term();
         List<Sidecar> rest =
                 swarm.agents().stream().filter(one -> one != leader).toList();
         leader.node().kill();
-        List<LeaderDocument> later = watchUntil(rest, document -> document.leader() != null && document.term() > term);
-        assertEquals(
-                1,
-                later.stream()
-                        .map(LeaderDocument::leader)
-                        .map(TreeIT::id)
-                        .distinct()
-                        .count());
-        Sidecar successor = rest.stream().filter(TreeIT::leads).findFirst().orElseThrow();
-        watchUntil(List.of(successor), LeaderDocument::acts);
-        assertEquals(1, rest.stream().filter(TreeIT::acts).count());
+        watchUntil(rest, document -> document.leader() != null && document.term() > term);
+        watchUntil(List.of(awaitLeader(rest)), LeaderDocument::acts);
 
         Requests.to(rest.getFirst()).put("/v1/entries/greeting", "hello");
         for (Sidecar sidecar : rest) {
             await(sidecar, "/v1/entries?prefix=greeting", "\"hello\"");
         }
-        assertCommandsShowTree(successor);
+        assertCommandsShowTree(awaitLeader(rest));
         for (Sidecar sidecar : rest) {
             CountDocument count = awaitCount(sidecar, AGENTS - 1);
             assertEquals(0, count.height());
@@ -110,12 +88,19 @@ class TreeIT {
         return "http://" + CommandRun.api(agent);
     }
 
-    /** Waits until the leader counts all members, then checks its view of the group. */
-    private static void awaitSummary(Sidecar leader, int members) throws Exception {
-        TreeDocument tree = Json.read(await(leader, "/v1/tree", "\"live\":" + members), TreeDocument.class);
+    /** Waits until the acting leader counts all agents and has the others as deputies, then checks its view. */
+    private void awaitWholeGroup() throws Exception {
+        int members = swarm.agents().size();
+        TreeDocument tree = Eventually.read(() -> tree(awaitLeader(swarm.agents())), seen -> {
+            GroupDocument own = seen.groups().getFirst();
+            var summary = own.summary();
+            return own.acts()
+                    && summary != null
+                    && summary.live() == members
+                    && own.deputies().size() >= members - 1;
+        });
         GroupDocument group = tree.groups().getFirst();
         assertEquals("leader", group.role());
-        assertTrue(group.acts());
         assertFalse(tree.cutOff());
         assertEquals(tree.self(), group.leader());
         assertEquals(members, group.members());
@@ -172,8 +157,8 @@ class TreeIT {
         for (Sidecar sidecar : swarm.agents()) {
             await(sidecar, "/v1/members", "\"live\":3");
         }
-        Sidecar leader = leaderThatActs();
-        awaitDeputies(leader);
+        awaitWholeGroup();
+        Sidecar leader = awaitLeader(swarm.agents());
         try (Events events = Requests.to(leader).events("/v1/leader/watch", null)) {
             LeaderDocument first = Json.read(events.next().data(), LeaderDocument.class);
             assertTrue(first.acts());
@@ -189,20 +174,23 @@ class TreeIT {
         assertFalse(leader(leader).acts());
     }
 
-    private Sidecar leaderThatActs() throws Exception {
-        watchUntil(swarm.agents(), document -> document.leader() != null);
-        Sidecar leader =
-                swarm.agents().stream().filter(TreeIT::leads).findFirst().orElseThrow();
-        watchUntil(List.of(leader), LeaderDocument::acts);
-        return leader;
+    /** Waits until the agents are in one term, whose leader acts. A stall can replace it, so use the result at once. */
+    private static Sidecar awaitLeader(List<Sidecar> agents) {
+        List<LeaderDocument> views = Eventually.read(
+                () -> agents.stream().map(TreeIT::leader).toList(),
+                all -> all.stream().anyMatch(LeaderDocument::acts)
+                        && all.stream().allMatch(view -> view.leader() != null)
+                        && all.stream().map(LeaderDocument::term).distinct().count() == 1);
+        assertEquals(1, views.stream().map(LeaderDocument::leader).map(TreeIT::id).distinct().count());
+        List<LeaderDocument> acting =
+                views.stream().filter(LeaderDocument::acts).toList();
+        assertEquals(1, acting.size());
+        assertTrue(acting.getFirst().leads());
+        return agents.get(views.indexOf(acting.getFirst()));
     }
 
-    /** Waits until all other agents are in the group's configuration, which is when they become deputies. */
-    private void awaitDeputies(Sidecar leader) throws Exception {
-        var _ = Eventually.read(
-                () -> Json.read(Requests.to(leader).get("/v1/tree").body(), TreeDocument.class),
-                tree -> tree.groups().getFirst().deputies().size()
-                        >= swarm.agents().size() - 1);
+    private static TreeDocument tree(Sidecar agent) throws Exception {
+        return Json.read(Requests.to(agent).get("/v1/tree").body(), TreeDocument.class);
     }
 
     // --- the swarm -------------------------------------------------------------------------------------------------
@@ -214,9 +202,8 @@ class TreeIT {
     }
 
     /** Blocks until each agent's watch reports a matching document. */
-    private static List<LeaderDocument> watchUntil(List<Sidecar> agents, Predicate<LeaderDocument> expected)
+    private static void watchUntil(List<Sidecar> agents, Predicate<LeaderDocument> expected)
             throws IOException, InterruptedException {
-        List<LeaderDocument> found = new ArrayList<>();
         for (Sidecar agent : agents) {
             try (Events events = Requests.to(agent).events("/v1/leader/watch", null)) {
                 LeaderDocument document;
@@ -225,10 +212,8 @@ class TreeIT {
                     assertEquals("leader", event.name());
                     document = Json.read(event.data(), LeaderDocument.class);
                 } while (!expected.test(document));
-                found.add(document);
             }
         }
-        return found;
     }
 
     private static String await(Sidecar agent, String path, String expected) throws Exception {
@@ -241,14 +226,6 @@ class TreeIT {
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException(e);
         }
-    }
-
-    private static boolean leads(Sidecar agent) {
-        return leader(agent).leads();
-    }
-
-    private static boolean acts(Sidecar agent) {
-        return leader(agent).acts();
     }
 
     private static String id(NodeDocument node) {

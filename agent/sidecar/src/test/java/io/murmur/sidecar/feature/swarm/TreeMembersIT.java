@@ -260,8 +260,11 @@ class TreeMembersIT {
     void everyAgentMakesTheSameChoice() throws Exception {
         Set<List<String>> choices = new HashSet<>();
         for (Sidecar agent : SWARM.agents()) {
-            ChosenAgentsDocument choice = read(
-                    Requests.to(agent).get("/v1/choose?count=3&task=backup&where=role=db"), ChosenAgentsDocument.class);
+            ChosenAgentsDocument choice = Eventually.read(
+                    () -> read(
+                            Requests.to(agent).get("/v1/choose?count=3&task=backup&where=role=db"),
+                            ChosenAgentsDocument.class),
+                    chosen -> !present(chosen.coverage()).partial());
             assertEquals(DATABASES.size(), choice.of());
             choices.add(choice.agents().stream().map(ChosenDocument::name).toList());
         }
@@ -323,7 +326,7 @@ class TreeMembersIT {
         String groups = " in " + SWARM.groups().size() + " groups";
         assertEquals(
                 "all is well: agent-0 is in a swarm of 10" + groups,
-                CommandRun.at(asker(), "doctor").expect(0).lines().findFirst().orElseThrow());
+                CommandRun.soon(asker(), "doctor").lines().findFirst().orElseThrow());
         List<Sidecar> group = farGroup();
         Sidecar victim = group.stream()
                 .filter(agent ->
