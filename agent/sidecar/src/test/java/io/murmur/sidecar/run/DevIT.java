@@ -60,7 +60,8 @@ class DevIT {
             at(apis.getLast(), "ledger", "put", "colour", "red");
             assertEquals("red", at(apis.getFirst(), "ledger", "get", "colour"));
             var _ = Eventually.read(
-                    () -> at(apis.getLast(), "service", "find", "murmur-api"),
+                    () -> CommandRun.at(apis.getLast(), "service", "find", "murmur-api")
+                            .out(),
                     text -> apis.stream()
                             .allMatch(api -> text.contains(URI.create(api).getAuthority())));
             dev.awaitOk(URI.create(apis.getFirst() + "/ui/"));

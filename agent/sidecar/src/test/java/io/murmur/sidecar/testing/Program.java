@@ -136,6 +136,10 @@ public final class Program implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly();
+        try {
+            kill(); // waits, because the test may next delete the files of the process or reuse its ports
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

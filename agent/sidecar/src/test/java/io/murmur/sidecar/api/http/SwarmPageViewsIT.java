@@ -118,10 +118,11 @@ class SwarmPageViewsIT {
     /** Asserts that the view fits a phone, and that its commands succeed. Watches, which never end, are left out. */
     private void assertUsable() throws Exception {
         browser.await("!document.querySelector('[aria-busy]') && document.documentElement.scrollWidth === 390");
-        JsonNode commands = browser.evaluate("""
+        String script = """
                 [...document.querySelectorAll('.view > :not(#troubles) .command code')].map(code =>
-                  [...code.children].slice(1).map(word => word.textContent.replace(/^'(.*)'$/, '$1')))""");
-        assertFalse(commands.isEmpty());
+                  [...code.children].slice(1).map(word => word.textContent.replace(/^'(.*)'$/, '$1')))""";
+        // the list of agents loads again once the page knows the size of the tree
+        JsonNode commands = Eventually.read(() -> browser.evaluate(script), found -> !found.isEmpty());
         for (JsonNode command : commands) {
             String[] words = command.valueStream().map(JsonNode::asText).toArray(String[]::new);
             if (!command.toString().contains("watch\"")) {
@@ -207,7 +208,7 @@ class SwarmPageViewsIT {
         open("#/services?health=degraded");
         awaitOnlyRow("#services", "cache");
         browser.click("#services tbody a");
-        browser.click(".filter a[href$='=unhealthy']");
+        browser.click("#instances .filter a[href$='=unhealthy']"); // the previous view has such a link too
         awaitOnlyRow("#instances", ":2unhealthy");
         browser.click(".filter a[href$='=healthy']");
         awaitOnlyRow("#instances", ":1healthy");
@@ -354,6 +355,7 @@ class SwarmPageViewsIT {
         fill("#value", "returned");
         browser.click(".editor .primary");
         browser.awaitText("#entry pre", "returned");
+        browser.awaitText(".editor [role=status]", "Written"); // only now has the editor the new version
         browser.click(".editor button.bad");
         Eventually.until(() -> api.get("/v1/ledger/orders/7").statusCode() == 404);
         browser.awaitText(".editor [role=status]", "Deleted");

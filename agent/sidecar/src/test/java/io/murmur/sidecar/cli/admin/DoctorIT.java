@@ -40,9 +40,9 @@ class DoctorIT {
             assertTrue(joining.contains("joining: eve has not found its swarm yet"), joining);
             Eventually.until(() -> doctor(eve).out().contains("seeds: no response from any seed"));
 
-            Eventually.until(() -> doctor(ada).code() == 1);
-            String mismatch = doctor(ada).expect(1);
-            assertTrue(mismatch.contains("its first key is not among this agent's security.keys"), mismatch);
+            String mismatch = "its first key is not among this agent's security.keys";
+            Eventually.read(() -> doctor(ada), run -> run.out().contains(mismatch))
+                    .expect(1);
         }
     }
 

@@ -178,9 +178,8 @@ class ObserveIT {
                         "1")) {
             receiver.await("spans", () -> !receiver.spans().isEmpty());
 
-            assertTrue(Loopback.get("http://127.0.0.1:" + port + "/metrics")
-                    .orElseThrow()
-                    .contains("murmur_"));
+            String metrics = "http://127.0.0.1:" + port + "/metrics";
+            dev.await("metrics", () -> Loopback.get(metrics).orElse("").contains("murmur_"));
             assertEquals(1, warnings(dev).size(), dev.log());
             assertTrue(dev.log().contains("ignoring the variable OTEL_EXPORTER_OTLP_COMPRESSION"), dev.log());
         }

@@ -128,8 +128,10 @@ class SecurityIT {
         Sidecar spare = swarm.start("spare", Map.of());
         CommandRun.soon(cleo, "put", "later", "value");
         CommandRun.soon(swarm.start("off", Map.of()), "get", "later");
+        // an issuer merges the others' deletions once a second
+        Eventually.until(() -> !CommandRun.soon(ben, "invite", "list").contains(Encodings.hex(parsed.id())));
         assertTrue(swarm.setUp("again", "join", atBen).expectError(1).contains("deleted"));
-        assertTrue(CommandRun.soon(ben, "invite", "enrolled").matches("(?s).*spare +\\w+ +revoked.*"));
+        Eventually.until(() -> CommandRun.soon(ben, "invite", "enrolled").matches("(?s).*spare +\\w+ +revoked.*"));
         for (Sidecar out : List.of(eve, spare)) {
             CommandRun.at(out, "get", "later").expect(1);
             assertTrue(Collections.disjoint(

@@ -400,7 +400,9 @@ class SetupIT {
     private Program launch(List<Program> programs, String name, Map<String, String> variables, String... words)
             throws IOException {
         List<String> command = Launched.murmur(List.of(), words);
-        int port = Ports.free(3).getFirst(); // the third is the ledger's
+        // the ledger takes the next port but one
+        int port = Eventually.read(() -> Ports.free(3), ports -> ports.getLast() - ports.getFirst() == 2)
+                .getFirst();
         command.addAll(
                 List.of("--ledger", "--name=" + name, "--dir=" + folder.resolve(name), "--bind=127.0.0.1:" + port));
         programs.add(Program.start(name, folder, command, variables));
