@@ -3,7 +3,6 @@ package io.murmur.sidecar.upgrade;
 import static io.murmur.sidecar.feature.call.Calling.awaitInstances;
 import static io.murmur.sidecar.feature.call.Calling.inBackground;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.sidecar.api.http.Events;
@@ -87,7 +86,10 @@ class EarlierCalleeIT {
                     0,
                     topology,
                     0,
-                    Map.of("MURMUR_TELEMETRY_ENDPOINT", receiver.endpoint(), "MURMUR_TELEMETRY_METRICS", "all"));
+                    Map.of(
+                            "MURMUR_TELEMETRY_ENDPOINT", receiver.endpoint(),
+                            "MURMUR_TELEMETRY_INTERVAL", "1s",
+                            "MURMUR_TELEMETRY_METRICS", "all"));
             for (int agent = 1; agent < size; agent++) {
                 agents.start(agent, topology, 0);
             }
@@ -100,8 +102,10 @@ class EarlierCalleeIT {
                 assertCalls(agents.api(0), agents.api(agent), "new" + agent);
             }
             assertStreams(agents.api(0), agents.api(size - 1));
-            agents.leave(0); // which exports its last metrics
-            assertFalse(receiver.sum(MurmurMetrics.WIRE_REFUSALS.name()).isEmpty());
+            receiver.await(
+                    "an export",
+                    () -> !receiver.sum(MurmurMetrics.WIRE_REFUSALS.name()).isEmpty());
+            agents.leave(0); // which exports its last metrics, unless that takes over a second
             assertEquals(
                     List.of(),
                     Stream.of(

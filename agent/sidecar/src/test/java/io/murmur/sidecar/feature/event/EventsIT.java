@@ -99,17 +99,21 @@ class EventsIT extends InBothTopologies {
         assertTrue(response.headers().firstValue("Retry-After").isPresent());
     }
 
-    @Test
-    void aQueryCollectsAResponseFromEachTargetedAgent() throws Exception {
-        Requests ada = Requests.to(swarm.agents().get(0));
+    private QueryDocument countedQuery(Requests api, String path) throws Exception {
         QueryDocument query;
         do { // a tree that is changing cannot count its agents, and gives no total
             swarm.awaitMembers();
-            HttpResponse<String> all =
-                    ada.send(ada.request("/v1/queries/version?within=20s").POST(BodyPublishers.noBody()));
+            HttpResponse<String> all = api.post("/v1/queries/" + path, "");
             assertEquals(200, all.statusCode(), all.body());
             query = Json.read(all.body(), QueryDocument.class);
         } while (query.asked() == null);
+        return query;
+    }
+
+    @Test
+    void aQueryCollectsAResponseFromEachTargetedAgent() throws Exception {
+        Requests ada = Requests.to(swarm.agents().get(0));
+        QueryDocument query = countedQuery(ada, "version?within=20s");
         assertEquals(List.of(swarm.size(), swarm.size()), Arrays.asList(query.asked(), query.answered()));
         assertEquals(
                 List.of("agent-0 " + Build.VERSION, "agent-1 " + Build.VERSION),
@@ -118,9 +122,7 @@ class EventsIT extends InBothTopologies {
                         .filter(reply -> !reply.startsWith("bystander"))
                         .toList());
         for (String name : List.of("uptime", "load")) {
-            HttpResponse<String> one = ada.send(
-                    ada.request("/v1/queries/" + name + "?within=20s&zone=us").POST(BodyPublishers.noBody()));
-            query = Json.read(one.body(), QueryDocument.class);
+            query = countedQuery(ada, name + "?within=20s&zone=us");
             assertEquals("agent-1", query.answers().getFirst().agent());
             assertEquals(1, query.asked());
         }

@@ -67,7 +67,12 @@ class HandlersIT extends InBothTopologies {
                 "{agent: {name: %s}, api: {enabled: false}, events: {handlers: [%s]}}".formatted(name, handlers));
     }
 
-    private static Entry send(Node node, String name, String payload, @Nullable QueryHeader header) {
+    private Entry send(Node node, String name, String payload, @Nullable QueryHeader header) {
+        // an agent skips events from before its start, and even the clocks in one JVM differ by milliseconds
+        for (Node receiver : swarm.nodes()) {
+            long receiverMillis = receiver.wallMillis(receiver.nowNanos());
+            Eventually.until(() -> node.wallMillis(node.nowNanos()) >= receiverMillis);
+        }
         Eventually.until(() -> node.execute((agent, _) -> agent.ready()).join()); // a busy agent rejects writes
         EventRing.Slot turn = EventRing.next(node.view().state(), node.writer(), 0, 0, new Hasher());
         Bytes bytes = Bytes.of(payload.getBytes(StandardCharsets.UTF_8));
@@ -81,7 +86,7 @@ class HandlersIT extends InBothTopologies {
         return Files.readString(file);
     }
 
-    private static Entry sendQuery(Node node, String payload, int timeoutMillis) {
+    private Entry sendQuery(Node node, String payload, int timeoutMillis) {
         QueryHeader header = new QueryHeader(node.self().address(), payload.hashCode(), timeoutMillis, 1);
         return send(node, "drain", payload, header);
     }

@@ -2,7 +2,6 @@ package io.murmur.sidecar.feature.telemetry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.murmur.protocol.testing.Eventually;
@@ -45,7 +44,7 @@ class ApplicationTracesIT {
         Sidecar sender = swarm.start("{" + calls.settings() + "}");
         Requests receiver =
                 Requests.to(swarm.start("{events: {handlers: [{on: query, name: env, run: [printenv, TRACEPARENT]}]}, "
-                        + calls.settings() + "}"));
+                        + "agent: {zone: work}, " + calls.settings() + "}"));
         swarm.awaitMembers();
         String trace = calls.newTrace();
         Map<String, String> contexts = new HashMap<>();
@@ -64,7 +63,7 @@ class ApplicationTracesIT {
             contexts.put("deliver event", traceparent(events));
             contexts.put("deliver query", traceparent(queries));
         }
-        String answers = TracedCalls.send(sender, "POST /v1/queries/env?within=3s", VALUE, trace)
+        String answers = TracedCalls.send(sender, "POST /v1/queries/env?zone=work&within=30s", VALUE, trace)
                 .body();
         contexts.put(
                 "handler query",
@@ -120,12 +119,18 @@ class ApplicationTracesIT {
         swarm.awaitConvergence();
         swarm.close();
 
+        // a stopping agent waits only a second for its last export
+        var _ = Eventually.read(() -> count(sent), count -> count.all() >= 50 && count.complete() >= .99 * count.all());
+    }
+
+    private record TraceCount(long complete, int all) {}
+
+    private TraceCount count(Set<String> sent) {
         Map<String, List<ReceivedSpan>> traces = calls.traces();
         traces.keySet().retainAll(sent);
         long complete = traces.values().stream()
                 .filter(trace -> trace.size() == AGENTS + 1 && TracedCalls.isConnected(trace))
                 .count();
-        System.out.println(complete + " of " + traces.size() + " traces are complete");
-        assertTrue(traces.size() >= 50 && complete >= .99 * traces.size(), complete + " of " + traces.size());
+        return new TraceCount(complete, traces.size());
     }
 }

@@ -96,7 +96,12 @@ class CallSpansIT {
                 () -> traced.node().view().roster().find(plain.node().self().id()) != null);
         String passed = TracedCalls.send(traced, "POST /v1/calls?agent=plain", new byte[0], calls.newTrace())
                 .body();
-        swarm.close(); // which exports the last spans
+        swarm.close(); // which exports the last spans, but waits only a second for that
+        calls.receiver.await(
+                "the last spans",
+                () -> path(requested).size() >= 3
+                        && path(framed).size() >= 2
+                        && path(passed).size() >= 2);
 
         assertEquals(
                 List.of("call SPAN_KIND_SERVER", "call SPAN_KIND_CLIENT", "POST /v1/calls SPAN_KIND_SERVER"),

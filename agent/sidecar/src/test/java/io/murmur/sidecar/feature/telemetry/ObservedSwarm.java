@@ -11,12 +11,16 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** A loopback swarm whose agents have an API and telemetry. The first agent is the seed. */
 final class ObservedSwarm extends TestSwarm {
+
+    /** Exports spans without the SDK's delay of five seconds. */
+    static final Map<String, String> SHORT_SPAN_DELAY = Map.of("OTEL_BSP_SCHEDULE_DELAY", "100");
 
     /** Creates a flat swarm. */
     ObservedSwarm() {
@@ -36,6 +40,10 @@ final class ObservedSwarm extends TestSwarm {
 
     Sidecar join(TelemetryConfig telemetry) {
         return start(config().with(telemetry));
+    }
+
+    Sidecar joinWithShortSpanDelay(TelemetryConfig telemetry) {
+        return start(config(SHORT_SPAN_DELAY).with(telemetry));
     }
 
     /** Returns whether every agent has exactly that many entries. */

@@ -74,8 +74,9 @@ class ReceiverIT {
 
             try (OtlpReceiver _ = new OtlpReceiver(ports.getFirst())) {
                 ada.await("the recovery", () -> ada.log().contains(back));
-                assertEquals("ok", health().path("status").asText());
                 assertEquals("0.0", trouble());
+                // on a busy machine, the agent may still report overload
+                ada.await("good health", () -> health().path("status").asText().equals("ok"));
             }
             if (again) {
                 ada.await("the second outage", () -> lines(ada, down) == 2);

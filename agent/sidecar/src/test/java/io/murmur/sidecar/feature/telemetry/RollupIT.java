@@ -95,7 +95,9 @@ class RollupIT {
             write(swarm.agents());
             awaitWrites();
 
-            Sidecar leader = leaders(swarm, 2).getFirst();
+            // a stall can end the lease for a moment
+            Sidecar leader = Eventually.read(() -> leaders(swarm, 2), found -> !found.isEmpty())
+                    .getFirst();
             receiver.setMode(OtlpReceiver.Mode.TRACES_ONLY);
             Eventually.until(
                     () -> leader.node().troubles().reason(Trouble.TELEMETRY).contains("no metrics"));

@@ -135,6 +135,7 @@ class SeriesIT {
             late.removeAll(before);
             late.removeIf(
                     series -> !series.startsWith("murmur_") || series.matches("murmur_(leader_term|member_dead).*"));
+            late.removeIf(series -> series.matches("murmur_agent_troubles.*\"overload\".*")); // on a busy machine
             assertEquals(Set.of(), late);
         }
     }

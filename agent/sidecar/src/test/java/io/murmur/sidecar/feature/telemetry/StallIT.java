@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.feature.telemetry.OtlpReceiver.Mode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -91,7 +92,7 @@ class StallIT {
 
     @Test
     void withoutAReceiverAnAgentStartsWritesAndStops() throws Exception {
-        try (OtlpReceiver receiver = new OtlpReceiver();
+        try (OtlpReceiver receiver = new OtlpReceiver(Ports.free());
                 ObservedSwarm swarm = new ObservedSwarm()) {
             receiver.stop();
             swarm.join(ObservedSwarm.exportingTo(receiver, 1));

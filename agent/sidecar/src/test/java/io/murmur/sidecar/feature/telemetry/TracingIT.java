@@ -36,7 +36,7 @@ class TracingIT {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 ObservedSwarm swarm = new ObservedSwarm()) {
             for (int i = 0; i < 5; i++) {
-                swarm.join(ObservedSwarm.exportingTo(receiver, 0));
+                swarm.joinWithShortSpanDelay(ObservedSwarm.exportingTo(receiver, 0));
             }
             receiver.await("membership converges", swarm::isComplete);
             assertEquals(200, ObservedSwarm.put(swarm.agents().get(2), "followed", TRACEPARENT));
@@ -67,8 +67,8 @@ class TracingIT {
     void anUnsampledTraceIsNotFollowed() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 ObservedSwarm swarm = new ObservedSwarm()) {
-            swarm.join(ObservedSwarm.exportingTo(receiver, 0));
-            swarm.join(ObservedSwarm.exportingTo(receiver, 0));
+            swarm.joinWithShortSpanDelay(ObservedSwarm.exportingTo(receiver, 0));
+            swarm.joinWithShortSpanDelay(ObservedSwarm.exportingTo(receiver, 0));
             receiver.await("membership converges", swarm::isComplete);
             String unsampled = "00-" + TRACE + "-" + APPLICATION + "-00";
             assertEquals(200, ObservedSwarm.put(swarm.agents().getFirst(), "unsampled", unsampled));
@@ -83,7 +83,7 @@ class TracingIT {
     void anOpenWatchExportsItsSpanAndARepeatedTraceparentIsIgnored() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 ObservedSwarm swarm = new ObservedSwarm()) {
-            Sidecar agent = swarm.join(ObservedSwarm.exportingTo(receiver, 0));
+            Sidecar agent = swarm.joinWithShortSpanDelay(ObservedSwarm.exportingTo(receiver, 0));
             HttpRequest.Builder twice = PlainHttp.request(agent, "/v1/members")
                     .header("traceparent", TRACEPARENT)
                     .header("traceparent", TRACEPARENT);
@@ -112,7 +112,7 @@ class TracingIT {
         int port = Ports.free();
         try (OtlpReceiver receiver = new OtlpReceiver();
                 ObservedSwarm swarm = new ObservedSwarm()) {
-            swarm.join(ObservedSwarm.exportingTo(receiver, 0));
+            swarm.joinWithShortSpanDelay(ObservedSwarm.exportingTo(receiver, 0));
             TelemetryConfig both = new TelemetryConfig(
                     receiver.endpoint(),
                     ConfigDuration.parse("100ms"),
@@ -123,7 +123,7 @@ class TracingIT {
                     1,
                     1_000,
                     8);
-            swarm.join(ObservedSwarm.withMetrics(both, MetricSet.ALL));
+            swarm.joinWithShortSpanDelay(ObservedSwarm.withMetrics(both, MetricSet.ALL));
             receiver.await("membership converges", swarm::isComplete);
             assertEquals(200, ObservedSwarm.put(swarm.agents().getFirst(), "scraped", TRACEPARENT));
             receiver.await("the entry is everywhere", () -> swarm.allHaveEntries(1));
@@ -150,7 +150,7 @@ class TracingIT {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 ObservedSwarm swarm = new ObservedSwarm()) {
             Sidecar agent =
-                    swarm.join(ObservedSwarm.withMetrics(ObservedSwarm.exportingTo(receiver, 1), MetricSet.ALL));
+                    swarm.joinWithShortSpanDelay(ObservedSwarm.withMetrics(ObservedSwarm.exportingTo(receiver, 1), MetricSet.ALL));
             assertEquals(200, ObservedSwarm.put(agent, "measured", TRACEPARENT));
             for (String metric : List.of(
                     "http.server.request.duration",
