@@ -31,6 +31,20 @@ class RecoveryScenarioTest {
     }
 
     @Test
+    @Tag("slow")
+    void everyGroupFindsItsMembersAfterAPowerCut() {
+        for (long seed = 3; seed <= 8; seed++) {
+            try (SmallTree tree = SmallTree.grown(seed, 48, 0, 24, seed % 2 == 0, EventSink.none())) {
+                Map<Long, List<Integer>> before = tree.groups();
+                TreeTrouble.POWER_CUT.apply(tree, seed);
+                tree.run(RECOVERY_SECONDS);
+                assertEquals(before, tree.groups(), "seed " + seed);
+                assertTrue(tree.isHealthy(), "seed " + seed + tree.describe());
+            }
+        }
+    }
+
+    @Test
     void aGroupThatRunsOnBehindAPartitionStaysLostWhenOneMemberMoves() {
         try (SmallTree tree = SmallTree.formed(1, 3)) {
             int mover = 299;

@@ -11,6 +11,7 @@ import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Message;
 import java.util.List;
 
@@ -153,6 +154,18 @@ public final class Startup {
             resumes = false;
             local.enter(moves.abandon() ? Lifecycle.JOINING : Lifecycle.READY);
             search();
+        } else if (local.lifecycle() == Lifecycle.READY) {
+            contactAwaited();
+        }
+    }
+
+    /** Members that restart together each stop joining at their first peer, and so form sets without a quorum. */
+    private void contactAwaited() {
+        List<Member> missing = AwaitedMembers.list(local).stream()
+                .filter(member -> local.roster().find(member.id()) == null)
+                .toList();
+        if (!missing.isEmpty()) {
+            local.send(missing.get(local.random().nextInt(missing.size())).address(), new Message.Join(local.self()));
         }
     }
 
