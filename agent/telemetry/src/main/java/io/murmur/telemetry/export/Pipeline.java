@@ -32,8 +32,8 @@ public final class Pipeline implements AutoCloseable {
      */
     public static final int SERIES_MAX = 2_048;
 
-    /** How long {@link #close()} waits for the final export. */
-    public static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
+    /** How long {@link #close()} waits for the final export. With little CPU time, it takes over a second. */
+    public static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
     /** The variables of a pipeline without exporters. */
     private static final Map<String, String> NO_EXPORTERS =
@@ -149,7 +149,7 @@ public final class Pipeline implements AutoCloseable {
                 .join(10, TimeUnit.SECONDS);
     }
 
-    /** Shuts down, waiting at most a second for the final export. */
+    /** Shuts down, waiting at most {@link #CLOSE_TIMEOUT} for the final export. */
     @Override
     public void close() {
         close(CLOSE_TIMEOUT);

@@ -290,7 +290,14 @@ class SetupIT {
                 .forEach((wrong, cause) -> {
                     CommandRun run = setUp("join", "cleo", wrong);
                     assertNotEquals(0, run.code());
-                    assertEquals(1, run.err().lines().count(), run.err());
+                    // a slow issuer adds a line of progress
+                    assertEquals(
+                            1,
+                            run.err()
+                                    .lines()
+                                    .filter(line -> !line.contains("still trying"))
+                                    .count(),
+                            run.err());
                     assertTrue(run.err().contains(cause), run.err());
                     assertFalse(Files.exists(folder.resolve("cleo")));
                 });

@@ -82,7 +82,8 @@ class OwnedKeysIT extends InBothTopologies {
         for (String owner : List.of("ada", written.owner(), identity(0))) {
             assertEquals(
                     "fine",
-                    entry(resolved(() -> api(1).get("/v1/entries/mood/now?writers=" + owner))).value());
+                    entry(resolved(() -> api(1).get("/v1/entries/mood/now?writers=" + owner)))
+                            .value());
         }
         assertEquals("key-owner", kind(403, resolved(() -> api(1).put("/v1/entries/mood/now?writers=ada", "bad"))));
         assertEquals("key-owner", kind(403, resolved(() -> api(1).delete("/v1/entries/mood/now?writers=ada"))));

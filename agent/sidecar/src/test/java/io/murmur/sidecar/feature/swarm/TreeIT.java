@@ -181,7 +181,13 @@ class TreeIT {
                 all -> all.stream().anyMatch(LeaderDocument::acts)
                         && all.stream().allMatch(view -> view.leader() != null)
                         && all.stream().map(LeaderDocument::term).distinct().count() == 1);
-        assertEquals(1, views.stream().map(LeaderDocument::leader).map(TreeIT::id).distinct().count());
+        assertEquals(
+                1,
+                views.stream()
+                        .map(LeaderDocument::leader)
+                        .map(TreeIT::id)
+                        .distinct()
+                        .count());
         List<LeaderDocument> acting =
                 views.stream().filter(LeaderDocument::acts).toList();
         assertEquals(1, acting.size());

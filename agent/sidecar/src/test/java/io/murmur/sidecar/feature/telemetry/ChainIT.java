@@ -236,7 +236,7 @@ class ChainIT {
             // a scrape that times out on a busy machine also hides the series, until the next one
             String ended = "absent(murmur_gossip_rounds_total) and on() (min(up) == 1)";
             assertTrue(prometheus.query(ended).isEmpty(), "the series ended before they agreed");
-            if (instances("murmur_gossip_rounds_total").isEmpty()) {
+            if (!instances("murmur_gossip_rounds_total").containsAll(ids(remaining))) {
                 return List.of("no series");
             }
             List<String> different = new ArrayList<>();

@@ -43,7 +43,8 @@ class FeatureSpansIT {
     }
 
     private Sidecar start(double spanShare, String yaml) {
-        return swarm.start(swarm.config(ObservedSwarm.SHORT_SPAN_DELAY, yaml).with(ObservedSwarm.exportingTo(receiver, spanShare)));
+        return swarm.start(swarm.config(ObservedSwarm.SHORT_SPAN_DELAY, yaml)
+                .with(ObservedSwarm.exportingTo(receiver, spanShare)));
     }
 
     @Test

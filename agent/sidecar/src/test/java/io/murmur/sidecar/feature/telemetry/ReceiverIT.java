@@ -28,9 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ReceiverIT {
     private static final Duration SOON = Duration.ofSeconds(2);
 
-    /** Only the campaign has the machine to itself. An agent that waited for its receiver would exceed this too. */
-    private static final Duration SOON_IF_BUSY = Duration.ofSeconds(5);
-
     private final List<Integer> ports = Ports.free(3);
     private final String receiver = "http://127.0.0.1:" + ports.get(0);
     private final String api = "127.0.0.1:" + ports.get(1);
@@ -88,7 +85,8 @@ class ReceiverIT {
             long stopNanos = System.nanoTime();
             ada.stop();
             Duration took = Duration.ofNanos(System.nanoTime() - stopNanos);
-            assertTrue(took.compareTo(again ? SOON : SOON_IF_BUSY) < 0, "it took " + took);
+            // only an agent that knows of the outage skips its final export
+            assertTrue(!again || took.compareTo(SOON) < 0, "it took " + took);
         }
     }
 

@@ -149,8 +149,8 @@ class TracingIT {
     void theApiTheJvmAndTheSdkAreMeasuredToo() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 ObservedSwarm swarm = new ObservedSwarm()) {
-            Sidecar agent =
-                    swarm.joinWithShortSpanDelay(ObservedSwarm.withMetrics(ObservedSwarm.exportingTo(receiver, 1), MetricSet.ALL));
+            Sidecar agent = swarm.joinWithShortSpanDelay(
+                    ObservedSwarm.withMetrics(ObservedSwarm.exportingTo(receiver, 1), MetricSet.ALL));
             assertEquals(200, ObservedSwarm.put(agent, "measured", TRACEPARENT));
             for (String metric : List.of(
                     "http.server.request.duration",
