@@ -18,8 +18,7 @@ Usage: murmur <command> [options]
 
   State       delete batch list watch counter set map max min proof convergence
   Swarm       forget tag event query choose report aggregate tree count leader
-              patterns
   Agreement   ledger lock propose vote questions decisions cancel census found
               voters evidence attestation verify
-  Operation   revoke expel invite delegate request reload keys doctor completion
-              ca token version demo"
+  Operation   revoke expel invite delegate request patterns reload keys doctor
+              completion ca token version demo"

@@ -68,8 +68,8 @@ class LauncherPageTest {
     }
 
     private static String topic(String name, Object command) {
-        if (List.of("revoke", "delegate", "request", "ca").contains(name)) {
-            return "Operation"; // passports admit all agents, and not only voters
+        if (List.of("revoke", "delegate", "request", "ca", "patterns").contains(name)) {
+            return "Operation";
         }
         return switch (command.getClass().getPackageName().replaceAll(".*\\.", "")) {
             case "kv", "merging" -> "State";
