@@ -55,6 +55,15 @@ class LedgerLayoutsIT {
             pair.forEach(swarm::stop);
             swarm.awaitLeaders();
             assertEquals("red", swarm.at(names.getFirst(), "ledger get colour").assertSuccess());
+            assertEquals(
+                    1,
+                    swarm.at(names.getFirst(), "lock --wait=1s chief", "--", "true")
+                            .code(),
+                    "the holder may still run");
+            requireNonNull(swarm.agent(names.getFirst()).ledger())
+                    .ledger()
+                    .closeSession(session)
+                    .join();
             swarm.at(names.getFirst(), "lock --wait=2m chief", "--", "true").assertSuccess();
         }
     }
