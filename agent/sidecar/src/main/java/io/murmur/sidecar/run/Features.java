@@ -103,7 +103,7 @@ final class Features {
     private final KeyEntries keyEntries = new KeyEntries();
     private final IssuerEntries issuerEntries = new IssuerEntries();
     private final Catalogue catalogue = new Catalogue();
-    private final RemoteAgents remoteAgents = new RemoteAgents();
+    private final @Nullable RemoteAgents remoteAgents;
     private final Handlers handlers = new Handlers();
     private final Workers workers = new Workers();
     private final OpenCalls openCalls = new OpenCalls();
@@ -138,6 +138,7 @@ final class Features {
         collection = new CollectionWatch(config, troubles);
         refusals = new Refusals(troubles, config.security().envelopeMin() == 3, System::nanoTime);
         ledgerGossip = config.ledger().enabled() ? new LedgerGossip() : null;
+        remoteAgents = config.hierarchical() ? new RemoteAgents() : null;
     }
 
     /** Returns the protocols to start the agent with. */
@@ -147,14 +148,13 @@ final class Features {
 
     /** Returns the observers to start the agent with. */
     List<Observer> observers() {
-        List<Observer> observers = new ArrayList<>(List.of(
-                feed, isolation, memory, refusals, revocationEntries, keyEntries, remoteAgents, catalogue, handlers));
-        observers.add(workers);
-        observers.add(openCalls);
-        observers.add(censusLog);
-        observers.add(authorityEntries);
-        observers.add(issuerEntries);
-        observers.add(collection);
+        List<Observer> observers =
+                new ArrayList<>(List.of(feed, isolation, memory, refusals, revocationEntries, keyEntries));
+        if (remoteAgents != null) {
+            observers.add(remoteAgents);
+        }
+        observers.addAll(List.of(catalogue, handlers, workers, openCalls, censusLog));
+        observers.addAll(List.of(authorityEntries, issuerEntries, collection));
         if (ledgerGossip != null) {
             observers.add(ledgerGossip);
         }
@@ -179,7 +179,7 @@ final class Features {
 
         Applications applications = add(new Applications(node));
         Registrations registrations = add(new Registrations(node, catalogue, applications, signals));
-        if (node.config().hierarchical()) {
+        if (remoteAgents != null) {
             add(new SwarmCopies(node, catalogue, remoteAgents));
         }
         registrations.tick(); // at once, because other agents still hold the health from before a restart

@@ -34,6 +34,12 @@ final class Liveness {
     /** The version of the newest report that names each agent. */
     private final Map<Long, Long> reportedAt = new HashMap<>();
 
+    /** The members that were dismissed since the last tick. */
+    private final Set<Long> justDismissed = new HashSet<>();
+
+    /** The version of each dismissed member that has not written since. */
+    private final Map<Long, Long> dismissed = new HashMap<>();
+
     private Map<Long, Heartbeat> heartbeats = Map.of();
     private Set<Long> timedOut = Set.of();
 
@@ -80,6 +86,11 @@ final class Liveness {
         }
     }
 
+    /** Records that a failed member was marked as left. Its death may have lasted less than a tick. */
+    void onDismissed(long agent) {
+        justDismissed.add(agent);
+    }
+
     /**
      * Records heartbeats and times out the agents that have missed theirs.
      *
@@ -102,6 +113,9 @@ final class Liveness {
                 next.put(agent, new Heartbeat(version, last.seenSeconds, Math.max(interval, last.intervalSeconds)));
             }
         });
+        justDismissed.forEach(agent -> dismissed.compute(agent, (_, _) -> versions.get(agent)));
+        justDismissed.clear();
+        dismissed.entrySet().retainAll(versions.entrySet());
         boolean changed = !late.equals(timedOut);
         heartbeats = next;
         timedOut = late;
@@ -135,7 +149,8 @@ final class Liveness {
         heartbeats.forEach((agent, last) -> {
             Status status = roster.apply(agent);
             boolean unrefuted = own != null && own.dead.contains(agent) && last.version < own.version;
-            if ((leader && status == Status.DEAD) || (unrefuted && !status.live())) {
+            boolean failed = status == Status.DEAD || dismissed.containsKey(agent);
+            if (!status.live() && ((leader && failed) || unrefuted)) {
                 dead.add(agent);
             }
         });

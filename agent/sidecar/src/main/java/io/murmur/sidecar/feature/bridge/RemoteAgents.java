@@ -53,6 +53,13 @@ public final class RemoteAgents implements Observer {
     @Override
     public void event(Event event) {
         reports.event(event);
+        if (event instanceof Event.MemberChanged(Member member, var before)
+                && member.status() == Status.LEFT
+                && (before == Status.SUSPECT || before == Status.DEAD)) {
+            synchronized (this) {
+                liveness.onDismissed(member.id());
+            }
+        }
     }
 
     @Override

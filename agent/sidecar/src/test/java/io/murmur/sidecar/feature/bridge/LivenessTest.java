@@ -117,6 +117,19 @@ class LivenessTest {
     }
 
     @Test
+    void aLeaderReportsAMemberThatDiedAndWasDismissedBetweenTwoTicksUntilItWritesAgain() {
+        observer.onDismissed(BEN);
+        observer.tick(++now, versions);
+        observer.tick(++now, versions);
+        assertEquals(Set.of(BEN), observer.report(ADA, true, _ -> Status.LEFT));
+        assertEquals(Set.of(), observer.report(ADA, true, _ -> Status.ALIVE));
+
+        versions.merge(BEN, 1L, Long::sum);
+        observer.tick(++now, versions);
+        assertEquals(Set.of(), observer.report(ADA, true, _ -> Status.LEFT));
+    }
+
+    @Test
     void anAgentTimesOutAfterThirtySecondsAndALongerIntervalDoesNotReviveIt() {
         observer.tick(0, versions);
         assertFalse(observer.tick(30, versions));
