@@ -123,6 +123,8 @@
                   <excludes>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/maven/**</exclude>
+                    <exclude>io/murmur/sidecar/Main*</exclude>
+                    <exclude>io/murmur/sidecar/cli/**</exclude>
                   </excludes>
                 </filter>
                 <filter>
