@@ -41,8 +41,6 @@ public record LedgerSettings(
      * @param shardBytesMax the capacity of one shard; each replica stores its shard on the heap
      */
     public record Layout(List<String> founders, int shards, int replicas, long shardBytesMax) {
-        public static final long SHARD_BYTES_DEFAULT = 256L << 20;
-
         public Layout {
             founders = founders.stream().distinct().sorted().toList();
             require(

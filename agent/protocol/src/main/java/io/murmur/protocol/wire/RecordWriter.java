@@ -1,6 +1,8 @@
 package io.murmur.protocol.wire;
 
+import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -85,5 +87,10 @@ public final class RecordWriter {
 
     public Bytes toBytes() {
         return Bytes.of(toArray());
+    }
+
+    /** Returns the hash of what has been written. */
+    public Hash digest(Domain domain, Hasher hasher) {
+        return hasher.hash(domain, toArray(), 0, length());
     }
 }

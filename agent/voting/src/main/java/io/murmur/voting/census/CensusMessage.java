@@ -33,9 +33,7 @@ public sealed interface CensusMessage {
     record Receipt(Hash census, long attempt, Places counted, Places again, Bytes signature) implements CensusMessage {
         /** Returns the hash that the asker signs. */
         static Hash subject(Hash census, long attempt, Places counted, Hasher hasher) {
-            byte[] bytes =
-                    counted.write(new RecordWriter().hash(census).u64(attempt)).toArray();
-            return hasher.hash(Domain.CENSUS_RECEIPT, bytes, 0, bytes.length);
+            return counted.write(new RecordWriter().hash(census).u64(attempt)).digest(Domain.CENSUS_RECEIPT, hasher);
         }
     }
 

@@ -26,8 +26,7 @@ public record Countersignature(int voter, Bytes key, Bytes signature) {
 
     /** Returns the hash that a voter countersigns. */
     public static Hash subject(Epoch epoch, Block block, Hasher hasher) {
-        byte[] bytes = new RecordWriter().hash(epoch.hash()).hash(block.hash()).toArray();
-        return hasher.hash(Domain.COUNTERSIGNATURE, bytes, 0, bytes.length);
+        return new RecordWriter().hash(epoch.hash()).hash(block.hash()).digest(Domain.COUNTERSIGNATURE, hasher);
     }
 
     /** Returns the fingerprint of a public key. */

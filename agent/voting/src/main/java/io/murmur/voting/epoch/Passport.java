@@ -3,7 +3,6 @@ package io.murmur.voting.epoch;
 import static io.murmur.voting.epoch.SignatureCheck.SIGNATURE_BYTES;
 
 import io.murmur.protocol.merkle.Domain;
-import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Bytes;
@@ -31,7 +30,8 @@ public record Passport(
         int weight,
         long fromMillis,
         long untilMillis,
-        Bytes signature) {
+        Bytes signature)
+        implements SignedRecord {
     /** The maximum stake of one agent. Larger values are capped. */
     public static final int WEIGHT_MAX = 1_000_000;
 
@@ -60,10 +60,9 @@ public record Passport(
         return new Passport(key, serial, name, principal, weight, fromMillis, untilMillis, by);
     }
 
-    /** Returns the hash that the authority signs. */
-    public Hash subject(Hasher hasher) {
-        byte[] bytes = unsigned().toArray();
-        return hasher.hash(Domain.PASSPORT, bytes, 0, bytes.length);
+    @Override
+    public Domain domain() {
+        return Domain.PASSPORT;
     }
 
     /** Checks the signature and the validity period. Returns null if the passport is valid. */
@@ -77,7 +76,8 @@ public record Passport(
                 : nowMillis < untilMillis ? null : ValidationError.EXPIRED;
     }
 
-    private RecordWriter unsigned() {
+    @Override
+    public RecordWriter unsigned() {
         return new RecordWriter()
                 .u8(FORMAT)
                 .bytes(key)
@@ -87,11 +87,6 @@ public record Passport(
                 .u32(weight)
                 .u64(fromMillis)
                 .u64(untilMillis);
-    }
-
-    /** Returns the canonical encoding. */
-    public Bytes encode() {
-        return unsigned().bytes(signature).toBytes();
     }
 
     /** Decodes a passport; null if the bytes are malformed. Does not verify the signature. */

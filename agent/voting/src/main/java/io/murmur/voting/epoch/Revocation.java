@@ -3,7 +3,6 @@ package io.murmur.voting.epoch;
 import static io.murmur.voting.epoch.SignatureCheck.SIGNATURE_BYTES;
 
 import io.murmur.protocol.merkle.Domain;
-import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
@@ -20,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param untilMillis the time from which the revocation may be discarded
  * @param signature the authority's signature of {@link #subject}
  */
-public record Revocation(Bytes agent, long fromMillis, long atMillis, long untilMillis, Bytes signature) {
+public record Revocation(Bytes agent, long fromMillis, long atMillis, long untilMillis, Bytes signature)
+        implements SignedRecord {
     private static final int BY_KEY = 1;
     private static final int BY_ID = 2;
 
@@ -48,14 +48,9 @@ public record Revocation(Bytes agent, long fromMillis, long atMillis, long until
         return new Revocation(agent, fromMillis, atMillis, untilMillis, by);
     }
 
-    /** Returns the hash that the authority signs. */
-    public Hash subject(Hasher hasher) {
-        byte[] bytes = unsigned().toArray();
-        return hasher.hash(Domain.REVOCATION, bytes, 0, bytes.length);
-    }
-
-    public boolean isSignedBy(Bytes authority, SignatureCheck signatures, Hasher hasher) {
-        return signatures.verify(authority, subject(hasher), signature);
+    @Override
+    public Domain domain() {
+        return Domain.REVOCATION;
     }
 
     /** Returns whether it revokes a passport. */
@@ -63,18 +58,14 @@ public record Revocation(Bytes agent, long fromMillis, long atMillis, long until
         return id(hasher) == idOf(passport.key(), hasher) && passport.fromMillis() <= fromMillis;
     }
 
-    private RecordWriter unsigned() {
+    @Override
+    public RecordWriter unsigned() {
         return new RecordWriter()
                 .u8(agent.length() == Long.BYTES ? BY_ID : BY_KEY)
                 .bytes(agent)
                 .u64(fromMillis)
                 .u64(atMillis)
                 .u64(untilMillis);
-    }
-
-    /** Returns the canonical encoding. */
-    public Bytes encode() {
-        return unsigned().bytes(signature).toBytes();
     }
 
     /** Decodes a revocation; null if the bytes are malformed. Does not verify the signature. */

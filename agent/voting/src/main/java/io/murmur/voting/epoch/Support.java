@@ -3,7 +3,6 @@ package io.murmur.voting.epoch;
 import static io.murmur.voting.epoch.SignatureCheck.SIGNATURE_BYTES;
 
 import io.murmur.protocol.merkle.Domain;
-import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the agent's public key
  * @param millis when it was signed, in milliseconds since 1970. The agent may be downgraded later
  */
-public record Support(Bytes key, long millis, Bytes signature) {
+public record Support(Bytes key, long millis, Bytes signature) implements SignedRecord {
     private static final int FORMAT = 1;
 
     public static Support of(VoteSigner agent, long millis, Hasher hasher) {
@@ -29,12 +28,13 @@ public record Support(Bytes key, long millis, Bytes signature) {
         return signatures.verify(key, subject(hasher), signature);
     }
 
-    private Hash subject(Hasher hasher) {
-        byte[] bytes = unsigned().toArray();
-        return hasher.hash(Domain.SUPPORT, bytes, 0, bytes.length);
+    @Override
+    public Domain domain() {
+        return Domain.SUPPORT;
     }
 
-    private RecordWriter unsigned() {
+    @Override
+    public RecordWriter unsigned() {
         return new RecordWriter()
                 .u8(FORMAT)
                 .u8(WeightRule.FACTORS.number())
@@ -45,7 +45,7 @@ public record Support(Bytes key, long millis, Bytes signature) {
     /** Encodes statements: their number, then each one. */
     public static Bytes encode(List<Support> statements) {
         RecordWriter to = new RecordWriter().u16(statements.size());
-        statements.forEach(each -> to.bytes(each.unsigned().toBytes()).bytes(each.signature));
+        statements.forEach(each -> to.bytes(each.encode()));
         return to.toBytes();
     }
 

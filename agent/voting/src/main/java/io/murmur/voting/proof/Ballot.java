@@ -17,8 +17,6 @@ import io.murmur.voting.epoch.Epoch;
 public record Ballot(int epoch, int voter, Hash question, int choice, Bytes signature) {
     /** Returns the hash that the voter signs. */
     public static Hash subject(Epoch epoch, Hash question, int choice, Hasher hasher) {
-        byte[] bytes =
-                new RecordWriter().hash(epoch.hash()).hash(question).u8(choice).toArray();
-        return hasher.hash(Domain.VOTE, bytes, 0, bytes.length);
+        return new RecordWriter().hash(epoch.hash()).hash(question).u8(choice).digest(Domain.VOTE, hasher);
     }
 }

@@ -61,8 +61,7 @@ record EnrolmentRequest(
 
     @Override
     public Hash subject() {
-        byte[] bytes = signedFields().toArray();
-        return new Hasher().hash(Domain.ENROLMENT, bytes, 0, bytes.length);
+        return signedFields().digest(Domain.ENROLMENT, new Hasher());
     }
 
     private RecordWriter signedFields() {

@@ -76,8 +76,7 @@ record JoinRequest(
     /** The leading bytes separate this hash from those of a response and of an {@link EnrolmentRequest}. */
     @Override
     public Hash subject() {
-        byte[] bytes = signedFields().toArray();
-        return new Hasher().hash(Domain.ENROLMENT, bytes, 0, bytes.length);
+        return signedFields().digest(Domain.ENROLMENT, new Hasher());
     }
 
     private RecordWriter signedFields() {

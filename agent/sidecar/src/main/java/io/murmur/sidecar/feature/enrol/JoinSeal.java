@@ -105,8 +105,7 @@ record JoinSeal(Bytes recipient, Bytes agent) {
     }
 
     private Hash subject(Bytes body) {
-        byte[] bytes = new RecordWriter().bytes(info()).bytes(body).toArray();
-        return new Hasher().hash(Domain.ENROLMENT, bytes, 0, bytes.length);
+        return new RecordWriter().bytes(info()).bytes(body).digest(Domain.ENROLMENT, new Hasher());
     }
 
     /** Returns whether a datagram claims to respond to the request. It needs no cryptography. */

@@ -94,8 +94,7 @@ public record Credential(Passport passport, @Nullable Delegation delegation, Lis
 
     /** The leading format number separates this hash from that of a format 1 passport. */
     private Hash subject(Delegation under, Hasher hasher) {
-        byte[] bytes = unsigned(under).toArray();
-        return hasher.hash(Domain.PASSPORT, bytes, 0, bytes.length);
+        return unsigned(under).digest(Domain.PASSPORT, hasher);
     }
 
     private RecordWriter unsigned(Delegation under) {

@@ -1,14 +1,12 @@
 package io.murmur.sidecar.trust.authority;
 
 import io.murmur.protocol.merkle.Domain;
-import io.murmur.protocol.merkle.Hash;
-import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.voting.epoch.EpochVoter;
 import io.murmur.voting.epoch.Passport;
-import io.murmur.voting.epoch.SignatureCheck;
+import io.murmur.voting.epoch.SignedRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param lifetimeMillis the longest lifetime of a passport
  * @param signature the authority's signature of {@link #subject}
  */
-public record Delegation(Bytes issuer, String principal, long untilMillis, long lifetimeMillis, Bytes signature) {
+public record Delegation(Bytes issuer, String principal, long untilMillis, long lifetimeMillis, Bytes signature)
+        implements SignedRecord {
     /** The longest delegation. A revocation is kept for longer, so it outlasts every passport that it ends. */
     public static final int DAYS_MAX = 365;
 
@@ -31,28 +30,19 @@ public record Delegation(Bytes issuer, String principal, long untilMillis, long 
         return new Delegation(issuer, principal, untilMillis, lifetimeMillis, by);
     }
 
-    /** Returns the hash that the authority signs. */
-    Hash subject(Hasher hasher) {
-        byte[] bytes = unsigned().toArray();
-        return hasher.hash(Domain.DELEGATION, bytes, 0, bytes.length);
+    @Override
+    public Domain domain() {
+        return Domain.DELEGATION;
     }
 
-    public boolean isSignedBy(Bytes authority, SignatureCheck signatures, Hasher hasher) {
-        return signatures.verify(authority, subject(hasher), signature);
-    }
-
-    private RecordWriter unsigned() {
+    @Override
+    public RecordWriter unsigned() {
         return new RecordWriter()
                 .u8(FORMAT)
                 .bytes(issuer)
                 .text(principal)
                 .u64(untilMillis)
                 .u64(lifetimeMillis);
-    }
-
-    /** Returns the canonical encoding. */
-    public Bytes encode() {
-        return unsigned().bytes(signature).toBytes();
     }
 
     /** Decodes a delegation; null if the bytes are malformed. Does not verify the signature. */

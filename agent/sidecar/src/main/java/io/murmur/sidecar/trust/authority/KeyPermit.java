@@ -1,13 +1,13 @@
 package io.murmur.sidecar.trust.authority;
 
 import io.murmur.protocol.merkle.Domain;
-import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.voting.epoch.SignatureCheck;
+import io.murmur.voting.epoch.SignedRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param fromMillis the start of its validity, inclusive, in milliseconds since 1970
  * @param untilMillis the end of its validity, exclusive
  */
-public record KeyPermit(long agent, long fromMillis, long untilMillis, Bytes signature) {
+public record KeyPermit(long agent, long fromMillis, long untilMillis, Bytes signature) implements SignedRecord {
     private static final int FORMAT = 1;
     private static final int SIGNATURE_BYTES = 64;
 
@@ -24,11 +24,11 @@ public record KeyPermit(long agent, long fromMillis, long untilMillis, Bytes sig
     public static final int BYTES = 1 + 3 * Long.BYTES + SIGNATURE_BYTES;
 
     KeyPermit signedBy(OwnerKey authority) {
-        return new KeyPermit(agent, fromMillis, untilMillis, authority.sign(subject()));
+        return new KeyPermit(agent, fromMillis, untilMillis, authority.sign(subject(new Hasher())));
     }
 
     public boolean isSignedBy(Bytes authority, SignatureCheck signatures) {
-        return signatures.verify(authority, subject(), signature);
+        return signatures.verify(authority, subject(new Hasher()), signature);
     }
 
     /** Returns whether it is for an agent at a time. Does not verify the signature. */
@@ -36,17 +36,14 @@ public record KeyPermit(long agent, long fromMillis, long untilMillis, Bytes sig
         return id == agent && millis >= fromMillis && millis < untilMillis;
     }
 
-    private Hash subject() {
-        byte[] bytes = unsigned().toArray();
-        return new Hasher().hash(Domain.KEY_CHANGE, bytes, 0, bytes.length);
+    @Override
+    public Domain domain() {
+        return Domain.KEY_CHANGE;
     }
 
-    private RecordWriter unsigned() {
+    @Override
+    public RecordWriter unsigned() {
         return new RecordWriter().u8(FORMAT).u64(agent).u64(fromMillis).u64(untilMillis);
-    }
-
-    public Bytes encode() {
-        return unsigned().bytes(signature).toBytes();
     }
 
     /** Decodes a permit; null if the bytes are malformed. Does not verify the signature. */

@@ -1,7 +1,6 @@
 package io.murmur.sidecar.trust.authority;
 
 import io.murmur.protocol.merkle.Domain;
-import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Bytes;
@@ -10,6 +9,7 @@ import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import io.murmur.voting.epoch.EpochVoter;
+import io.murmur.voting.epoch.SignedRecord;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the agent's human-readable name
  * @param signature proves that the requester has the private key
  */
-public record PassportRequest(Bytes key, String name, Bytes signature) {
+public record PassportRequest(Bytes key, String name, Bytes signature) implements SignedRecord {
     private static final int FORMAT = 1;
     private static final int SIGNATURE_BYTES = 64;
     private static final String SUFFIX = ".request";
@@ -44,23 +44,19 @@ public record PassportRequest(Bytes key, String name, Bytes signature) {
         return safe.isEmpty() ? "agent" : safe;
     }
 
-    private RecordWriter unsigned() {
+    @Override
+    public RecordWriter unsigned() {
         return new RecordWriter().u8(FORMAT).bytes(key).text(name);
     }
 
-    private Hash subject(Hasher hasher) {
-        byte[] bytes = unsigned().toArray();
-        return hasher.hash(Domain.REQUEST, bytes, 0, bytes.length);
+    @Override
+    public Domain domain() {
+        return Domain.REQUEST;
     }
 
     /** Returns whether the signature matches the key. */
     public boolean hasValidSignature(Hasher hasher) {
         return new VoteSignatures().verify(key, subject(hasher), signature);
-    }
-
-    /** Returns the canonical encoding. */
-    Bytes encode() {
-        return unsigned().bytes(signature).toBytes();
     }
 
     /** Decodes a request without checking its signature. Returns null if the bytes are malformed. */

@@ -4,7 +4,6 @@ import io.murmur.bls.Bls;
 import io.murmur.bls.BlsPublicKey;
 import io.murmur.bls.BlsSecretKey;
 import io.murmur.protocol.merkle.Domain;
-import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Bytes;
@@ -13,6 +12,7 @@ import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import io.murmur.voting.epoch.SignatureCheck;
+import io.murmur.voting.epoch.SignedRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param possession proves that the requester has the secret of {@code censusKey}
  * @param signature binds the other fields to {@code key}
  */
-public record RollRequest(Bytes key, String name, Bytes censusKey, Bytes possession, Bytes signature) {
+public record RollRequest(Bytes key, String name, Bytes censusKey, Bytes possession, Bytes signature)
+        implements SignedRecord {
     private static final int FORMAT = 1;
 
     /** Creates a signed request. The BLS key is derived from the agent's secret, so it is the same every time. */
@@ -34,20 +35,21 @@ public record RollRequest(Bytes key, String name, Bytes censusKey, Bytes possess
     }
 
     public RollRequest signedBy(OwnerKey signer) {
-        return new RollRequest(key, name, censusKey, possession, signer.sign(subject()));
+        return new RollRequest(key, name, censusKey, possession, signer.sign(subject(new Hasher())));
     }
 
     /** Returns the BLS key if the signature and the proof of possession are valid, and otherwise null. */
     public @Nullable BlsPublicKey verifiedKey() {
         BlsPublicKey decoded = BlsPublicKey.read(censusKey);
         return decoded != null
-                        && new VoteSignatures().verify(key, subject(), signature)
+                        && new VoteSignatures().verify(key, subject(new Hasher()), signature)
                         && decoded.verifyPossession(possession)
                 ? decoded
                 : null;
     }
 
-    private RecordWriter unsigned() {
+    @Override
+    public RecordWriter unsigned() {
         return new RecordWriter()
                 .u8(FORMAT)
                 .bytes(key)
@@ -56,13 +58,9 @@ public record RollRequest(Bytes key, String name, Bytes censusKey, Bytes possess
                 .bytes(possession);
     }
 
-    private Hash subject() {
-        byte[] bytes = unsigned().toArray();
-        return new Hasher().hash(Domain.ROLL_REQUEST, bytes, 0, bytes.length);
-    }
-
-    Bytes encode() {
-        return unsigned().bytes(signature).toBytes();
+    @Override
+    public Domain domain() {
+        return Domain.ROLL_REQUEST;
     }
 
     /** Decodes a request without verifying it. Returns null if the bytes are malformed. */

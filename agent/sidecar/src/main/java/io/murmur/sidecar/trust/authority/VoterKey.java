@@ -38,8 +38,7 @@ public record VoterKey(Bytes key, String name, Bytes postQuantumKey, Bytes signa
     }
 
     private Hash subject() {
-        byte[] bytes = unsigned().toArray();
-        return new Hasher().hash(Domain.POST_QUANTUM_REQUEST, bytes, 0, bytes.length);
+        return unsigned().digest(Domain.POST_QUANTUM_REQUEST, new Hasher());
     }
 
     /** Returns whether the holder of both secret keys signed it. */

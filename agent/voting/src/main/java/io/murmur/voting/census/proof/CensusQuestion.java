@@ -19,14 +19,12 @@ public record CensusQuestion(RollHeader roll, long asker, long nonce, Question q
 
     /** Returns the id of the census, which covers every field. */
     public Hash id(Hasher hasher) {
-        byte[] bytes = write(new RecordWriter()).toArray();
-        return hasher.hash(Domain.CENSUS, bytes, 0, bytes.length);
+        return write(new RecordWriter()).digest(Domain.CENSUS, hasher);
     }
 
     /** Returns the hash that a voter signs for a choice. It is the same for all voters, so their signatures add up. */
     public static Hash subject(Hash id, int choice, Hasher hasher) {
-        byte[] bytes = new RecordWriter().hash(id).u8(choice).toArray();
-        return hasher.hash(Domain.CENSUS_BALLOT, bytes, 0, bytes.length);
+        return new RecordWriter().hash(id).u8(choice).digest(Domain.CENSUS_BALLOT, hasher);
     }
 
     /** Returns whether the question has this choice. Choices are numbered from 1. */

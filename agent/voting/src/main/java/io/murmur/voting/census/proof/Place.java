@@ -20,9 +20,7 @@ import io.murmur.voting.epoch.SignatureCheck;
 public record Place(Hash roll, int index, long agent, Bytes key, Bytes signature) {
     /** Returns the hash that the authority signs. */
     public static Hash subject(Hash roll, int index, long agent, Bytes key, Hasher hasher) {
-        byte[] bytes =
-                new RecordWriter().hash(roll).u32(index).u64(agent).bytes(key).toArray();
-        return hasher.hash(Domain.CENSUS_PLACE, bytes, 0, bytes.length);
+        return new RecordWriter().hash(roll).u32(index).u64(agent).bytes(key).digest(Domain.CENSUS_PLACE, hasher);
     }
 
     public boolean isSignedBy(Bytes authority, SignatureCheck signatures, Hasher hasher) {

@@ -22,8 +22,7 @@ public record RollHeader(Hash root, int size, long weight, Bytes signature) {
 
     /** Returns the hash that the authority signs. */
     public static Hash subject(Hash root, int size, long weight, Hasher hasher) {
-        byte[] bytes = new RecordWriter().hash(root).u32(size).u64(weight).toArray();
-        return hasher.hash(Domain.CENSUS_ROLL, bytes, 0, bytes.length);
+        return new RecordWriter().hash(root).u32(size).u64(weight).digest(Domain.CENSUS_ROLL, hasher);
     }
 
     public boolean isSignedBy(Bytes authority, SignatureCheck signatures, Hasher hasher) {
