@@ -70,7 +70,7 @@ public final class Bls {
         for (BlsPublicKey key : keys) {
             P1 _ = sum.add(key.point());
         }
-        return verify(sum.to_affine(), message(subject), signature, SIGNATURE_SUITE);
+        return verify(sum.to_affine(), subject.toArray(), signature, SIGNATURE_SUITE);
     }
 
     static boolean verify(P1_Affine key, byte[] message, Bytes signature, String suite) {
@@ -79,12 +79,6 @@ public final class Bls {
                 && !key.is_inf()
                 && point.in_group()
                 && point.core_verify(key, true, message, suite) == BLST_ERROR.BLST_SUCCESS;
-    }
-
-    static byte[] message(Hash subject) {
-        byte[] message = new byte[Hash.BYTES];
-        subject.write(message, 0);
-        return message;
     }
 
     private static @Nullable P2_Affine decode(Bytes signature) {

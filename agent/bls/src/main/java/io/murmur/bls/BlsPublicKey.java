@@ -52,7 +52,7 @@ public final class BlsPublicKey {
     }
 
     public boolean verify(Hash subject, Bytes signature) {
-        return Bls.verify(point, Bls.message(subject), signature, Bls.SIGNATURE_SUITE);
+        return Bls.verify(point, subject.toArray(), signature, Bls.SIGNATURE_SUITE);
     }
 
     /** Returns whether a proof of possession was made with this key's secret. */

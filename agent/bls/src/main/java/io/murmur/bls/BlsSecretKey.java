@@ -41,7 +41,7 @@ public final class BlsSecretKey {
     }
 
     public Bytes sign(Hash subject) {
-        return sign(Bls.message(subject), Bls.SIGNATURE_SUITE);
+        return sign(subject.toArray(), Bls.SIGNATURE_SUITE);
     }
 
     /** Returns the proof that the holder of the public key also has its secret. */

@@ -1,6 +1,5 @@
 package io.murmur.crdt.part;
 
-import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Trie;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.State;
@@ -66,8 +65,7 @@ public final class Parts {
         }
         ValueKind kind = part.kind();
         byte[] element = part.element().toArray();
-        byte[] position = new byte[Hash.BYTES];
-        entry.key().write(position, 0);
+        byte[] position = entry.key().toArray();
         ByteTree<ByteTree<Entry>> elements = elementsOf(kind, part.name());
         ByteTree<Entry> entries = ByteTree.with(ByteTree.get(elements, element), position, present ? entry : null);
         elements = ByteTree.with(elements, element, entries);

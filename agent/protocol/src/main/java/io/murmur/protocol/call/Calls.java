@@ -132,9 +132,7 @@ public final class Calls {
     }
 
     public void receive(long from, Address address, Message.Fetch fetch) {
-        byte[] name = new byte[Hash.BYTES];
-        fetch.content().write(name, 0);
-        ByteBuffer fields = ByteBuffer.wrap(name);
+        ByteBuffer fields = ByteBuffer.wrap(fetch.content().toArray());
         dispatch(new Peer(from, address), new Open(fields.getLong(Long.BYTES), fields.getLong(2 * Long.BYTES)));
     }
 

@@ -92,6 +92,12 @@ public final class Hash implements Comparable<Hash> {
                 == 0;
     }
 
+    public byte[] toArray() {
+        byte[] bytes = new byte[BYTES];
+        write(bytes, 0);
+        return bytes;
+    }
+
     /** Returns one bit. Index 0 is the most significant bit, 255 the least. */
     public boolean bit(int index) {
         long word = switch (index >>> 6) {

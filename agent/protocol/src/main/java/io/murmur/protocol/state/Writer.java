@@ -17,9 +17,7 @@ public record Writer(long id, long rest) implements Comparable<Writer> {
 
     /** Returns the identity for a public key hash. */
     public static Writer of(Hash identity) {
-        byte[] hash = new byte[Hash.BYTES];
-        identity.write(hash, 0);
-        return read(hash, 0);
+        return read(identity.toArray(), 0);
     }
 
     /**

@@ -22,9 +22,7 @@ public record SignedEpoch(Epoch epoch, Bytes signature) {
 
     /** Returns the hash that the authority signs. */
     public static Hash subject(Epoch epoch, Hasher hasher) {
-        byte[] bytes = new byte[Hash.BYTES];
-        epoch.hash().write(bytes, 0);
-        return hasher.hash(Domain.AUTHORITY, bytes, 0, bytes.length);
+        return new RecordWriter().hash(epoch.hash()).digest(Domain.AUTHORITY, hasher);
     }
 
     /** Returns whether there is a signature, valid or not. */

@@ -62,8 +62,7 @@ record OrderSignatures(AgentContext local) {
     }
 
     private static Bytes part(Hash hash, int offset) {
-        byte[] bytes = new byte[Hash.BYTES];
-        hash.write(bytes, 0);
+        byte[] bytes = hash.toArray();
         return Bytes.copyOf(bytes, offset, HALF_BYTES);
     }
 

@@ -202,8 +202,7 @@ public final class TreeCodec {
     }
 
     private static void signature(ByteBuffer to, TreeMessage.OrderSignature signature) {
-        byte[] founders = new byte[Hash.BYTES];
-        signature.founders().write(founders, 0);
+        byte[] founders = signature.founders().toArray();
         to.putLong(signature.signer()).put(founders);
         to.put((byte) signature.bytes().length()).put(signature.bytes().toArray());
     }

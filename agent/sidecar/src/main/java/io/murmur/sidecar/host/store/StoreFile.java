@@ -220,7 +220,7 @@ final class StoreFile {
         for (Hash fresh : held) {
             Bytes bytes = values.get(fresh);
             if (bytes != null) {
-                contents.put(keyBytes(fresh), bytes.toArray());
+                contents.put(fresh.toArray(), bytes.toArray());
             }
         }
     }
@@ -228,12 +228,6 @@ final class StoreFile {
     private static byte[] bytes(Entry entry) {
         byte[] bytes = new byte[entry.encodedLength()];
         entry.encode(bytes, 0);
-        return bytes;
-    }
-
-    private static byte[] keyBytes(Hash key) {
-        byte[] bytes = new byte[Hash.BYTES];
-        key.write(bytes, 0);
         return bytes;
     }
 

@@ -66,8 +66,7 @@ public record AuthorityPlan(List<Bytes> before, List<Bytes> after, Bytes signatu
 
     /** Returns the hash that the authority signs, which also identifies the plan. */
     public Hash subject() {
-        byte[] bytes = unsigned().toArray();
-        return new Hasher().hash(Domain.AUTHORITY_PLAN, bytes, 0, bytes.length);
+        return unsigned().digest(Domain.AUTHORITY_PLAN, new Hasher());
     }
 
     private RecordWriter unsigned() {

@@ -28,7 +28,7 @@ public record KeyPermit(long agent, long fromMillis, long untilMillis, Bytes sig
     }
 
     public boolean isSignedBy(Bytes authority, SignatureCheck signatures) {
-        return signatures.verify(authority, subject(new Hasher()), signature);
+        return isSignedBy(authority, signatures, new Hasher());
     }
 
     /** Returns whether it is for an agent at a time. Does not verify the signature. */

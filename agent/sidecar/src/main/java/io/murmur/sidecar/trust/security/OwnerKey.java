@@ -123,8 +123,7 @@ public final class OwnerKey implements Signer, VoteSigner {
     }
 
     private void sign(Hash subject, byte[] to, int offset) {
-        byte[] message = new byte[Hash.BYTES];
-        subject.write(message, 0);
+        byte[] message = subject.toArray();
         Ed25519.sign(secret, 0, publicKey, 0, message, 0, message.length, to, offset);
     }
 }

@@ -41,8 +41,7 @@ public final class SignedHash {
     public boolean isValid() {
         Boolean known = valid;
         if (known == null) {
-            byte[] message = new byte[Hash.BYTES];
-            hash.write(message, 0);
+            byte[] message = hash.toArray();
             known = keys.verify(Bytes.copyOf(seal, 0, OwnerKey.PUBLIC_BYTES), seal, OwnerKey.PUBLIC_BYTES, message);
             valid = known;
         }

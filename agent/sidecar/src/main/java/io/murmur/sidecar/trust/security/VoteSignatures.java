@@ -33,8 +33,7 @@ public final class VoteSignatures implements SignatureCheck {
         if (verified.getIfPresent(signed) != null) {
             return true;
         }
-        byte[] message = new byte[Hash.BYTES];
-        subject.write(message, 0);
+        byte[] message = subject.toArray();
         boolean valid = keys.verify(publicKey, signature.toArray(), 0, message);
         if (valid) {
             verified.put(signed, true);
