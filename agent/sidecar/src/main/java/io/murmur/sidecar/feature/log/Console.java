@@ -24,16 +24,17 @@ public final class Console extends Handler implements AutoCloseable {
 
     private static final Logger ROOT = Logger.getLogger("");
 
-    private final PrintWriter out;
+    private final LogWriter out;
     private final LongSupplier nanos;
     private final RepeatFilter repeats = new RepeatFilter();
     private final ScheduledExecutorService executor =
             Executors.newSingleThreadScheduledExecutor(TaskThreads.named("murmur-log"));
     private final List<Handler> previous = new ArrayList<>();
     private boolean scheduled;
+    private long dropped;
 
     Console(PrintWriter out, Config.Log settings, LongSupplier nanos) {
-        this.out = out;
+        this.out = new LogWriter(out);
         this.nanos = nanos;
         setFormatter(formatter(settings.format()));
         setLevel(level(settings.level()));
@@ -106,14 +107,19 @@ public final class Console extends Handler implements AutoCloseable {
     }
 
     private void print(List<LogRecord> lines) {
-        lines.forEach(line -> out.print(getFormatter().format(line)));
-        out.flush();
+        for (LogRecord line : lines) {
+            dropped = out.write(droppedNotice() + getFormatter().format(line)) ? 0 : dropped + 1;
+        }
+    }
+
+    private String droppedNotice() {
+        LogRecord notice = new LogRecord(Level.WARNING, "lines dropped while the log was not read: " + dropped);
+        notice.setLoggerName(MURMUR.getName());
+        return dropped == 0 ? "" : getFormatter().format(notice);
     }
 
     @Override
-    public void flush() {
-        out.flush();
-    }
+    public void flush() {}
 
     /** Prints the pending summaries and restores the previous handlers. */
     @Override
@@ -123,5 +129,6 @@ public final class Console extends Handler implements AutoCloseable {
         previous.clear();
         executor.shutdownNow();
         print(repeats.closeAll());
+        out.close();
     }
 }

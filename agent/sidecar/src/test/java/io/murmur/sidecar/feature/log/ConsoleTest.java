@@ -9,12 +9,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.murmur.config.Config;
 import io.murmur.config.Config.LogFormat;
 import io.murmur.config.Config.LogLevel;
+import io.murmur.protocol.testing.Eventually;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class ConsoleTest {
     private final StringWriter out = new StringWriter();
@@ -59,6 +61,23 @@ class ConsoleTest {
                 "the kernel failed (java.lang.IllegalArgumentException: two lines at io.murmur.sidecar.feature.log.Con";
         assertTrue(printed().getFirst().contains(traced), out.toString());
         assertFalse(out.toString().contains("\u001b"));
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aLogThatNobodyReadsBlocksNoCallerAndReportsItsDroppedLines() {
+        try (Console console = console(LogFormat.PLAIN, LogLevel.INFO)) {
+            synchronized (out) { // a PrintWriter locks its target
+                for (int i = 0; i < 1 + LogWriter.QUEUED_MAX + 7; i++) {
+                    now += RepeatFilter.WINDOW_NANOS;
+                    console.publish(line(Level.INFO, "unread"));
+                }
+            }
+            Eventually.until(() -> printed().size() == 1 + LogWriter.QUEUED_MAX);
+            console.publish(line(Level.INFO, "read again"));
+        }
+        assertTrue(printed().get(1 + LogWriter.QUEUED_MAX).endsWith("lines dropped while the log was not read: 7"));
+        assertTrue(printed().getLast().endsWith("read again"));
     }
 
     @Test
