@@ -11,7 +11,6 @@ public final class Curve {
     private final long seed;
     private final int update;
     private final List<Point> points = new ArrayList<>();
-    private boolean reachedAll;
 
     /**
      * A point of the curve.
@@ -33,7 +32,6 @@ public final class Curve {
             points.removeLast();
         }
         points.add(new Point(nanos, share));
-        reachedAll = holders == live;
     }
 
     public long seed() {
@@ -43,10 +41,6 @@ public final class Curve {
     /** Returns the update's sequence number within its run. */
     public int update() {
         return update;
-    }
-
-    public boolean reachedAll() {
-        return reachedAll;
     }
 
     /** Returns the time of the last change, in nanoseconds since the write. */
