@@ -88,6 +88,7 @@
       <!--
         The jar has Murmur's modules, and private copies of two libraries. Netty's version and global settings then
         stay the application's own, and the JVM does not verify Bouncy Castle's signed jar at each start.
+        It keeps the command line, which the fleet of `murmur measure` runs from it.
       -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -123,8 +124,6 @@
                   <excludes>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/maven/**</exclude>
-                    <exclude>io/murmur/sidecar/Main*</exclude>
-                    <exclude>io/murmur/sidecar/cli/**</exclude>
                   </excludes>
                 </filter>
                 <filter>
