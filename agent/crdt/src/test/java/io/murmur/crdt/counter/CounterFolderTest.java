@@ -12,11 +12,13 @@ import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.testing.TestSettings;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +56,28 @@ class CounterFolderTest {
         swarm.running()
                 .forEach(agent ->
                         assertEquals(1, CountingSwarm.jobs(agent).obsolete().size()));
+    }
+
+    @Test
+    void aFoldThatIsConcurrentWithADeletionSurvivesUntilTheNextDeletion() {
+        counting.add(0, 5);
+        swarm.network().latency(50 * Swarm.MILLI, 60 * Swarm.MILLI);
+        for (int step = 0; unfolded().length == swarm.size(); step++) {
+            assertTrue(step < 20_000, "never folded");
+            swarm.run(10 * Swarm.MILLI);
+        }
+        int deleter = unfolded()[0];
+        for (long expected : new long[] {5, 0}) {
+            counting.delete(deleter, "jobs");
+            swarm.run(5 * SECOND);
+            counting.assertValue(expected);
+        }
+    }
+
+    private int[] unfolded() {
+        return IntStream.range(0, swarm.size())
+                .filter(index -> CountingSwarm.jobs(swarm.agent(index)).base().equals(Base.NONE))
+                .toArray();
     }
 
     @Test
@@ -146,7 +170,7 @@ class CounterFolderTest {
     @Test
     @Tag("campaign")
     void tenThousandWritersThatCameAndWentLeaveOneEntry() {
-        comeAndGo(10_000);
+        comeAndGo(Campaign.runs(10_000));
     }
 
     /** One writer joins every 2 s, adds twice, and leaves. The state holds those of the last few periods at most. */

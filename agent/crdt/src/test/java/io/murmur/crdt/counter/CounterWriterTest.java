@@ -4,8 +4,6 @@ import static io.murmur.protocol.testing.Swarm.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.murmur.crdt.MergingValues;
-import io.murmur.crdt.ValueChange;
 import io.murmur.crdt.part.Part;
 import io.murmur.crdt.part.PartKey;
 import io.murmur.crdt.part.ValueKind;
@@ -55,9 +53,7 @@ class CounterWriterTest {
         counting.add(0, 3);
         counting.add(0, 4); // only in memory
 
-        swarm.act(
-                0,
-                agent -> MergingValues.of(agent).apply(agent, swarm.nowNanos(), new ValueChange.DeleteCounter("jobs")));
+        counting.delete(0, "jobs");
         swarm.run(SECOND);
 
         counting.assertValue(0);
@@ -71,10 +67,7 @@ class CounterWriterTest {
             String name = "jobs-" + deleter;
             counting.add(0, name, 10, null);
             swarm.run(SECOND);
-            swarm.act(
-                    deleter,
-                    agent -> MergingValues.of(agent)
-                            .apply(agent, swarm.nowNanos(), new ValueChange.DeleteCounter(name)));
+            counting.delete(deleter, name);
             swarm.run(SECOND);
             assertEquals(new AddOutcome.Added(total(1, 7)), counting.add(0, name, 7, null));
         }
@@ -83,9 +76,7 @@ class CounterWriterTest {
     @Test
     void aRetryDoesNotBringADeletedAdditionBack() {
         counting.add(0, "jobs", 10, "id");
-        swarm.act(
-                0,
-                agent -> MergingValues.of(agent).apply(agent, swarm.nowNanos(), new ValueChange.DeleteCounter("jobs")));
+        counting.delete(0, "jobs");
         assertEquals(new AddOutcome.Repeated(Total.ZERO), counting.add(0, "jobs", 10, "id"));
     }
 

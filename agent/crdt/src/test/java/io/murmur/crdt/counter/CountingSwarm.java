@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.crdt.MergingExtension;
 import io.murmur.crdt.MergingValues;
+import io.murmur.crdt.ValueChange;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.AgentContext;
@@ -53,6 +54,12 @@ final class CountingSwarm {
                 index,
                 agent -> outcome[0] = MergingValues.of(agent).add(agent, swarm.nowNanos(), "jobs", 1, id, firstNanos));
         return outcome[0];
+    }
+
+    void delete(int index, String name) {
+        swarm.act(
+                index,
+                agent -> MergingValues.of(agent).apply(agent, swarm.nowNanos(), new ValueChange.DeleteCounter(name)));
     }
 
     /** Returns the state that a host saves. */
