@@ -13,6 +13,7 @@ import io.murmur.crdt.part.ValueKind;
 import io.murmur.hierarchical.testing.MixedSwarm;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.State;
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.protocol.testing.Swarm;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -47,7 +48,7 @@ class MergingModelTest {
     @ParameterizedTest
     @EnumSource(names = {"FLAT", "TREE"})
     void withAThousandSeeds(MixedSwarm.Kind kind) {
-        for (int seed = 0; seed < 1_000; seed++) {
+        for (int seed = 0; seed < Campaign.runs(1_000); seed++) {
             assertDoesNotThrow(new Trial(kind, seed)::run, "seed " + seed);
         }
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.voting.agreement.Judgement;
 import java.util.List;
 import java.util.Set;
@@ -68,7 +69,7 @@ class AgreementScenarioTest {
     @Tag("campaign")
     @Timeout(3_600)
     void toleratesJustUnderAThirdOfByzantineVotersForTenThousandSeeds() {
-        assertDecidedForSeeds(200, 10_200);
+        assertDecidedForSeeds(200, 200 + Campaign.runs(10_000));
     }
 
     /** The last two voters are Byzantine: a third by count, but less than a fifth by weight. */

@@ -2,19 +2,20 @@ package io.murmur.sim.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.protocol.testing.Campaign;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs {@link TreeChurn} for many seeds: {@code -Dcampaign.trees} of them, from {@code -Dcampaign.first}. {@code -Dcampaign.pairKeys=true} proves senders. */
+/** Runs {@link TreeChurn} for many seeds, from {@code -Dcampaign.first}. {@code -Dcampaign.pairKeys=true} proves senders. */
 @Tag("campaign")
 class TopCampaignTest {
     @Test
     void everyRunEndsAsOneTreeWithOneLeaderAndAllWrites() {
         long first = Long.getLong("campaign.first", 1);
-        int runs = Integer.getInteger("campaign.trees", 1_000);
+        int runs = Campaign.runs(1_000);
         List<String> failures = LongStream.range(first, first + runs)
                 .parallel()
                 .mapToObj(TopCampaignTest::failure)

@@ -2,6 +2,7 @@ package io.murmur.sim.liar;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Progress;
 import io.murmur.sim.run.Simulation;
@@ -18,8 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("campaign")
 class DefencesCampaignTest {
-    /** Seeds per scenario. Raise it with {@code mvn -Pcampaign -Dcampaign.seeds=100}. */
-    private static final int SEEDS = Integer.getInteger("campaign.seeds", 20);
+    private static final int SEEDS = Campaign.runs(20);
 
     static Stream<Arguments> behaviours() {
         return Stream.of(Behaviour.values())

@@ -3,6 +3,7 @@ package io.murmur.sim.scenario;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.sim.run.Checkpointer;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Progress;
@@ -115,7 +116,7 @@ class CensusOperationScenarioTest {
     @Test
     @Tag("campaign")
     void riggedCensusesAreCertifiedDespiteLoss() {
-        for (long seed = 1; seed <= Integer.getInteger("campaign.seeds", 20); seed++) {
+        for (long seed = 1; seed <= Campaign.runs(20); seed++) {
             assertAnswer(
                     "certified: counted 667",
                     run(ScenarioReader.read("tree-census-rigged").withLoss(0.05), seed, 2));

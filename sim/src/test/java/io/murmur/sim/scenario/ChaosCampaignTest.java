@@ -2,6 +2,7 @@ package io.murmur.sim.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Progress;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs random faults of all kinds with many seeds. */
 @Tag("campaign")
 class ChaosCampaignTest {
-    private static final int SEEDS = Integer.getInteger("campaign.seeds", 20);
+    private static final int SEEDS = Campaign.runs(20);
 
     @ParameterizedTest
     @CsvSource({"0.1, LOCKSTEP", "0.4, LOCKSTEP", "0.1, NETWORK"})

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.sim.decide.DecisionsPlan;
 import io.murmur.sim.decide.DecisionsResult;
 import io.murmur.sim.decide.DecisionsRun;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Each question gets exactly one result among whole agents under operational faults. */
 @Tag("slow")
 class DecisionsScenariosScenarioTest {
-    private static final int CAMPAIGN_RUNS = Integer.getInteger("decisions.runs", 10_000);
+    private static final int CAMPAIGN_RUNS = Campaign.runs(10_000);
 
     static List<String> ready() {
         return DecisionsScenarioReader.READY;

@@ -2,6 +2,7 @@ package io.murmur.sim.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Progress;
 import io.murmur.sim.run.Simulation;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** A long partition loses no update, even if agents join, leave, restart or are replaced during it. */
 class LongCutsScenarioTest {
-    private static final int MANY = Integer.getInteger("campaign.cuts", 1_000);
+    private static final int MANY = Campaign.runs(1_000);
 
     /** With this seed all agents of one side are down at once, so only their disks record which members to wait for. */
     private static final long ALL_OF_ONE_PART_RESTART = 766;

@@ -2,6 +2,7 @@ package io.murmur.sim.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Progress;
@@ -50,7 +51,7 @@ class MergingScenarioTest {
     @Tag("campaign")
     void valuesAreEqualExactAndCompactForAThousandSeeds() {
         Scenario scenario = ScenarioReader.read("values-merge");
-        List<String> failed = LongStream.rangeClosed(1, Integer.getInteger("merging.seeds", 1_000))
+        List<String> failed = LongStream.rangeClosed(1, Campaign.runs(1_000))
                 .parallel()
                 .mapToObj(seed -> Simulation.run(scenario, new Options(seed, 1, 0), Progress.NONE))
                 .filter(result -> !result.passed())

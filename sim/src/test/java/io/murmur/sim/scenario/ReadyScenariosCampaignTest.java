@@ -3,6 +3,7 @@ package io.murmur.sim.scenario;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Progress;
 import io.murmur.sim.run.Result;
@@ -16,8 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("campaign")
 class ReadyScenariosCampaignTest {
-    /** Seeds per scenario. Raise it with {@code mvn -Pcampaign -Dcampaign.seeds=100}. */
-    private static final int SEEDS = Integer.getInteger("campaign.seeds", 20);
+    private static final int SEEDS = Campaign.runs(20);
 
     static List<String> ready() {
         return ScenarioReader.READY;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.sim.decide.Lies;
 import io.murmur.sim.decide.VotingPlan;
 import io.murmur.sim.decide.VotingResult;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Runs the built-in scenarios of the agreement. */
 class VotingScenariosScenarioTest {
     private static final int SEEDS = 5;
-    private static final int CAMPAIGN_SEEDS = 20 * Integer.getInteger("campaign.seeds", 20);
+    private static final int CAMPAIGN_SEEDS = 20 * Campaign.runs(20);
 
     static List<String> ready() {
         return VotingScenarioReader.READY;

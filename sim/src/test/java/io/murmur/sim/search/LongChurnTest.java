@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.sim.engine.EventKind;
 import io.murmur.sim.engine.EventSink;
 import io.murmur.sim.engine.Swarm;
@@ -124,7 +125,7 @@ class LongChurnTest {
     @Test
     @Tag("campaign")
     void threeHundredAgentsStayBoundedForThirtyTimesTheForgetTime() {
-        staysBounded("flat", 300, 30);
-        staysBounded("hierarchical", 300, 30);
+        staysBounded("flat", 300, 4 + Campaign.runs(26));
+        staysBounded("hierarchical", 300, 4 + Campaign.runs(26));
     }
 }

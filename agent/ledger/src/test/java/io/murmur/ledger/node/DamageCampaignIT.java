@@ -8,6 +8,7 @@ import io.murmur.ledger.node.DamageTrial.Incident;
 import io.murmur.ledger.node.DamageTrial.Outcome;
 import io.murmur.ledger.raft.ReplicaDamage;
 import io.murmur.ledger.raft.ReplicaDamage.Target;
+import io.murmur.protocol.testing.Campaign;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ class DamageCampaignIT {
     @Tag("campaign")
     @Timeout(3600)
     void noAcknowledgedWriteIsLostInAnyKindOfCase(@TempDir Path folder) {
-        run(folder, Integer.getInteger("damage.seed", 0), Integer.getInteger("damage.cases", 1000));
+        run(folder, Integer.getInteger("damage.seed", 0), Integer.getInteger("damage.cases", Campaign.runs(1_000)));
     }
 
     /** Returns every kind. The first twenty have each incident, each damage and the deletion of each file. */

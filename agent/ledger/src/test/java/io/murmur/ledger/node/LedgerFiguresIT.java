@@ -11,6 +11,7 @@ import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.api.LedgerStep;
 import io.murmur.ledger.exchange.ExchangeAudit;
 import io.murmur.ledger.exchange.TradingFloor;
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.protocol.wire.Bytes;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -93,7 +94,7 @@ class LedgerFiguresIT {
         try (var agents = new LedgerProcesses(folder, 3, 1)) {
             Ledger ledger = agents.ledger().within(Duration.ofMinutes(1));
             List<LedgerStep> add = List.of(new LedgerStep.Add("n", 1));
-            double[] seconds = new double[Integer.getInteger("ledger.kills", 50)];
+            double[] seconds = new double[Campaign.runs(50)];
             for (int kill = 0; kill < seconds.length; kill++) {
                 IntStream.range(0, 19).forEach(_ -> ledger.transact(add).join());
                 String leader = agents.leader(0);

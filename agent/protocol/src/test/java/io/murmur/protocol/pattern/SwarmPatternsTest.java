@@ -3,6 +3,7 @@ package io.murmur.protocol.pattern;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.testing.Campaign;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Tag;
@@ -119,7 +120,7 @@ class SwarmPatternsTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 10, 1_000})
     void raisesNoFalseAlarmInAHundredRuns(int values) {
-        staysCalm(values, 25);
+        staysCalm(values, Campaign.runs(25));
     }
 
     /** Agents write random values independently, and occasionally one fails. Each run has more agents. */

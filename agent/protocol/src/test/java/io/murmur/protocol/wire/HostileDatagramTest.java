@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.ThreadMXBean;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.protocol.testing.Mutations;
 import io.murmur.protocol.testing.Tools;
 import java.lang.management.ManagementFactory;
@@ -42,7 +43,7 @@ class HostileDatagramTest {
     @Tag("campaign")
     @Example
     void readsOrRejectsAHundredMillionMutatedDatagrams() {
-        readAll(new Mutations(SEED + 2, corpus()), 100 * COUNT);
+        readAll(new Mutations(SEED + 2, corpus()), Campaign.runs(100) * COUNT);
     }
 
     private void readAll(Mutations mutations, int count) {

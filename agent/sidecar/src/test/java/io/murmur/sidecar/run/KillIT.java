@@ -1,5 +1,6 @@
 package io.murmur.sidecar.run;
 
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.testing.ProcessSwarm;
 import io.murmur.sidecar.testing.Program;
@@ -44,7 +45,7 @@ class KillIT {
     @Test
     @Tag("campaign")
     void noAcknowledgedWriteIsLostInAThousandKills() throws Exception {
-        kill(Integer.getInteger("murmur.kills", 1_000));
+        kill(Campaign.runs(1_000));
     }
 
     private void kill(int times) throws Exception {

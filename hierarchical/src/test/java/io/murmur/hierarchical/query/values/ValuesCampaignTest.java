@@ -1,16 +1,17 @@
 package io.murmur.hierarchical.query.values;
 
+import io.murmur.protocol.testing.Campaign;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The scenarios of this package with more seeds ({@code -Dseeds}), and in a larger tree. */
+/** The scenarios of this package with more seeds, and in a larger tree. */
 @Tag("campaign")
 class ValuesCampaignTest {
     static LongStream seeds() {
-        return LongStream.range(100, 100 + Long.getLong("seeds", 50));
+        return LongStream.range(100, 100 + Campaign.runs(50));
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.testing.TestSettings;
 import io.murmur.protocol.wire.Bytes;
@@ -65,8 +66,7 @@ class SwitchScenarioTest {
     @Test
     @Tag("campaign")
     void writesAndDeletionsCrossWithManySeeds() {
-        LongStream.range(0, Long.getLong("murmur.seeds", 200))
-                .forEach(seed -> rollingRestart(100 + seed, 4 + (int) (seed * 7 % 40)));
+        LongStream.range(0, Campaign.runs(200)).forEach(seed -> rollingRestart(100 + seed, 4 + (int) (seed * 7 % 40)));
     }
 
     /** Restarts the agents in random order, each with one random seed, at 2 % loss. */

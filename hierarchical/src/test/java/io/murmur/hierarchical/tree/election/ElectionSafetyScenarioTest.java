@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.testing.Chaos;
 import io.murmur.hierarchical.testing.Group;
+import io.murmur.protocol.testing.Campaign;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -25,8 +26,9 @@ class ElectionSafetyScenarioTest {
     @Test
     @Tag("campaign")
     void neverHasTwoLeadersInTenThousandRuns() {
-        Tally tally = strike(1_000, 11_000);
-        assertTrue(tally.leases > 30_000 && tally.steps > 40_000, "hardly anything happened: " + tally);
+        int runs = Campaign.runs(10_000);
+        Tally tally = strike(1_000, 1_000 + runs);
+        assertTrue(tally.leases > 3L * runs && tally.steps > 4L * runs, "hardly anything happened: " + tally);
     }
 
     private static Tally strike(long from, long to) {

@@ -6,6 +6,7 @@ import io.murmur.hierarchical.testing.Chaos;
 import io.murmur.hierarchical.testing.Group;
 import io.murmur.hierarchical.testing.Node;
 import io.murmur.protocol.host.SeededRandom;
+import io.murmur.protocol.testing.Campaign;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +25,8 @@ class ElectionSleepScenarioTest {
     @Test
     @Tag("campaign")
     void neverHasTwoLeadersInAHundredThousandSleepsStepsAndPauses() {
-        assertTrue(disturb(100, 10_100) > 50_000, "too few leases");
+        int runs = Campaign.runs(10_000);
+        assertTrue(disturb(100, 100 + runs) > 5L * runs, "too few leases");
     }
 
     /** Returns the number of leases acquired. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.hierarchical.testing.Group;
 import io.murmur.hierarchical.testing.Links;
 import io.murmur.protocol.host.SeededRandom;
+import io.murmur.protocol.testing.Campaign;
 import java.util.Arrays;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,26 +26,26 @@ class ElectionSpeedScenarioTest {
     @Test
     @Tag("campaign")
     void tenMembersFailOverInTimeInAThousandRuns() {
-        measure(10, 1_000);
+        measure(10, Campaign.runs(1_000));
     }
 
     @Test
     @Tag("campaign")
     void fiftyMembersFailOverInTimeInAThousandRuns() {
-        measure(50, 1_000);
+        measure(50, Campaign.runs(1_000));
     }
 
     @Test
     @Tag("campaign")
     void aHundredMembersFailOverInTimeInAThousandRuns() {
-        measure(100, 1_000);
+        measure(100, Campaign.runs(1_000));
     }
 
     /** The campaign uses up the send limit, which delays some heartbeats of the first round. */
     @Test
     @Tag("campaign")
     void aFullGroupFailsOverInTimeInAThousandRuns() {
-        measure(128, 1_000, MEDIAN_NANOS_MAX + 200 * Links.MILLI);
+        measure(128, Campaign.runs(1_000), MEDIAN_NANOS_MAX + 200 * Links.MILLI);
     }
 
     private static void measure(int size, int runs) {

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.trust.authority.Credential;
@@ -181,7 +182,7 @@ class KeyDeliveryTest {
         Random random = new Random(2);
         refuse(3_000, random);
         long before = usedHeap();
-        int messages = Integer.getInteger("enrol.messages", 1_000_000);
+        int messages = Campaign.runs(1_000_000);
         refuse(messages, random);
         long growth = usedHeap() - before;
         System.out.println(messages + " messages refused; the heap grew by " + growth / 1_024 + " KiB");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerStatusDocument;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.ShardDocument;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("campaign")
 class LedgerChaosIT {
-    private static final int HISTORIES = Integer.getInteger("ledger.histories", 100);
+    private static final int HISTORIES = Campaign.runs(100);
     private static final List<Fault> FAULTS = Stream.of(Fault.values())
             .filter(fault -> fault.name().matches(System.getProperty("ledger.harms", ".*")))
             .toList();

@@ -3,6 +3,7 @@ package io.murmur.sidecar.feature.ledger;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.feature.ledger.LockDocuments.LockDocument;
 import io.murmur.sidecar.os.process.Processes;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("campaign")
 class LockFailoverIT {
-    private static final int HOLDERS = Integer.getInteger("locks.holders", 100);
+    private static final int HOLDERS = Campaign.runs(100);
     private static final int TOGETHER = Integer.getInteger("locks.together", 5);
     private static final String TTL = System.getProperty("locks.ttl", "5s");
 

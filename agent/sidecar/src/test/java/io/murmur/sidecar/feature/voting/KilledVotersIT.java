@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.PlainHttp;
@@ -31,12 +32,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Kills all seven voters at a random point of a decision, and restarts them. A result that any of them reported must
- * persist at all of them, and an open question must be decided later. {@code -Dmurmur.kills=20} shortens the run.
+ * persist at all of them, and an open question must be decided later.
  */
 @Tag("campaign")
 class KilledVotersIT {
     private static final int VOTERS = 7;
-    private static final int KILLS = Integer.getInteger("murmur.kills", 200);
+    private static final int KILLS = Campaign.runs(200);
     private static final int KILLED_WITHIN_MILLIS = 600;
     private static final List<String> CHOICES = List.of("accept", "reject");
 

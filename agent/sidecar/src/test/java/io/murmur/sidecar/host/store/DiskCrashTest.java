@@ -3,6 +3,7 @@ package io.murmur.sidecar.host.store;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.state.State;
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.sidecar.host.store.FaultyDisk.Fault;
 import io.murmur.sidecar.os.health.Troubles;
 import java.io.IOException;
@@ -37,7 +38,7 @@ class DiskCrashTest {
     @Test
     @Tag("campaign")
     void acknowledgedSavesSurviveThousandsOfCrashes() throws StoreException {
-        crash(5_000, 2);
+        crash(Campaign.runs(5_000), 2);
     }
 
     private void crash(int times, long seed) throws StoreException {

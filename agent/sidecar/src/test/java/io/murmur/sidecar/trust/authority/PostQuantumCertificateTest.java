@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.trust.security.MlDsa;
@@ -173,7 +174,7 @@ class PostQuantumCertificateTest {
     @Tag("campaign")
     @Test
     void everyChangedByteIsRefused() {
-        assertRefusesChanges(1);
+        assertRefusesChanges(Math.ceilDiv(100, Campaign.runs(100)));
     }
 
     /** Within keys and signatures, changes one byte in {@code stride}. */

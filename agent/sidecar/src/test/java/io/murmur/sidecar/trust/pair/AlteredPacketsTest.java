@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Refused;
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.trust.pair.Wire.End;
 import io.murmur.sidecar.trust.pair.Wire.Packet;
@@ -34,7 +35,7 @@ class AlteredPacketsTest {
     @Test
     @Tag("campaign")
     void twoMillionAreRefused() {
-        refuses(1_000_000);
+        refuses(Campaign.runs(1_000_000));
     }
 
     /** Tries this many envelopes, and as many greetings in authentic envelopes. */
