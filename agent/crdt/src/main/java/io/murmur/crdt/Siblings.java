@@ -4,7 +4,6 @@ import io.murmur.crdt.part.Part;
 import io.murmur.crdt.part.Parts;
 import io.murmur.crdt.part.ValueKind;
 import io.murmur.protocol.wire.Bytes;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -20,7 +19,7 @@ import java.util.stream.Stream;
 public record Siblings(List<Part> current, List<Part> superseded) {
     /** Returns the parts of an element of a set, or a field of a map. */
     public static Siblings of(Parts parts, ValueKind kind, String name, String element) {
-        return of(parts.of(kind, name, Bytes.of(element.getBytes(StandardCharsets.UTF_8))));
+        return of(parts.of(kind, name, Bytes.utf8(element)));
     }
 
     /** Merges competing parts. The result does not depend on their order. */

@@ -61,8 +61,7 @@ public final class IntegrityChecker implements Checker {
 
     /** Encodes and decodes an entry, which recomputes its hashes. */
     private Entry reread(Entry entry) {
-        byte[] bytes = new byte[entry.encodedLength()];
-        entry.encode(bytes, 0);
+        byte[] bytes = entry.encode();
         return switch (Entry.decode(bytes, 0, bytes.length, hasher, Limits.DEFAULT)) {
             case Entry.Decoding.Decoded decoded -> decoded.entry();
             case Entry.Decoding.Malformed malformed ->

@@ -63,8 +63,7 @@ public final class StateEqualityChecker implements Checker {
     }
 
     private static boolean sameBytes(Entry one, Entry other) {
-        byte[] bytes = new byte[one.encodedLength()];
-        one.encode(bytes, 0);
+        byte[] bytes = one.encode();
         return one.equals(other) && other.encodedAs(bytes, 0, bytes.length);
     }
 

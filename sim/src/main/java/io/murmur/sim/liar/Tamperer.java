@@ -78,8 +78,7 @@ record Tamperer(long seed) implements Interceptor {
         if (!(message instanceof Message.Push push)) {
             return message;
         }
-        byte[] bytes = new byte[push.entry().encodedLength()];
-        push.entry().encode(bytes, 0);
+        byte[] bytes = push.entry().encode();
         int sealed = bytes.length - push.entry().sealLength();
         bytes[sealed - 1 - below(mix(randomBits, 2), Math.max(1, push.entry().valueLength()))] ^= 1;
         Entry forged = Scratch.get().decode(bytes, 0, bytes.length);

@@ -16,7 +16,6 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.EventKind;
 import io.murmur.sim.engine.Swarm;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -97,7 +96,7 @@ public final class MergingWorkload {
             return new ValueChange.Remove(kind, name, element);
         }
         String value = kind == ValueKind.MAP ? Long.toString(number(randomBits)) : "";
-        return new ValueChange.Put(kind, name, element, Bytes.of(value.getBytes(StandardCharsets.UTF_8)));
+        return new ValueChange.Put(kind, name, element, Bytes.utf8(value));
     }
 
     private boolean apply(Agent agent, ValueChange change) {

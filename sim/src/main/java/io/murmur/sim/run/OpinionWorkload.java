@@ -73,7 +73,7 @@ final class OpinionWorkload {
             case ANOMALY -> Long.toString(noise(randomBits) + (agent == 1 ? 1_000 : 0));
             case HERDING -> "plan " + (later ? 0 : SeededChoice.below(mix(randomBits, VALUE), 12));
         };
-        return Bytes.of(opinion.getBytes(StandardCharsets.UTF_8));
+        return Bytes.utf8(opinion);
     }
 
     /** Returns how many agents have converged. They do so one by one during the middle third of the write phase. */

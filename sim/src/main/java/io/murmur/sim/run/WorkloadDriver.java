@@ -1,7 +1,6 @@
 package io.murmur.sim.run;
 
 import static io.murmur.protocol.random.SplitMix64.mix;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
@@ -103,14 +102,10 @@ final class WorkloadDriver {
     private Write nextWrite(int writer, long randomBits) {
         if (!keys.isEmpty() && SplitMix64.unit(mix(randomBits, DELETE)) < workload.deletes()) {
             return new Write(
-                    writer, bytes(keys.get(SeededChoice.below(mix(randomBits, KEY), keys.size()))), null, false);
+                    writer, Bytes.utf8(keys.get(SeededChoice.below(mix(randomBits, KEY), keys.size()))), null, false);
         }
         boolean expires = SplitMix64.unit(mix(randomBits, ENDING)) < workload.ending();
-        return new Write(writer, bytes(key(randomBits)), Bytes.of(value(randomBits)), expires);
-    }
-
-    private static Bytes bytes(String key) {
-        return Bytes.of(key.getBytes(UTF_8));
+        return new Write(writer, Bytes.utf8(key(randomBits)), Bytes.of(value(randomBits)), expires);
     }
 
     private void writeOpinions(long round) {

@@ -1,7 +1,5 @@
 package io.murmur.ledger.format;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.murmur.protocol.wire.Bytes;
 import java.util.Arrays;
 
@@ -27,7 +25,7 @@ final class FormatOutput {
     }
 
     void text(String text) {
-        bytes(Bytes.of(text.getBytes(UTF_8)));
+        bytes(Bytes.utf8(text));
     }
 
     byte[] toArray() {

@@ -89,8 +89,7 @@ public final class KeyTree {
     public LedgerProof prove(String key) {
         Hash keyHash = keyHash(key, hasher);
         Proof proof = trie.prove(keyHash, position, hasher);
-        byte[] path = new byte[proof.encodedLength()];
-        proof.encode(path, 0);
+        byte[] path = proof.encode();
         Hashed leaf = trie.get(keyHash);
         return new LedgerProof(root(), leaf == null ? ShardRows.missing(key) : leaf.value(), Bytes.of(path));
     }

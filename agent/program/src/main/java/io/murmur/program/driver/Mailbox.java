@@ -48,17 +48,13 @@ final class Mailbox {
 
     record Completed(Response response) implements Mail {}
 
-    private static Bytes bytes(String text) {
-        return Bytes.of(text.getBytes(UTF_8));
-    }
-
     private static String text(Bytes bytes) {
         return new String(bytes.toArray(), UTF_8);
     }
 
     boolean send(Calls calls, long nowNanos, KnownPeer to, String message) {
         inTransitUntilNanos = nowNanos + TRANSIT_NANOS;
-        return calls.send(to.agent(), to.address(), bytes(message));
+        return calls.send(to.agent(), to.address(), Bytes.utf8(message));
     }
 
     long call(Calls calls, ProgramHost host, List<Peer> peers, String request, Duration timeout, boolean idempotent) {
@@ -73,7 +69,7 @@ final class Mailbox {
         CallRequest call = new CallRequest(
                 callees,
                 Driver.SERVICE,
-                bytes(request),
+                Bytes.utf8(request),
                 timeout.toNanos(),
                 idempotent ? CallRequest.RUNS_MAX : 1,
                 false,
@@ -94,7 +90,7 @@ final class Mailbox {
         if (!running.containsKey(call.id())) {
             return false;
         }
-        boolean sent = calls.respond(call.id(), outcome, bytes(body));
+        boolean sent = calls.respond(call.id(), outcome, Bytes.utf8(body));
         running.remove(call.id());
         host.responded(call.id(), outcome);
         return sent;
@@ -144,7 +140,8 @@ final class Mailbox {
         while (!refused.isEmpty()) {
             long call = refused.removeLast();
             CallOutcome outcome = concurrency > 0 ? CallOutcome.BUSY : CallOutcome.NOT_SERVED;
-            var _ = calls.respond(call, outcome, concurrency > 0 ? Bytes.NONE : bytes("its program serves no calls"));
+            var _ = calls.respond(
+                    call, outcome, concurrency > 0 ? Bytes.NONE : Bytes.utf8("its program serves no calls"));
             host.responded(call, outcome);
         }
     }

@@ -71,7 +71,7 @@ record Writes(Agent agent, ProgramHost host, Hasher hasher, long nowNanos) {
     }
 
     boolean publish(String name, String payload) {
-        byte[] value = new SwarmEvent(name, Bytes.of(payload.getBytes(UTF_8)), Audience.ALL, null).encode();
+        byte[] value = new SwarmEvent(name, Bytes.utf8(payload), Audience.ALL, null).encode();
         GossipSettings gossip = agent.settings().gossip();
         long holdMillis = EventRing.HOLD_INTERVALS * gossip.intervalNanos() / NANOS_PER_MILLI;
         EventRing.Slot slot =

@@ -14,7 +14,6 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -211,7 +210,7 @@ final class Responder {
 
     private void abort(IncomingCall call, CallOutcome outcome, String why) {
         local.observe(new CallEvent.Cancelled(call.running));
-        respond(call, outcome, Bytes.of(why.getBytes(StandardCharsets.UTF_8)));
+        respond(call, outcome, Bytes.utf8(why));
     }
 
     private void respond(IncomingCall call, CallOutcome outcome, Bytes body) {

@@ -81,7 +81,7 @@ public final class Fragments {
             }
             return;
         }
-        byte[] bytes = encoded(entry);
+        byte[] bytes = entry.encode();
         int at = offset;
         for (int sent = 0; at < bytes.length && sent < Reassembly.WINDOW && reply.acceptsEntries(); sent++) {
             reply.add(fragment(entry, bytes, at, null));
@@ -91,13 +91,7 @@ public final class Fragments {
 
     /** Returns the first fragment of an entry. The receiver requests the others. */
     public static Message.Fragment first(Entry entry, @Nullable CreationContext context) {
-        return fragment(entry, encoded(entry), 0, context);
-    }
-
-    static byte[] encoded(Entry entry) {
-        byte[] bytes = new byte[entry.encodedLength()];
-        entry.encode(bytes, 0);
-        return bytes;
+        return fragment(entry, entry.encode(), 0, context);
     }
 
     private static Message.Fragment fragment(Entry entry, byte[] bytes, int offset, @Nullable CreationContext context) {

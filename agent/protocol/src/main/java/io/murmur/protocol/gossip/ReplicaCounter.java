@@ -145,7 +145,7 @@ public final class ReplicaCounter {
         if (part.version() != entry.version()) {
             return part.version() > entry.version();
         }
-        byte[] bytes = Fragments.encoded(entry);
+        byte[] bytes = entry.encode();
         int at = part.offset();
         return at == tailOffset(entry)
                 && part.total() == bytes.length

@@ -260,6 +260,10 @@ public final class Proof {
         System.arraycopy(bytes, 0, to, offset, bytes.length);
     }
 
+    public byte[] encode() {
+        return bytes.clone();
+    }
+
     /** Returns whether the encodings are equal. */
     @Override
     public boolean equals(@Nullable Object object) {

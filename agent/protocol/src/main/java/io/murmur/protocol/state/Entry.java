@@ -189,6 +189,12 @@ public final class Entry implements Trie.Leaf {
         }
     }
 
+    public byte[] encode() {
+        byte[] encoded = new byte[encodedLength()];
+        encode(encoded, 0);
+        return encoded;
+    }
+
     /** Returns the trie position, {@link Scope#position} of the key. Entries at the same position replace each other. */
     @Override
     public Hash key() {

@@ -1,5 +1,6 @@
 package io.murmur.protocol.wire;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** An immutable array of bytes. */
@@ -20,6 +21,10 @@ public final class Bytes {
     /** Wraps the array without copying it. The caller must not use it afterwards. */
     public static Bytes of(byte[] bytes) {
         return new Bytes(bytes);
+    }
+
+    public static Bytes utf8(String text) {
+        return of(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns the first byte, 0..255, or 0 if there is none. */

@@ -4,7 +4,6 @@ import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.BitSet;
 
@@ -68,7 +67,7 @@ public final class RecordWriter {
 
     /** Writes a length-prefixed UTF-8 string. */
     public RecordWriter text(String text) {
-        return sized(Bytes.of(text.getBytes(StandardCharsets.UTF_8)));
+        return sized(Bytes.utf8(text));
     }
 
     /** Writes a length-prefixed bit set, without trailing zero bytes. */

@@ -17,8 +17,7 @@ class FragmentsTest {
     private final Entry rewritten = rig.entry(2, "key", "y".repeat(10_000), 1_000);
 
     private static Message.Fragment fragment(Entry entry, int number) {
-        byte[] bytes = new byte[entry.encodedLength()];
-        entry.encode(bytes, 0);
+        byte[] bytes = entry.encode();
         int offset = number * Reassembly.PART_BYTES;
         Bytes part = Bytes.copyOf(bytes, offset, Math.min(Reassembly.PART_BYTES, bytes.length - offset));
         return new Message.Fragment(entry.key().prefix(), entry.version(), bytes.length, offset, part);

@@ -59,8 +59,7 @@ class HostileOtherGroupTest {
         Entry fresh = entry("other", Scope.GROUP, 1_000);
         Entry newer = entry("own", Scope.GROUP, 1_000);
         rig.receive(OUTSIDER, fromOutsider(reach, new Message.Push(1, fresh), new Message.Push(1, newer)));
-        byte[] bytes = new byte[newer.encodedLength()];
-        newer.encode(bytes, 0);
+        byte[] bytes = newer.encode();
         for (long key : new long[] {
             newer.key().prefix(), newer.key().withFirstBit(false).prefix()
         }) {

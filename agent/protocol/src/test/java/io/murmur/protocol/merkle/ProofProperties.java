@@ -191,9 +191,7 @@ class ProofProperties {
     }
 
     private static byte[] encoded(Proof proof) {
-        byte[] bytes = new byte[proof.encodedLength()];
-        proof.encode(bytes, 0);
-        return bytes;
+        return proof.encode();
     }
 
     private void assertShowsNothing(byte[] bytes, int length, Hash root, Hash key) {

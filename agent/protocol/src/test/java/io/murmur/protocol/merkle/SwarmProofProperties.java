@@ -67,8 +67,7 @@ class SwarmProofProperties {
         Hash key = any.withFirstBit(false);
         Trie<TestLeaf> trie = TestLeaf.trie(keys, hasher);
         Proof proof = trie.proveInSwarm(key, hasher);
-        byte[] bytes = new byte[proof.encodedLength()];
-        proof.encode(bytes, 0);
+        byte[] bytes = proof.encode();
         assertEquals(new Decoded(proof), Proof.decode(bytes, 0, bytes.length));
         for (int bit = 0; bit < 8 * bytes.length; bit++) {
             bytes[bit / 8] ^= (byte) (1 << (bit % 8));

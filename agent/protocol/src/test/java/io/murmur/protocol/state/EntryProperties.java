@@ -159,8 +159,6 @@ class EntryProperties {
     }
 
     private static byte[] encoded(Entry entry) {
-        byte[] bytes = new byte[entry.encodedLength()];
-        entry.encode(bytes, 0);
-        return bytes;
+        return entry.encode();
     }
 }

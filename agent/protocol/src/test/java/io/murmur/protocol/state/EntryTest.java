@@ -100,8 +100,7 @@ class EntryTest {
     }
 
     private static String hex(Entry entry) {
-        byte[] bytes = new byte[entry.encodedLength()];
-        entry.encode(bytes, 0);
+        byte[] bytes = entry.encode();
         return HexFormat.of().formatHex(bytes);
     }
 }

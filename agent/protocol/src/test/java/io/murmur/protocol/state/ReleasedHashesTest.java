@@ -37,8 +37,7 @@ class ReleasedHashesTest {
     @Test
     void anEntryHasItsReleasedHashes() {
         Entry entry = swarmEntry();
-        byte[] bytes = new byte[entry.encodedLength()];
-        entry.encode(bytes, 0);
+        byte[] bytes = entry.encode();
         assertEquals(ENTRY, HexFormat.of().formatHex(bytes));
         assertEquals("56e76df1a4148d86e0b315aeda2523d41608f665249bf8662a69c1320c3d7e2d", hex(entry.key()));
         assertEquals("2562c9ff7e3fca4acb3cfbaf89e5e3e1caf8cc0f9ec1930c88214bbea8370002", hex(entry.contentHash()));

@@ -44,10 +44,8 @@ public final class DroppedQuestions {
     }
 
     public void add(Entry entry) {
-        byte[] bytes = new byte[entry.encodedLength()];
-        entry.encode(bytes, 0);
         byKey.put(Bytes.of(entry.keyBytes()), entry);
-        save(entry, Bytes.of(bytes));
+        save(entry, Bytes.of(entry.encode()));
     }
 
     public void remove(Bytes key) {

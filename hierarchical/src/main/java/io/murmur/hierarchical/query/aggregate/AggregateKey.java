@@ -29,7 +29,7 @@ public enum AggregateKey {
                 .u8(0)
                 .u8(MARKER)
                 .u8(code)
-                .bytes(Bytes.of(name.getBytes(StandardCharsets.UTF_8)))
+                .bytes(Bytes.utf8(name))
                 .toBytes();
     }
 

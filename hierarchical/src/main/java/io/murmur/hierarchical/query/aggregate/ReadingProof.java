@@ -25,9 +25,7 @@ public record ReadingProof(Bytes entry, List<Link> links) {
     public record Link(List<SumNode> siblings, Step step) {}
 
     static ReadingProof of(Entry entry) {
-        byte[] encoded = new byte[entry.encodedLength()];
-        entry.encode(encoded, 0);
-        return new ReadingProof(Bytes.of(encoded), List.of());
+        return new ReadingProof(Bytes.of(entry.encode()), List.of());
     }
 
     /** Returns this proof with one more link, or null if that is too many. */

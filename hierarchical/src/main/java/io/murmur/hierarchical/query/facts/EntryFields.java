@@ -32,7 +32,7 @@ public record EntryFields(Map<String, String> values, Map<String, String> tags) 
         if (!tags.isEmpty()) {
             json.add(quote(TAGS) + ":" + object(tags, EntryFields::tag));
         }
-        return Bytes.of(json.toString().getBytes(StandardCharsets.UTF_8));
+        return Bytes.utf8(json.toString());
     }
 
     private static StringJoiner object(Map<String, String> fields, UnaryOperator<String> encode) {

@@ -4,7 +4,6 @@ import io.murmur.hierarchical.query.gather.question.Fields;
 import io.murmur.hierarchical.query.gather.question.InstanceRow;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.SortedMap;
@@ -33,7 +32,7 @@ record NameTable(Bytes body, boolean truncated) {
     }
 
     static int hash(String service) {
-        return (int) Snapshot.hash(0, Bytes.of(service.getBytes(StandardCharsets.UTF_8)));
+        return (int) Snapshot.hash(0, Bytes.utf8(service));
     }
 
     static NameTable of(List<InstanceRow> instances) {

@@ -68,17 +68,11 @@ sealed interface RollupMessage {
             case 2 -> new Gauges(report, false, Rows.read(from, 0));
             case 3 -> new Gauges(report, true, Rows.read(from, Long.MIN_VALUE));
             case 4, 5 -> new Verdict(report, kind == 4);
-            case 6 -> new Forwarded(report, from.u64(), contact(from));
+            case 6 -> new Forwarded(report, from.u64(), Contact.read(from));
             case 7 -> new Inquiry(report);
             default -> null;
         };
         from.check(!(message instanceof Counts counts) || counts.part < counts.parts);
         return from.isComplete() ? message : null;
-    }
-
-    private static Contact contact(RecordReader from) {
-        long id = from.u64();
-        from.check(id != 0);
-        return new Contact(id == 0 ? 1 : id, from.address());
     }
 }

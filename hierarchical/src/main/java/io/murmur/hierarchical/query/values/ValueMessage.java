@@ -56,16 +56,10 @@ sealed interface ValueMessage {
                 long number = from.u64();
                 int count = from.u8();
                 from.check(count <= SAMPLE_MAX);
-                yield new Sample(number, from.list(count, ValueMessage::contact));
+                yield new Sample(number, from.list(count, Contact::read));
             }
             default -> null;
         };
         return from.isComplete() ? message : null;
-    }
-
-    private static Contact contact(RecordReader from) {
-        long id = from.u64();
-        from.check(id != 0);
-        return new Contact(id == 0 ? 1 : id, from.address());
     }
 }

@@ -1,6 +1,7 @@
 package io.murmur.hierarchical.tree.model;
 
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.wire.RecordReader;
 
 /**
  * An agent and its address.
@@ -12,5 +13,12 @@ public record Contact(long id, Address address) {
         if (id == 0) {
             throw new IllegalArgumentException("agent id must not be 0");
         }
+    }
+
+    /** Reads an id and an address. The id 0 marks the input as malformed. */
+    public static Contact read(RecordReader from) {
+        long id = from.u64();
+        from.check(id != 0);
+        return new Contact(id == 0 ? 1 : id, from.address());
     }
 }

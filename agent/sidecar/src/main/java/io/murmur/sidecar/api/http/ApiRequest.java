@@ -260,6 +260,10 @@ public final class ApiRequest {
         return percentDecoded(infix.isEmpty() ? keys : keys.substring(0, keys.indexOf(infix)));
     }
 
+    public String keyText() throws ApiException {
+        return new String(key(), StandardCharsets.UTF_8);
+    }
+
     /** Returns the second of two path parameters, percent-decoded. */
     public byte[] secondKey() throws ApiException {
         String keys = keys();

@@ -134,11 +134,4 @@ abstract class RotatingCommand extends ApiCommand {
                         + " still with the keys " + KeysCommand.text(set.keys()))
                 .collect(Collectors.joining("; "));
     }
-
-    void say(String line) {
-        if (!json()) {
-            out().println(line);
-            out().flush();
-        }
-    }
 }

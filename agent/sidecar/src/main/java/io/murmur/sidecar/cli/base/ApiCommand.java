@@ -89,6 +89,14 @@ public abstract class ApiCommand implements Callable<Integer> {
         return (Output) spec.commandLine().getOut();
     }
 
+    /** Prints a line of progress at once, unless the output is JSON. */
+    public void say(String line) {
+        if (!json) {
+            out().println(line);
+            out().flush();
+        }
+    }
+
     /** Prints a response, as JSON with {@code --json} and otherwise as text, and returns it parsed. */
     public <T> T show(String response, Class<T> type, Printer<T> printer) {
         T document = Json.read(response, type);

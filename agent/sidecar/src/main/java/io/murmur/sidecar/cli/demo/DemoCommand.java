@@ -132,10 +132,8 @@ public final class DemoCommand implements Callable<Integer> {
         if (entry == null) {
             throw new ExecutionException("the entry is missing", null);
         }
-        byte[] proofBytes = new byte[proof.encodedLength()];
-        proof.encode(proofBytes, 0);
-        byte[] entryBytes = new byte[entry.encodedLength()];
-        entry.encode(entryBytes, 0);
+        byte[] proofBytes = proof.encode();
+        byte[] entryBytes = entry.encode();
         print("4. " + NAMES.getLast() + " proves the value to a client that knows only the Merkle root.");
         ProofCheck.Finding finding =
                 ProofCheck.check(Scope.SWARM, KEY, base64(proofBytes), base64(entryBytes), state.root());

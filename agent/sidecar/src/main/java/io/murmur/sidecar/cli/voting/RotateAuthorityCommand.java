@@ -272,11 +272,4 @@ final class RotateAuthorityCommand extends ApiCommand {
     private static String id(Bytes key) {
         return Display.id(key);
     }
-
-    private void say(String line) {
-        if (!json()) {
-            out().println(line);
-            out().flush();
-        }
-    }
 }

@@ -153,7 +153,7 @@ public record AdminRoutes(Node node, Operations operations, String version, Feat
     }
 
     private ApiResponse keys(KeyringStep kind, ApiRequest request, Change change) throws ApiException {
-        int number = number(new String(request.key(), StandardCharsets.UTF_8));
+        int number = number(request.keyText());
         return keys(kind, () -> {
             change.apply(number);
             return number;

@@ -3,7 +3,6 @@ package io.murmur.sidecar.feature.authority;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -23,7 +22,7 @@ record Progress(List<String> authorities, List<String> pending) {
 
     Bytes encode() {
         String text = String.join(",", authorities) + ";" + String.join(",", pending);
-        return Bytes.of(text.getBytes(StandardCharsets.UTF_8));
+        return Bytes.utf8(text);
     }
 
     /** A malformed text from another agent counts as none. */

@@ -214,7 +214,7 @@ public final class CallRoutes implements Feature {
     }
 
     private ApiResponse serve(ApiRequest request) throws ApiException {
-        return ApiResponse.stream(new WorkerStream(attach(request, key(request)), heartbeatNanos()));
+        return ApiResponse.stream(new WorkerStream(attach(request, request.keyText()), heartbeatNanos()));
     }
 
     private ApiResponse openChannel(ApiRequest request) throws ApiException {
@@ -286,18 +286,14 @@ public final class CallRoutes implements Feature {
     private ApiResponse drainWorker(ApiRequest request) throws ApiException {
         Attachment worker = workers.find(id(request));
         if (worker == null || !worker.isOpenTo(request.caller())) {
-            throw new ApiException(Problem.notFound("no worker has the id " + key(request)));
+            throw new ApiException(Problem.notFound("no worker has the id " + request.keyText()));
         }
         worker.drain();
         return ApiResponse.noContent();
     }
 
     private static long id(ApiRequest request) throws ApiException {
-        return GatherParameters.id(key(request)).orElse(0);
-    }
-
-    private static String key(ApiRequest request) throws ApiException {
-        return new String(request.key(), StandardCharsets.UTF_8);
+        return GatherParameters.id(request.keyText()).orElse(0);
     }
 
     private long heartbeatNanos() {

@@ -131,7 +131,7 @@ public final class Workers implements Observer {
                 attached.remove(id);
                 worker = null;
                 for (long call : List.copyOf(calls)) {
-                    var _ = respond(call, CallOutcome.UNKNOWN, text(why));
+                    var _ = respond(call, CallOutcome.UNKNOWN, Bytes.utf8(why));
                 }
             }
             instance.close();
@@ -142,7 +142,7 @@ public final class Workers implements Observer {
         recorder = signals;
         commands = started;
         registrations = own;
-        early.forEach(call -> send(call, CallOutcome.NOT_SERVED, text("the agent is starting")));
+        early.forEach(call -> send(call, CallOutcome.NOT_SERVED, Bytes.utf8("the agent is starting")));
         early.clear();
     }
 
@@ -226,8 +226,8 @@ public final class Workers implements Observer {
         }
         CallCommands kernel = Objects.requireNonNull(commands);
         if (served.isWindowFull()) {
-            kernel.submit(calls ->
-                    calls.respond(call, CallOutcome.FAILED, text("the worker sent a part without waiting for room")));
+            kernel.submit(calls -> calls.respond(
+                    call, CallOutcome.FAILED, Bytes.utf8("the worker sent a part without waiting for room")));
             cancel(call);
         } else {
             served.add(part, onCredit);
@@ -296,7 +296,7 @@ public final class Workers implements Observer {
         ServedCall served = new ServedCall(received, CallSignals.serving(recorder, received), nowNanos);
         List<Attachment> matching = matching(received);
         if (matching.isEmpty()) {
-            send(served, CallOutcome.NOT_SERVED, text(describeServices(received.service())));
+            send(served, CallOutcome.NOT_SERVED, Bytes.utf8(describeServices(received.service())));
             return;
         }
         int free = 0;
@@ -389,9 +389,5 @@ public final class Workers implements Observer {
 
     private synchronized List<Attachment> attachments() {
         return List.copyOf(attached.values());
-    }
-
-    private static Bytes text(String text) {
-        return Bytes.of(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -16,8 +16,6 @@ import io.murmur.bls.Bls;
 import io.murmur.bls.BlsUnavailableException;
 import io.murmur.config.Config;
 import io.murmur.sidecar.api.Feature;
-import io.murmur.sidecar.api.http.ApiException;
-import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.LatestValueStream;
 import io.murmur.sidecar.api.http.Parameter;
@@ -34,7 +32,6 @@ import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.trust.roll.CensusBoard;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.voting.census.CensusView;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -101,18 +98,20 @@ public final class CensusRoutes implements Feature {
                 Route.get(
                                 "/v1/censuses/{question}",
                                 request -> ApiResponse.json(
-                                        200, requests.read(id(request), request.duration(Parameter.WAIT))))
+                                        200, requests.read(request.keyText(), request.duration(Parameter.WAIT))))
                         .summary("Shows a census, and its result if it has one.")
                         .parameters(Parameter.WAIT)
                         .responds(CensusDocument.class)
                         .problems(NO_AUTHORITY, NOT_FOUND, NOT_RUNNING),
-                Route.delete("/v1/censuses/{question}", request -> ApiResponse.json(200, requests.cancel(id(request))))
+                Route.delete(
+                                "/v1/censuses/{question}",
+                                request -> ApiResponse.json(200, requests.cancel(request.keyText())))
                         .summary("Cancels a census that this agent asked.")
                         .responds(CensusDocument.class)
                         .problems(NO_AUTHORITY, NOT_FOUND, KEY_OWNER, CLOSED, NOT_SAVED, NOT_RUNNING),
                 Route.put(
                                 "/v1/censuses/{question}/answer",
-                                request -> ApiResponse.json(200, requests.answer(id(request), request.body())))
+                                request -> ApiResponse.json(200, requests.answer(request.keyText(), request.body())))
                         .summary("Answers a census on behalf of this agent. The answer is final.")
                         .requestBody(AnswerDocument.class)
                         .responds(CensusDocument.class)
@@ -120,7 +119,7 @@ public final class CensusRoutes implements Feature {
                                 NO_AUTHORITY, NOT_FOUND, NOT_A_VOTER, ANSWERED, CLOSED, CENSUS, NOT_SAVED, NOT_RUNNING),
                 Route.get(
                                 "/v1/censuses/{question}/certificate",
-                                request -> ApiResponse.json(200, requests.certificate(id(request))))
+                                request -> ApiResponse.json(200, requests.certificate(request.keyText())))
                         .summary("Returns the certificate of a census that this agent asked.")
                         .responds(CertificateDocument.class)
                         .problems(NO_AUTHORITY, NOT_FOUND, NOT_RUNNING));
@@ -134,10 +133,6 @@ public final class CensusRoutes implements Feature {
                     CensusesDocument document = CensusDescriptions.describe(board);
                     return new LatestValueStream.Snapshot(document, document, counts ? COUNTS_NANOS : -1);
                 });
-    }
-
-    private static String id(ApiRequest request) throws ApiException {
-        return new String(request.key(), StandardCharsets.UTF_8);
     }
 
     @Override

@@ -16,7 +16,6 @@ import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.trust.authority.PassportRequest;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -44,7 +43,7 @@ public record IdentityRoutes(Node node, OwnerKey key) implements Feature {
     }
 
     private MemberKeyDocument memberKey(ApiRequest request) throws ApiException {
-        OptionalLong id = GatherParameters.id(new String(request.key(), StandardCharsets.UTF_8));
+        OptionalLong id = GatherParameters.id(request.keyText());
         Bytes found = id.isEmpty() ? null : fetch(id.getAsLong());
         if (found == null) {
             throw new ApiException(Problem.notFound("no member with that id responds; see `murmur members`"));

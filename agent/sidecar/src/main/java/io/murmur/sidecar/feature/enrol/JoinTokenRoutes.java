@@ -23,7 +23,6 @@ import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import java.io.IOException;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -160,7 +159,7 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
     }
 
     private ApiResponse delete(ApiRequest request) throws ApiException {
-        String id = new String(request.key(), StandardCharsets.UTF_8);
+        String id = request.keyText();
         Issuing own = issuer();
         try {
             JoinTokens.Status deleted = id.matches("\\p{XDigit}{16}")

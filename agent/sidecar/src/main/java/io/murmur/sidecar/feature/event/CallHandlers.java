@@ -150,17 +150,14 @@ public final class CallHandlers implements Feature {
             // cancelled, or the agent stops; this thread ends
         } finally {
             running.remove(call.id());
-            var _ = workers.respond(call.id(), CallOutcome.UNKNOWN, text("its handler was stopped")); // unless it has
+            var _ = workers.respond(
+                    call.id(), CallOutcome.UNKNOWN, Bytes.utf8("its handler was stopped")); // unless it has
         }
     }
 
     private void fail(HandlerSpec handler, Received call, CallOutcome outcome, String why) {
         LOG.log(Level.WARNING, "{0} {1}", HandlerRuns.title(handler), why.replaceAll("\\s*\\R\\s*", " | "));
-        var _ = workers.respond(call.id(), outcome, text("the handler " + why));
-    }
-
-    private static Bytes text(String text) {
-        return Bytes.of(text.getBytes(StandardCharsets.UTF_8));
+        var _ = workers.respond(call.id(), outcome, Bytes.utf8("the handler " + why));
     }
 
     /** Kills the running commands, which would otherwise outlive the agent. */

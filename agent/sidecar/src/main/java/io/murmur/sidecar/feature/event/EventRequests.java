@@ -20,7 +20,6 @@ import io.murmur.sidecar.feature.service.OwnLifetime;
 import io.murmur.sidecar.feature.service.TagRoutes;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.write.Condition;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +56,7 @@ final class EventRequests {
     }
 
     static String name(ApiRequest request) throws ApiException {
-        String name = new String(request.key(), StandardCharsets.UTF_8);
+        String name = request.keyText();
         if (!SwarmEvent.isName(name)) {
             throw new ApiException(Problem.badRequest(
                     "the name must have 1 to " + SwarmEvent.NAME_BYTES_MAX + " bytes and no control characters"));

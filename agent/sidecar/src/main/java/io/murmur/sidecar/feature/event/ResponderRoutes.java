@@ -12,7 +12,6 @@ import io.murmur.sidecar.feature.event.EventDocuments.IncomingQueryDocument;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.OpenQueries;
 import io.murmur.sidecar.trust.access.AccessRole;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** The routes through which a running program answers queries. */
@@ -66,7 +65,7 @@ public record ResponderRoutes(Node node, QueryPrograms programs) implements Feat
                     "up to " + OpenQueries.RESPONSE_BYTES_MAX
                             + " bytes; store a larger response in an entry and send its key"));
         }
-        programs.respond(new String(request.key(), StandardCharsets.UTF_8), request.body());
+        programs.respond(request.keyText(), request.body());
         return ApiResponse.noContent();
     }
 }

@@ -238,13 +238,9 @@ public final class Entries {
         Hasher hasher = new Hasher();
         Hash keyHash = scope.position(key, hasher);
         Proof proof = state.prove(keyHash, under, hasher);
-        byte[] proofBytes = new byte[proof.encodedLength()];
-        proof.encode(proofBytes, 0);
+        byte[] proofBytes = proof.encode();
         Entry entry = state.get(keyHash);
-        byte[] entryBytes = new byte[entry == null ? 0 : entry.encodedLength()];
-        if (entry != null) {
-            entry.encode(entryBytes, 0);
-        }
+        byte[] entryBytes = entry == null ? new byte[0] : entry.encode();
         return new ProofDocument(
                 entry == null ? "absent" : entry.isTombstone() ? "deleted" : "present",
                 Encodings.base64(key),

@@ -9,6 +9,7 @@ import io.murmur.ledger.api.LedgerStep;
 import io.murmur.ledger.api.LedgerTrouble;
 import io.murmur.ledger.api.LedgerValue;
 import io.murmur.ledger.api.LedgerWatch;
+import io.murmur.ledger.state.StepRules;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.ApiException;
@@ -82,7 +83,7 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
                 .toList();
         ApiResponse response = ApiResponse.json(200, new TransactionResultDocument(true, null, null, results));
         response.keys = steps.stream()
-                .filter(LedgerRequests::writes)
+                .filter(StepRules::mayWrite)
                 .map(LedgerStep::key)
                 .distinct()
                 .toList();
@@ -93,14 +94,6 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
         return step instanceof LedgerStep.Get || value.value().length() > 0
                 ? LedgerKeyDocument.of(value)
                 : LedgerKeyDocument.bare(value);
-    }
-
-    private static boolean writes(LedgerStep step) {
-        return switch (step) {
-            case LedgerStep.Put _, LedgerStep.Delete _, LedgerStep.Add _, LedgerStep.Call _ -> true;
-            case LedgerStep.Get _, LedgerStep.ExpectVersion _, LedgerStep.ExpectValue _, LedgerStep.ExpectLock _ ->
-                false;
-        };
     }
 
     ApiResponse list() throws ApiException {

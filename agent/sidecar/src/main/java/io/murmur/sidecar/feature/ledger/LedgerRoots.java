@@ -9,7 +9,6 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.View;
 import io.murmur.sidecar.host.publish.Publisher;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,7 +48,7 @@ public final class LedgerRoots {
         String text = "ledger " + root.ledger() + " shard " + root.shard() + " of " + root.shards() + " position "
                 + root.position() + (root.write() == 0 ? "" : " write " + root.write()) + " root "
                 + root.hash().hex();
-        return Bytes.of(text.getBytes(StandardCharsets.UTF_8));
+        return Bytes.utf8(text);
     }
 
     /** Queues the newest root of a shard that this agent leads. */

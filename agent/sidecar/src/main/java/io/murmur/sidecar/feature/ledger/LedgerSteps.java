@@ -9,7 +9,6 @@ import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.StepDocument;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.TransactionDocument;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -103,7 +102,7 @@ final class LedgerSteps {
 
     private static Bytes value(StepDocument step, String needed) {
         if (step.value() != null) {
-            return Bytes.of(step.value().getBytes(StandardCharsets.UTF_8));
+            return Bytes.utf8(step.value());
         }
         String encoded = required(step.valueBase64(), needed);
         try {

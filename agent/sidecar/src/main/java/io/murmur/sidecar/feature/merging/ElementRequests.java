@@ -17,7 +17,6 @@ import io.murmur.sidecar.feature.merging.MergingDocuments.MapDocument;
 import io.murmur.sidecar.feature.merging.MergingDocuments.SetDocument;
 import io.murmur.sidecar.feature.watch.Watches;
 import io.murmur.sidecar.host.node.View;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -39,7 +38,7 @@ record ElementRequests(MergingRequests requests, Watches watches, ValueKind kind
         boolean proof = MergingRequests.wantsProof(request);
         String after = request.text(Parameter.AFTER);
         View view = requests.view(kind, name);
-        Bytes from = after == null ? null : Bytes.of(after.getBytes(StandardCharsets.UTF_8));
+        Bytes from = after == null ? null : Bytes.utf8(after);
         List<List<Part>> found = view.parts().page(kind, name, from, max + 1);
         List<List<Part>> page = new ArrayList<>();
         for (long bytes = 0; page.size() < Math.min(found.size(), max) && bytes < PAGE_BYTES_MAX; ) {

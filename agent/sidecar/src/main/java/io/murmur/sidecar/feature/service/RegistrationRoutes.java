@@ -25,7 +25,6 @@ import io.murmur.sidecar.feature.kv.Entries;
 import io.murmur.sidecar.feature.service.LocalServices.Origin;
 import io.murmur.sidecar.feature.service.ServiceDocuments.InstanceDocument;
 import io.murmur.sidecar.feature.service.ServiceDocuments.RegistrationDocument;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -59,12 +58,8 @@ public record RegistrationRoutes(Registrations registrations, Entries entries) i
                         .problems(NOT_FOUND));
     }
 
-    private static String name(ApiRequest request) throws ApiException {
-        return new String(request.key(), StandardCharsets.UTF_8);
-    }
-
     private static String label(ApiRequest request) throws ApiException {
-        String name = name(request);
+        String name = request.keyText();
         String id = request.text(ID);
         return id == null || id.equals(name) ? name : name + "/" + id;
     }
@@ -103,7 +98,7 @@ public record RegistrationRoutes(Registrations registrations, Entries entries) i
 
     private static ServiceSpec read(ApiRequest request) throws ApiException {
         try {
-            return ServiceSpec.read(name(request), TextFile.decode(request.body()));
+            return ServiceSpec.read(request.keyText(), TextFile.decode(request.body()));
         } catch (EncodingException e) {
             throw new ApiException(Problem.badRequest(e.about("the body")));
         } catch (ConfigException | IllegalArgumentException e) {

@@ -26,7 +26,6 @@ import io.murmur.sidecar.feature.service.ServiceDocuments.ServicesDocument;
 import io.murmur.sidecar.feature.service.ServiceDocuments.TargetDocument;
 import io.murmur.sidecar.feature.service.Services.Search;
 import io.murmur.sidecar.host.node.Node;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -133,7 +132,7 @@ public final class ServiceRoutes implements Feature {
     }
 
     private ApiResponse lookUp(ApiRequest request) throws ApiException {
-        String name = name(request);
+        String name = request.keyText();
         Search search = search(request);
         GatherRequest scope = GatherRequest.of(request);
         if (request.sent(LIMIT) == null && request.sent(AFTER) == null) {
@@ -146,7 +145,7 @@ public final class ServiceRoutes implements Feature {
 
     private ApiResponse watch(ApiRequest request) throws ApiException {
         ServiceWatch watch = new ServiceWatch(
-                services, name(request), search(request), node.config().hierarchical());
+                services, request.keyText(), search(request), node.config().hierarchical());
         long heartbeatNanos = node.config().api().heartbeat().nanos();
         return LatestValueStream.response(
                 "service", heartbeatNanos, watch::subscribe, services::removeListener, watch::read);
@@ -163,9 +162,5 @@ public final class ServiceRoutes implements Feature {
             all.addAll(targets.list(name, TagRoutes.where(request), GatherRequest.of(request)));
         }
         return ApiResponse.json(200, all);
-    }
-
-    private static String name(ApiRequest request) throws ApiException {
-        return new String(request.key(), StandardCharsets.UTF_8);
     }
 }

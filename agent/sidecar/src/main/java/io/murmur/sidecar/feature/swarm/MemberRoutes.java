@@ -33,7 +33,6 @@ import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.SwarmDocument;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.trust.access.AccessRole;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -125,7 +124,7 @@ public final class MemberRoutes implements Feature {
     }
 
     private ApiResponse forget(ApiRequest request) throws ApiException {
-        String id = new String(request.key(), StandardCharsets.UTF_8);
+        String id = request.keyText();
         Member forgotten = new DeadMembers(node).forget(id, GatherRequest.of(request));
         return ApiResponse.json(200, MemberDocument.of(forgotten, node.self().id()));
     }

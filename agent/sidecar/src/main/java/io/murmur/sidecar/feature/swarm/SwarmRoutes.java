@@ -31,7 +31,6 @@ import io.murmur.sidecar.feature.swarm.TreeDocuments.TreeDocument;
 import io.murmur.sidecar.feature.swarm.UnitDocuments.SubtreeDocument;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.trust.access.AccessRole;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -84,10 +83,7 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys) implements
     }
 
     private static List<Route> unitRoutes(Units units) {
-        return List.of(Route.get(
-                        "/v1/tree/{id}",
-                        request -> ApiResponse.json(
-                                200, units.describe(new String(request.key(), StandardCharsets.UTF_8))))
+        return List.of(Route.get("/v1/tree/{id}", request -> ApiResponse.json(200, units.describe(request.keyText())))
                 .summary(
                         "Returns any group of the tree, or with `top` the highest, and its children. The answer may be up to a minute old.")
                 .responds(SubtreeDocument.class)
@@ -125,7 +121,7 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys) implements
     }
 
     private static ApiResponse forgetGroup(Trees trees, ApiRequest request) throws ApiException {
-        return ApiResponse.json(200, trees.forget(new String(request.key(), StandardCharsets.UTF_8)));
+        return ApiResponse.json(200, trees.forget(request.keyText()));
     }
 
     private ApiResponse watchLeader(Trees trees, boolean top) throws ApiException {

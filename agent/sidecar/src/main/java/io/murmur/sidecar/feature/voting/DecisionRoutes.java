@@ -17,8 +17,6 @@ import static io.murmur.sidecar.api.http.ProblemKind.QUESTIONS;
 import static io.murmur.sidecar.api.http.ProblemKind.WATCHERS;
 
 import io.murmur.sidecar.api.Feature;
-import io.murmur.sidecar.api.http.ApiException;
-import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.Parameter;
 import io.murmur.sidecar.api.http.Route;
@@ -34,7 +32,6 @@ import io.murmur.sidecar.feature.voting.DecisionDocuments.TrailDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.VotersDocument;
 import io.murmur.sidecar.feature.voting.FactorDocuments.SupportDocument;
 import io.murmur.sidecar.trust.access.AccessRole;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -72,21 +69,22 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
                         .problems(NO_AUTHORITY, NO_VOTERS, QUESTIONS),
                 Route.get(
                                 "/v1/questions/{question}",
-                                request -> ApiResponse.json(200, questions.read(id(request), request.duration(WAIT))))
+                                request -> ApiResponse.json(
+                                        200, questions.read(request.keyText(), request.duration(WAIT))))
                         .summary("Shows a question, and its result if it has one.")
                         .parameters(WAIT)
                         .responds(QuestionDocument.class)
                         .problems(NO_AUTHORITY, NOT_FOUND, NOT_RUNNING),
                 Route.delete(
                                 "/v1/questions/{question}",
-                                request -> ApiResponse.json(200, questions.cancel(id(request))))
+                                request -> ApiResponse.json(200, questions.cancel(request.keyText())))
                         .summary("Cancels a question that this agent asked. The voters must agree on the cancellation.")
                         .responds(QuestionDocument.class)
                         .writesEntries()
                         .problems(NO_AUTHORITY, NO_VOTERS, NOT_FOUND, KEY_OWNER, CLOSED),
                 Route.put(
                                 "/v1/questions/{question}/answer",
-                                request -> ApiResponse.json(200, questions.answer(id(request), request.body())))
+                                request -> ApiResponse.json(200, questions.answer(request.keyText(), request.body())))
                         .summary("Answers a question on behalf of this agent. The answer is final.")
                         .requestBody(AnswerDocument.class)
                         .responds(QuestionDocument.class)
@@ -94,7 +92,7 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
                         .problems(NOT_SAVED, IDENTITY, NOT_RUNNING),
                 Route.get(
                                 "/v1/decisions/{question}/certificate",
-                                request -> ApiResponse.json(200, questions.certificate(id(request))))
+                                request -> ApiResponse.json(200, questions.certificate(request.keyText())))
                         .summary("Returns the certificate with which a third party can verify a result.")
                         .responds(CertificateDocument.class)
                         .problems(NO_AUTHORITY, NO_VOTERS, NOT_FOUND));
@@ -126,7 +124,9 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
                                 "The voters, their rule, weights, scores or reachability changed. The first event is the current state.",
                                 VotersDocument.class))
                         .problems(NO_AUTHORITY, WATCHERS),
-                Route.get("/v1/voters/{voter}/evidence", request -> ApiResponse.json(200, voters.evidence(id(request))))
+                Route.get(
+                                "/v1/voters/{voter}/evidence",
+                                request -> ApiResponse.json(200, voters.evidence(request.keyText())))
                         .summary("Returns the proof that a voter, given by name or id, signed conflicting messages.")
                         .responds(EvidenceDocument.class)
                         .problems(NO_AUTHORITY, NO_VOTERS, NOT_FOUND),
@@ -152,9 +152,5 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
                 .responds(SupportDocument.class)
                 .writesEntries()
                 .problems(NO_AUTHORITY, NOT_RUNNING));
-    }
-
-    private static String id(ApiRequest request) throws ApiException {
-        return new String(request.key(), StandardCharsets.UTF_8);
     }
 }

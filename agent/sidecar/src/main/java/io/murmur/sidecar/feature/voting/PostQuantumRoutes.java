@@ -144,7 +144,7 @@ public final class PostQuantumRoutes implements Feature {
     }
 
     private DecisionProof proof(ApiRequest request) throws ApiException {
-        return new QuestionRequests(voting, entries).proof(new String(request.key(), StandardCharsets.UTF_8));
+        return new QuestionRequests(voting, entries).proof(request.keyText());
     }
 
     private ApiResponse watch(ApiRequest request) throws ApiException {

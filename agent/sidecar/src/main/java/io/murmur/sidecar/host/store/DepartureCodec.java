@@ -33,7 +33,7 @@ final class DepartureCodec {
                 .bytes(Bytes.of(AddressCodec.bytes(member.address())))
                 .u8(name.length)
                 .bytes(Bytes.of(name))
-                .bytes(Bytes.of(member.zone().label().getBytes(StandardCharsets.UTF_8)))
+                .bytes(Bytes.utf8(member.zone().label()))
                 .toArray();
     }
 

@@ -166,7 +166,7 @@ final class StoreFile {
         List<Entry> added = new ArrayList<>();
         before.trie().forEachMissing(after.trie(), added::add);
         added.sort(Comparator.comparingLong(Entry::version)); // writes each page once
-        added.forEach(entry -> map.put(storageKey(entry), bytes(entry)));
+        added.forEach(entry -> map.put(storageKey(entry), entry.encode()));
         after.trie().forEachMissing(before.trie(), entry -> {
             Entry successor = after.get(entry.key());
             if (successor == null || successor.version() != entry.version()) {
@@ -183,7 +183,7 @@ final class StoreFile {
         entries.sort(Comparator.comparingLong(Entry::version)); // reads each page once
         for (Entry entry : entries) {
             byte[] key = storageKey(entry);
-            byte[] bytes = bytes(entry);
+            byte[] bytes = entry.encode();
             if (!Arrays.equals(map.get(key), bytes)) {
                 map.put(key, bytes);
             }
@@ -223,12 +223,6 @@ final class StoreFile {
                 contents.put(fresh.toArray(), bytes.toArray());
             }
         }
-    }
-
-    private static byte[] bytes(Entry entry) {
-        byte[] bytes = new byte[entry.encodedLength()];
-        entry.encode(bytes, 0);
-        return bytes;
     }
 
     /** Writes the changes to the operating system, without syncing. Returns whether there were any. */

@@ -24,7 +24,6 @@ import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.SwarmDocument;
 import io.murmur.sidecar.feature.swarm.UnitDocuments.SubtreeDocument;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -140,7 +139,7 @@ final class SyntheticTree {
     }
 
     private SubtreeDocument subtree(ApiRequest request) throws ApiException {
-        String name = new String(request.key(), StandardCharsets.UTF_8);
+        String name = request.keyText();
         long id = name.equals("top") ? unit(2, 0).group() : HexFormat.fromHexDigitsToLong(name);
         UnitQuery.Answer answer = gather(new UnitQuery(id));
         largestList.accumulateAndGet(answer.members().size(), Math::max);

@@ -95,8 +95,7 @@ class SealProperties {
 
     /** Returns the entry as a receiver decodes it. */
     private Entry transmitted(Entry entry) {
-        byte[] bytes = new byte[entry.encodedLength()];
-        entry.encode(bytes, 0);
+        byte[] bytes = entry.encode();
         return assertInstanceOf(
                         Entry.Decoding.Decoded.class, Entry.decode(bytes, 0, bytes.length, hasher, Limits.DEFAULT))
                 .entry();
