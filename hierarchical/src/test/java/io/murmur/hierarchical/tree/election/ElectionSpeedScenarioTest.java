@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.hierarchical.testing.Group;
 import io.murmur.hierarchical.testing.Links;
 import io.murmur.protocol.host.SeededRandom;
-import io.murmur.protocol.testing.Campaign;
 import java.util.Arrays;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,26 +25,26 @@ class ElectionSpeedScenarioTest {
     @Test
     @Tag("campaign")
     void tenMembersFailOverInTimeInAThousandRuns() {
-        measure(10, Campaign.runs(1_000));
+        measure(10, 1_000);
     }
 
     @Test
     @Tag("campaign")
     void fiftyMembersFailOverInTimeInAThousandRuns() {
-        measure(50, Campaign.runs(1_000));
+        measure(50, 1_000);
     }
 
     @Test
     @Tag("campaign")
     void aHundredMembersFailOverInTimeInAThousandRuns() {
-        measure(100, Campaign.runs(1_000));
+        measure(100, 1_000);
     }
 
     /** The campaign uses up the send limit, which delays some heartbeats of the first round. */
     @Test
     @Tag("campaign")
     void aFullGroupFailsOverInTimeInAThousandRuns() {
-        measure(128, Campaign.runs(1_000), MEDIAN_NANOS_MAX + 200 * Links.MILLI);
+        measure(128, 1_000, MEDIAN_NANOS_MAX + 200 * Links.MILLI);
     }
 
     private static void measure(int size, int runs) {
@@ -87,7 +86,8 @@ class ElectionSpeedScenarioTest {
                 size,
                 Group.Traits.of(_ -> 50, id -> 0.9 + 0.2 * new SeededRandom(seed * 1_000 + id).nextDouble()));
         assertTrue(group.runUntil(group::agrees, 4 * Group.SECOND), "seed " + seed);
-        group.runFor((long) (Group.SECOND * (1 + random.nextDouble())));
+        // a retry in the founding election doubles the lease for 5 s
+        group.runFor((long) (Group.SECOND * (7 + random.nextDouble())));
         group.nodes().forEach(node -> node.events.clear());
         long killedNanos = group.nowNanos();
         group.leader().orElseThrow().crash();
