@@ -106,8 +106,8 @@ final class AlertMatrix {
                                     HALF, machine -> machine.agent().kill()),
                             deployment -> deployment.restart(HALF))
                     .fires("MurmurMembersDead", SOON, "dan", "eve", "south", "orchard")
-                    // the survivors found a new group within 15 s
-                    .mayFire("MurmurNoLeader", "MurmurNoSwarmLeader"),
+                    // the survivors replace their group, which outlasts only the shortened pending periods
+                    .mayFire("MurmurNoLeader", "MurmurNoSwarmLeader", "MurmurGroupLost"),
             Row.of("lost group", groups(), deployment -> deployment.isolateGroupOf("fay"), Deployment::heal)
                     .fires("MurmurGroupLost", Duration.ofMinutes(3), "orchard")
                     // the side without the top has none until it forms its own
