@@ -178,10 +178,12 @@ public final class Gossip {
         repair().onFragment(message, reply, header);
     }
 
-    /** Responds to a request for a large value, or for the history. */
+    /** Responds to a request for a large value, the history or checksums. */
     public void onFetch(Message.Fetch message, Reply reply) {
         if (message.content().equals(History.CONTENT)) {
             sync.serve(reply);
+        } else if (message.content().equals(Checksums.CONTENT)) {
+            watermarks.follower().serveChecksums(reply);
         } else {
             contents().serve(message, reply);
         }
@@ -195,11 +197,15 @@ public final class Gossip {
         }
     }
 
-    /** Handles a chunk of a large value, a query response or a history. */
+    /** Handles a chunk of a large value, a query response, a history or checksums. */
     public void onChunk(Message.Chunk message, Reply reply, DatagramReader header) {
         long sender = header.sender();
         if (message.content().equals(History.CONTENT)) {
             onHistory(message, reply, header);
+            return;
+        }
+        if (message.content().equals(Checksums.CONTENT)) {
+            watermarks.onChecksums(message.part(), header, reply);
             return;
         }
         if (QueryHeader.isResponse(message.content())) {

@@ -9,7 +9,9 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
+import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,9 @@ final class WatermarkFollower {
 
     /** An entry that is this much older than an outage was replicated before it, although detection takes time. */
     private static final long DETECTION_MILLIS = 30_000;
+
+    /** Served checksums are reused this long for each entry, so that requests cannot keep the agent scanning. */
+    private static final long REUSE_NANOS = 1_000;
 
     private final Gossip gossip;
     private final AgentContext local;
@@ -58,6 +63,9 @@ final class WatermarkFollower {
     private int failures;
 
     private long failedAt;
+
+    private @Nullable Checksums served;
+    private long servedUntilNanos;
 
     WatermarkFollower(Gossip gossip) {
         this.gossip = gossip;
@@ -105,6 +113,17 @@ final class WatermarkFollower {
         rescuedMillis = local.nowNanos() < rescuedUntilNanos ? Math.min(rescuedMillis, millis) : millis;
         rescuedUntilNanos =
                 local.nowNanos() + gossip.forgetNanos() + gossip.settings().tombstoneNanos();
+    }
+
+    /** Responds to another agent's poll. */
+    void serveChecksums(Reply reply) {
+        State state = local.state();
+        if (served == null || local.nowNanos() >= servedUntilNanos) {
+            served = new Checksums(state, state.watermark());
+            servedUntilNanos = local.nowNanos() + REUSE_NANOS * state.size();
+        }
+        Bytes bytes = served.encode(reply.reach());
+        reply.add(new Message.Chunk(Checksums.CONTENT, bytes.length(), 0, bytes));
     }
 
     /** Handles the timer: starts, continues or ends a poll. */

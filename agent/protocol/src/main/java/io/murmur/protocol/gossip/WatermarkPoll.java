@@ -10,7 +10,9 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
+import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects what one set of {@link Witnesses} shows: each one's watermark, whether it has this agent's entries, and
- * which of them it lacks. It uses digests and repairs, to which every release responds. Nothing carries over to the next
+ * which of them it lacks. It uses digests, repairs and {@link Checksums}. Nothing carries over to the next
  * poll, so liars cannot accumulate a quorum over several samples.
  */
 final class WatermarkPoll {
@@ -50,6 +52,10 @@ final class WatermarkPoll {
 
     private State compared;
     private long confirmed = Version.NEVER;
+
+    /** This agent's checksums in the current step. Null unless the step has requested those of witnesses. */
+    private @Nullable Checksums checksums;
+
     private int nextDigest;
     private int nextRepair;
 
@@ -70,6 +76,9 @@ final class WatermarkPoll {
         /** Whether it had the same entries as this agent, apart from the tombstones that it has collected. */
         boolean matches;
 
+        /** The ranges in which it has had this agent's entries up to {@link #watermark}. */
+        long equalRanges;
+
         /** Null until it has responded. The poll requests it only from witnesses that lack entries. */
         @Nullable
         History history;
@@ -78,6 +87,10 @@ final class WatermarkPoll {
             this.index = index;
             this.peer = peer;
             this.exchange = exchange;
+        }
+
+        boolean agrees() {
+            return matches || equalRanges == Checksums.ALL_RANGES;
         }
     }
 
@@ -106,13 +119,13 @@ final class WatermarkPoll {
 
     /** Sends the next digests. Once a watermark is confirmed, also starts repairs to learn what the witnesses lack. */
     void step(Repair repair) {
+        checksums = null;
         if (!compared.equals(local.state())) {
-            compareAnew();
+            compared = local.state();
+            roots.clear();
+            checksums = confirmed == Version.NEVER ? null : new Checksums(compared, confirmed);
         }
-        nextDigest = visit(nextDigest, DIGESTS_MAX, witness -> !witness.matches, witness -> {
-            witness.awaited = true;
-            local.send(witness.peer.address(), new Message.Digest(witness.exchange), selected.reach());
-        });
+        nextDigest = visit(nextDigest, DIGESTS_MAX, witness -> !witness.matches, this::sendDigest);
         if (confirmed != Version.NEVER) {
             nextRepair = visit(
                     nextRepair,
@@ -120,6 +133,16 @@ final class WatermarkPoll {
                     witness -> !witness.matches && witness.watermark > base,
                     witness -> repair.start(witness.peer, selected.reach()));
         }
+    }
+
+    private void sendDigest(Witness witness) {
+        DatagramWriter datagram = local.open(witness.peer.address(), selected.reach());
+        if (checksums != null && witness.watermark == confirmed && !witness.agrees()) {
+            datagram.write(new Message.Fetch(Checksums.CONTENT, 0));
+        }
+        datagram.write(new Message.Digest(witness.exchange));
+        witness.awaited = true;
+        local.send(witness.peer.address(), datagram);
     }
 
     /** Visits up to {@code max} witnesses round-robin. Returns the index at which to continue. */
@@ -136,15 +159,12 @@ final class WatermarkPoll {
         return next;
     }
 
-    private void compareAnew() {
-        compared = local.state();
-        roots.clear();
-    }
-
     /** Voids all matches, because the agent has received an entry that a higher watermark may cover. */
     void voidMatches() {
+        checksums = null;
         witnesses.forEach(witness -> {
             witness.matches = false;
+            witness.equalRanges = 0;
             witness.awaited = false;
         });
     }
@@ -161,6 +181,7 @@ final class WatermarkPoll {
         }
         witness.awaited = false;
         witness.source = reply.to();
+        witness.equalRanges = watermark == witness.watermark ? witness.equalRanges : 0;
         witness.watermark = watermark <= selected.ceiling() ? watermark : Version.NEVER;
         witness.matches = header.rootIs(rootUnder(watermark));
         long[] shown = shownBy(_ -> true);
@@ -201,7 +222,7 @@ final class WatermarkPoll {
 
     /** Returns the highest watermark that a quorum with this agent's entries shows, or {@link Version#NEVER}. */
     long matchedByQuorum() {
-        long[] shown = shownBy(witness -> witness.matches);
+        long[] shown = shownBy(Witness::agrees);
         for (int low = shown.length - selected.quorum(); low >= 0; low--) {
             if (shown[low] == shown[low + selected.quorum() - 1]) {
                 return shown[low];
@@ -254,6 +275,14 @@ final class WatermarkPoll {
             }
         }
         return progress;
+    }
+
+    /** Records a witness's checksums. The response to the digest follows, and may end the poll. */
+    void onChecksums(Bytes encoded, DatagramReader header, Reply reply) {
+        Witness witness = lister(header, reply);
+        if (witness != null && checksums != null && checksums.watermark == witness.watermark) {
+            witness.equalRanges |= checksums.equalRanges(encoded, selected.reach());
+        }
     }
 
     void onHistory(History history, long sender, Reply reply) {

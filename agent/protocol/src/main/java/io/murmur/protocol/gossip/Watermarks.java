@@ -7,6 +7,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,7 @@ final class Watermarks {
     private final Gossip gossip;
     private final AgentContext local;
 
-    /** Null until a peer shows a higher watermark, or sends an entry below this agent's. */
+    /** Null until a peer shows a higher watermark, polls this agent's, or sends an entry below it. */
     private @Nullable WatermarkFollower follower;
 
     Watermarks(Gossip gossip) {
@@ -76,7 +77,7 @@ final class Watermarks {
         return theirs;
     }
 
-    private WatermarkFollower follower() {
+    WatermarkFollower follower() {
         WatermarkFollower known = follower;
         if (known == null) {
             known = new WatermarkFollower(gossip);
@@ -165,6 +166,13 @@ final class Watermarks {
         WatermarkPoll poll = poll();
         if (poll != null) {
             poll.onHistory(history, header.sender(), reply);
+        }
+    }
+
+    void onChecksums(Bytes encoded, DatagramReader header, Reply reply) {
+        WatermarkPoll poll = poll();
+        if (poll != null) {
+            poll.onChecksums(encoded, header, reply);
         }
     }
 

@@ -1,0 +1,90 @@
+package io.murmur.protocol.gossip;
+
+import static io.murmur.protocol.testing.Swarm.MILLI;
+import static io.murmur.protocol.testing.Swarm.SECOND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.State;
+import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.wire.Bytes;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Checks that agents follow a watermark although writes never pause, so that roots never match. */
+class ChecksumsTest {
+    private final Swarm swarm = Swarm.of(5, RescueTest.BRIEF, 1);
+    private int writes;
+    private long watermark;
+
+    /** Agent 4 stops with a write that no other has, and misses a deletion that the others collect. */
+    @BeforeEach
+    void collectWithoutOneAgent() {
+        swarm.put(0, "gone", "x");
+        swarm.run(40 * SECOND);
+        swarm.network().only((from, to) -> from != 4 && to != 4);
+        swarm.run(10 * SECOND);
+        swarm.put(4, "unseen", "x");
+        swarm.crash(4);
+        swarm.network().heal();
+        for (int key = 0; key < 1_000; key++) {
+            swarm.put(0, "key" + key, "old");
+            swarm.run(MILLI);
+        }
+        swarm.delete(0, "gone");
+        swarm.run(120 * SECOND);
+        watermark = swarm.agent(0).state().watermark();
+        assertEquals(0, swarm.agent(0).state().tombstones());
+        swarm.network().latency(20 * MILLI, 40 * MILLI);
+    }
+
+    /** The first thousand writes replace entries below the watermark. */
+    private void writeFor(int seconds) {
+        for (int end = writes + 100 * seconds; writes < end; writes++) {
+            swarm.put(writes % 3, "key" + writes % 1_000, "new");
+            swarm.run(10 * MILLI);
+        }
+    }
+
+    @Test
+    void aNewAgentFollows() {
+        int index = swarm.join(0);
+        writeFor(30);
+        assertEquals(watermark, swarm.agent(index).state().watermark());
+        assertTrue(swarm.agent(index).sync().isInSync());
+    }
+
+    @Test
+    void aReturningAgentFollowsWithoutLosingAWriteOrUndoingADeletion() {
+        swarm.reboot(4, true, 0);
+        writeFor(30);
+        assertEquals(watermark, swarm.agent(4).state().watermark());
+        assertTrue(swarm.until(swarm::agrees, 30 * SECOND));
+        assertNull(RescueTest.read(swarm, 0, "gone"));
+        assertEquals("x", RescueTest.read(swarm, 0, "unseen"));
+    }
+
+    @Test
+    void theFormatIsTheWatermarkAndASumForEachRange() {
+        Entry entry = Objects.requireNonNull(swarm.agent(0)
+                .state()
+                .get(Scope.SWARM, Swarm.bytes("key0"), swarm.tools().hasher()));
+        int range = (int) (entry.key().prefix() >>> 58);
+        Bytes encoded = Bytes.of(ByteBuffer.allocate(520)
+                .putLong(watermark)
+                .putLong(8 + 8 * range, entry.hash().prefix())
+                .array());
+        Checksums none = new Checksums(swarm.emptyState(), watermark);
+
+        assertEquals(encoded, new Checksums(State.of(List.of(entry)), watermark).encode(Scope.SWARM));
+        assertEquals(~(1L << range), none.equalRanges(encoded, Scope.SWARM));
+        assertEquals(0, none.equalRanges(Bytes.NONE, Scope.SWARM), "the response of 0.4");
+        assertEquals(0, new Checksums(swarm.emptyState(), watermark + 1).equalRanges(encoded, Scope.SWARM));
+    }
+}
