@@ -12,7 +12,6 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +107,7 @@ final class Model {
     }
 
     private static String text(Bytes value) {
-        return value.length() == 0 ? "present" : new String(value.toArray(), StandardCharsets.UTF_8);
+        return value.length() == 0 ? "present" : value.text();
     }
 
     private static String sorted(Stream<String> values) {

@@ -3,7 +3,6 @@ package io.murmur.sim.operation;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Lifecycle;
-import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
 import io.murmur.sim.engine.Population;
@@ -151,9 +150,7 @@ final class Truth {
             Roster roster = agent != null && agent.extension() instanceof Hierarchy tree
                     ? led.get(tree.persistedGroup())
                     : null;
-            Member listed =
-                    roster == null ? null : roster.find(swarm.population().id(index));
-            if (roster != null && (listed == null || !listed.status().live())) {
+            if (roster != null && !roster.isLive(swarm.population().id(index))) {
                 doubtedRounds[index] = round;
             }
         });

@@ -66,8 +66,8 @@ public final class ForecastReport {
         }
         out.println();
         row(out, "", Column::name);
-        row(out, "agents", column -> whole(column.spec().agents()));
-        row(out, "zones", column -> whole(column.spec().zones()));
+        row(out, "agents", column -> ResultTable.whole(column.spec().agents()));
+        row(out, "zones", column -> ResultTable.whole(column.spec().zones()));
         if (columns.stream().anyMatch(column -> column.spec().writesPerSecond() > 0)) {
             row(out, "writes per second", column -> number(List.of(column.spec().writesPerSecond())));
         }
@@ -85,7 +85,8 @@ public final class ForecastReport {
         row(
                 out,
                 "bytes/s per agent",
-                column -> whole(ForecastResult.median(column.result().bytesPerSecond())));
+                column ->
+                        ResultTable.whole(ForecastResult.median(column.result().bytesPerSecond())));
         out.println();
         out.println("Times are medians.");
         columns.stream().skip(1).forEach(column -> out.println(comparison(column, columns.getFirst())));
@@ -126,10 +127,6 @@ public final class ForecastReport {
         StringBuilder line = new StringBuilder(String.format(Locale.ROOT, "  %-32s", name));
         columns.forEach(column -> line.append(String.format(Locale.ROOT, " %16s", figure.apply(column))));
         out.println(line.toString().stripTrailing());
-    }
-
-    private static String whole(double value) {
-        return String.format(Locale.ROOT, "%,.0f", value);
     }
 
     private static String number(List<Double> values) {

@@ -296,7 +296,7 @@ public final class ResultTable {
         return rounds < 0 ? "never" : Long.toString(rounds);
     }
 
-    private static String whole(double value) {
+    static String whole(double value) {
         return String.format(Locale.ROOT, "%,.0f", value);
     }
 

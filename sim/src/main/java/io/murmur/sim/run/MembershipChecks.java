@@ -89,8 +89,7 @@ final class MembershipChecks {
     }
 
     private boolean believesLive(Roster roster, int index) {
-        Member member = roster.find(swarm.population().id(index));
-        return member != null && member.status().live();
+        return roster.isLive(swarm.population().id(index));
     }
 
     private boolean believesAlive(Roster roster, int index) {

@@ -118,7 +118,7 @@ public record Part(ValueKind kind, String name, Bytes element, Entry entry) {
 
     /** Returns the element of a set, or the field of a map. */
     public String text() {
-        return new String(element.toArray(), StandardCharsets.UTF_8);
+        return element.text();
     }
 
     /** Returns the random number that identifies this write to a set or a map. */

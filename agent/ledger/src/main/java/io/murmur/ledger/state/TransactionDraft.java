@@ -98,8 +98,7 @@ final class TransactionDraft {
 
     private LedgerValue add(LedgerValue counter, long amount) throws StepFailure {
         try {
-            long old =
-                    counter.exists() ? Long.parseLong(new String(counter.value().toArray(), UTF_8)) : 0;
+            long old = counter.exists() ? Long.parseLong(counter.value().text()) : 0;
             byte[] sum = Long.toString(Math.addExact(old, amount)).getBytes(UTF_8);
             return write(new LedgerValue(counter.key(), Bytes.of(sum), version));
         } catch (NumberFormatException | ArithmeticException _) {

@@ -41,7 +41,7 @@ final class AwaitedCorrections {
             Awaited each = all.next();
             if (!isMissing(each.copy)) {
                 all.remove();
-            } else if (!VersionRepair.isLive(local, each.owner) && writes.mayWrite(each.copy)) {
+            } else if (!local.roster().isLive(each.owner) && writes.mayWrite(each.copy)) {
                 all.remove();
                 Entry sealed = signer.sealed(each.copy);
                 if (local.state().judge(sealed) == Verdict.FRESH

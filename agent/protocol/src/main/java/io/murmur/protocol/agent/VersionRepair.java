@@ -5,7 +5,6 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
-import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Origin;
 import io.murmur.protocol.state.State;
@@ -63,7 +62,7 @@ final class VersionRepair {
         for (Entry entry : ahead) {
             Entry own = copy(entry, Math.max(last + 1, corrected(entry)));
             if (!own.isAuthorised()
-                    || (entry.owner() != local.id() && (isLive(local, entry.owner()) || expires(entry)))) {
+                    || (entry.owner() != local.id() && (local.roster().isLive(entry.owner()) || expires(entry)))) {
                 dropped.add(entry);
             } else {
                 last = own.version();
@@ -90,11 +89,6 @@ final class VersionRepair {
 
     private long corrected(Entry entry) {
         return Version.of(Math.clamp(Version.millis(entry.version()) - aheadMillis, 0, nowMillis), 0);
-    }
-
-    static boolean isLive(AgentContext local, long owner) {
-        Member member = local.roster().find(owner);
-        return member != null && member.status().live();
     }
 
     private Entry copy(Entry entry, long version) {

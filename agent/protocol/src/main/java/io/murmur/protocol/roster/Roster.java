@@ -133,6 +133,11 @@ public final class Roster {
         return index >= 0 ? blocks[block][index] : null;
     }
 
+    public boolean isLive(long id) {
+        Member member = find(id);
+        return member != null && member.status().live();
+    }
+
     /**
      * Returns the member in a random slot, or null if the slot is vacant. Retrying until a member is found is uniform
      * over all members. Each attempt uses 64 random bits.

@@ -51,6 +51,11 @@ public final class Bytes {
         return bytes.clone();
     }
 
+    /** Decodes the bytes as UTF-8, replacing malformed input. */
+    public String text() {
+        return new String(toArray(), StandardCharsets.UTF_8);
+    }
+
     public void copyTo(byte[] to, int offset) {
         System.arraycopy(bytes, 0, to, offset, bytes.length);
     }

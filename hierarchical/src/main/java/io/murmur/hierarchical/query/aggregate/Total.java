@@ -8,7 +8,6 @@ import io.murmur.hierarchical.query.summary.Summary;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
-import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.Bytes;
@@ -50,8 +49,7 @@ public record Total(
         List<Sample> samples = new ArrayList<>();
         List<Input> inputs = new ArrayList<>();
         for (MemberFacts owned : facts.members()) {
-            Member member = roster.find(owned.owner());
-            Entry entry = member != null && member.status().live() ? owned.readingsEntry() : null;
+            Entry entry = roster.isLive(owned.owner()) ? owned.readingsEntry() : null;
             Reading reading = entry == null ? null : owned.readings().get(definition.name());
             if (entry != null && reading != null && definition.shape().accepts(reading)) {
                 samples.add(new Sample(owned.owner(), reading));

@@ -7,7 +7,6 @@ import io.murmur.hierarchical.tree.model.Directory;
 import io.murmur.protocol.expiry.OwnerLiveness;
 import io.murmur.protocol.expiry.Presence;
 import io.murmur.protocol.host.AgentContext;
-import io.murmur.protocol.roster.Member;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -117,8 +116,7 @@ final class OwnerMonitor {
             return 0;
         }
         if (level == 0) {
-            Member member = local.roster().find(presence.owner());
-            return member != null && member.status().live() ? 0 : named ? presence.owner() : ancestry.getFirst();
+            return local.roster().isLive(presence.owner()) ? 0 : named ? presence.owner() : ancestry.getFirst();
         }
         long child = ancestry.get(Math.min(level, ancestry.size()) - 1);
         Directory directory = groups.tree().directory(level);

@@ -7,7 +7,6 @@ import io.murmur.hierarchical.tree.model.Directory;
 import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.TreeLinks.Peer;
-import io.murmur.protocol.roster.Member;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -71,8 +70,7 @@ final class RemotePeers {
     }
 
     private void add(Contact agent) {
-        Member member = local.roster().find(agent.id());
-        if (known.size() < KNOWN_MAX && (member == null || !member.status().live())) {
+        if (known.size() < KNOWN_MAX && !local.roster().isLive(agent.id())) {
             known.putIfAbsent(agent.id(), new Peer(agent.id(), agent.address()));
         }
     }

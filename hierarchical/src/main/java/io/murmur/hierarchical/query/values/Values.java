@@ -16,7 +16,6 @@ import io.murmur.protocol.host.TreeLinks;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Address;
-import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Bytes;
 import java.util.Comparator;
 import java.util.List;
@@ -148,8 +147,7 @@ public final class Values implements TreeLinks, OwnerLiveness.Monitor {
     }
 
     private boolean isPeer(Contact agent) {
-        Member member = local.roster().find(agent.id());
-        return member != null && member.status().live();
+        return local.roster().isLive(agent.id());
     }
 
     /** Walks the groups of this agent's unit. In a deeper tree, every second attempt goes to a node of a unit above. */

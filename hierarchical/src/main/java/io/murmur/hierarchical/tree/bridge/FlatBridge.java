@@ -209,7 +209,7 @@ public final class FlatBridge {
         }
         flat.dismissDeparted();
         Roster roster = flat.roster();
-        contacts.removeIf(sighting -> !isLive(roster, sighting.agent.id()));
+        contacts.removeIf(sighting -> !roster.isLive(sighting.agent.id()));
         Address witness = witness(roster);
         moves.introduce(Stream.concat(Stream.ofNullable(witness), Stream.ofNullable(switched))
                 .toList());
@@ -231,11 +231,6 @@ public final class FlatBridge {
         long witness = state.marker().writer();
         Member member = witness == local.id() ? null : roster.find(witness);
         return member != null && member.status().live() ? member.address() : null;
-    }
-
-    private static boolean isLive(Roster roster, long agent) {
-        Member member = roster.find(agent);
-        return member != null && member.status().live();
     }
 
     private boolean hasWaited() {

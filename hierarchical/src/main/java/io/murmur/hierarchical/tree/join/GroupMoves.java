@@ -334,8 +334,7 @@ public final class GroupMoves {
 
     private @Nullable Address outsideNode() {
         Contact node = neighbour();
-        Member peer = node == null ? null : local.roster().find(node.id());
-        return node == null || (peer != null && peer.status().live()) ? null : node.address();
+        return node == null || local.roster().isLive(node.id()) ? null : node.address();
     }
 
     private List<Address> others() {

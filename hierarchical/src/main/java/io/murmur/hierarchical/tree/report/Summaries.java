@@ -9,7 +9,6 @@ import io.murmur.hierarchical.tree.model.Directory;
 import io.murmur.hierarchical.tree.model.Summary;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.SendLimiter;
-import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Scope;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +80,8 @@ public final class Summaries {
      */
     private Summary group() {
         Summary own = own(local, groups);
-        Summary reported = reports(0).sum(own, id -> id != local.id() && isLive(id));
+        Summary reported =
+                reports(0).sum(own, id -> id != local.id() && local.roster().isLive(id));
         int live = local.roster().live();
         // an absence that is neither a lost group nor a dead member is one that a member is still accounting for
         int unlisted = reported.absent() && !groups.hasLostGroups() ? 1 : 0;
@@ -148,11 +148,6 @@ public final class Summaries {
                         .count();
     }
 
-    private boolean isLive(long id) {
-        Member member = local.roster().find(id);
-        return member != null && member.status().live();
-    }
-
     /** Removes and returns the groups of a unit whose reports have timed out. */
     public List<Long> expire(int level) {
         Directory directory = groups.tree().directory(level);
@@ -181,7 +176,7 @@ public final class Summaries {
             if (membership == null || !membership.leads()) {
                 byLevel.get(level).clear();
             } else if (level == 0) {
-                byLevel.get(0).retain(this::isLive);
+                byLevel.get(0).retain(local.roster()::isLive);
                 confirmSkipped(membership);
             }
         }

@@ -5,7 +5,6 @@ import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.model.Directory;
 import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.protocol.host.AgentContext;
-import io.murmur.protocol.roster.Member;
 import java.util.List;
 
 /** Opens the long links that repair what the multicast missed. Created for one tick, so an idle agent holds none. */
@@ -39,8 +38,7 @@ public record LongLinkSchedule(AgentContext local, KnownTree tree) {
 
     private void open(List<Contact> nodes) {
         Contact node = nodes.isEmpty() ? null : nodes.get(local.random().nextInt(nodes.size()));
-        Member peer = node == null ? null : local.roster().find(node.id());
-        if (node != null && (peer == null || !peer.status().live())) { // a former peer stays in the roster
+        if (node != null && !local.roster().isLive(node.id())) { // a former peer stays in the roster
             local.openLink(node.address(), node.id());
         }
     }

@@ -56,10 +56,6 @@ public final class AggregateCommand extends ApiCommand {
         return "/v1/aggregates/" + Client.escaped(name);
     }
 
-    private static String parameter(String name, @Nullable String value) {
-        return value == null ? "" : "&" + name + "=" + Client.escaped(value);
-    }
-
     @Command(
             name = "define",
             description = {
@@ -89,7 +85,10 @@ public final class AggregateCommand extends ApiCommand {
         @Override
         public Integer call() {
             show(
-                    client().put(path(name) + "?publish=" + publish + parameter("with", with), new byte[0], Map.of()),
+                    client().put(
+                                    path(name) + "?publish=" + publish + Client.parameter("with", with),
+                                    new byte[0],
+                                    Map.of()),
                     AggregateDefinitionDocument.class,
                     (defined, out) -> out.println("defined " + defined.name()));
             return 0;
@@ -158,8 +157,8 @@ public final class AggregateCommand extends ApiCommand {
 
         @Override
         public Integer call() {
-            String path = path(name) + "?fresh=" + fresh + "&proof=" + proof + parameter("agent", agent)
-                    + parameter("quantiles", quantiles);
+            String path = path(name) + "?fresh=" + fresh + "&proof=" + proof + Client.parameter("agent", agent)
+                    + Client.parameter("quantiles", quantiles);
             AggregateDocument aggregate =
                     show(gather.get(client(), path), AggregateDocument.class, AggregateText::print);
             warnIfPartial(aggregate.coverage());
@@ -191,8 +190,8 @@ public final class AggregateCommand extends ApiCommand {
 
         @Override
         public Integer call() throws IOException {
-            String path =
-                    path(name) + "/watch" + parameter("quantiles", quantiles).replace('&', '?');
+            String path = path(name) + "/watch"
+                    + Client.parameter("quantiles", quantiles).replace('&', '?');
             EventStream.follow(client().stream(path, ""), count, (_, data) -> {
                 warnIfPartial(show(data, AggregateDocument.class, AggregateText::printLine)
                         .coverage());

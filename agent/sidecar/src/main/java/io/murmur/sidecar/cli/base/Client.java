@@ -67,6 +67,11 @@ public final class Client {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
+    /** Returns {@code &name=value} for a query, or the empty string if there is no value. */
+    public static String parameter(String name, @Nullable String value) {
+        return value == null ? "" : "&" + name + "=" + escaped(value);
+    }
+
     /** Returns {@code &name=value} for each value. */
     public static String repeated(String name, List<String> values) {
         return values.stream().map(value -> "&" + name + "=" + escaped(value)).collect(Collectors.joining());

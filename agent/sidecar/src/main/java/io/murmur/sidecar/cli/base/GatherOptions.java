@@ -1,6 +1,5 @@
 package io.murmur.sidecar.cli.base;
 
-import io.murmur.config.ConfigDuration;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -34,12 +33,8 @@ public final class GatherOptions {
 
     /** Parses the value of a {@code --within} option; zero for null. */
     public static Duration timeout(@Nullable String within) {
-        try {
-            return within == null
-                    ? Duration.ZERO
-                    : Duration.ofNanos(ConfigDuration.parse(within).nanos());
-        } catch (IllegalArgumentException | ArithmeticException e) {
-            throw new Failure(Failure.MISUSE, "--within must be a duration such as 500ms or 2s, not " + within);
-        }
+        return within == null
+                ? Duration.ZERO
+                : StepTimeout.parse(within, "--within must be a duration such as 500ms or 2s, not " + within);
     }
 }

@@ -28,10 +28,15 @@ public final class StepTimeout {
 
     /** Parses the value of an option. */
     public static Duration duration(String option, String value) {
+        return parse(value, option + " must be a duration such as 30s or 5m, not " + value);
+    }
+
+    /** Parses a duration, or fails as a misuse with the given message. */
+    public static Duration parse(String value, String message) {
         try {
             return Duration.ofNanos(ConfigDuration.parse(value).nanos());
         } catch (IllegalArgumentException | ArithmeticException e) {
-            throw new Failure(Failure.MISUSE, option + " must be a duration such as 30s or 5m, not " + value);
+            throw new Failure(Failure.MISUSE, message);
         }
     }
 

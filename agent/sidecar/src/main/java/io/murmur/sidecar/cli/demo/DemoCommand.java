@@ -9,6 +9,7 @@ import io.murmur.protocol.merkle.Proof;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
+import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.store.EphemeralStore;
 import io.murmur.sidecar.os.health.Troubles;
@@ -18,10 +19,8 @@ import io.murmur.sidecar.trust.pair.Admission;
 import io.murmur.sidecar.trust.security.Keyring;
 import io.murmur.sidecar.trust.security.ProofCheck;
 import io.netty.channel.EventLoopGroup;
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -106,8 +105,9 @@ public final class DemoCommand implements Callable<Integer> {
     private void write() throws InterruptedException, ExecutionException, TimeoutException {
         print("2. " + NAMES.getFirst() + " writes " + KEY + " = \"" + VALUE + "\".");
         long start = System.nanoTime();
-        Outcome outcome =
-                nodes.getFirst().put(bytes(KEY), bytes(VALUE), Scope.SWARM).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        Outcome outcome = nodes.getFirst()
+                .put(DevSwarm.bytes(KEY), DevSwarm.bytes(VALUE), Scope.SWARM)
+                .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         if (!(outcome instanceof Outcome.Written)) {
             throw new ExecutionException("the write was rejected: " + outcome, null);
         }
@@ -126,7 +126,7 @@ public final class DemoCommand implements Callable<Integer> {
 
     private void prove() throws ExecutionException {
         State state = nodes.getLast().view().state();
-        Hash key = Scope.SWARM.position(bytes(KEY), new Hasher());
+        Hash key = Scope.SWARM.position(DevSwarm.bytes(KEY), new Hasher());
         Proof proof = state.prove(key, new Hasher());
         Entry entry = state.get(key);
         if (entry == null) {
@@ -135,8 +135,8 @@ public final class DemoCommand implements Callable<Integer> {
         byte[] proofBytes = proof.encode();
         byte[] entryBytes = entry.encode();
         print("4. " + NAMES.getLast() + " proves the value to a client that knows only the Merkle root.");
-        ProofCheck.Finding finding =
-                ProofCheck.check(Scope.SWARM, KEY, base64(proofBytes), base64(entryBytes), state.root());
+        ProofCheck.Finding finding = ProofCheck.check(
+                Scope.SWARM, KEY, Encodings.base64(proofBytes), Encodings.base64(entryBytes), state.root());
         if (!finding.holds()) {
             throw new ExecutionException(finding.message(), null);
         }
@@ -160,13 +160,5 @@ public final class DemoCommand implements Callable<Integer> {
 
     private void print(String line) {
         spec.commandLine().getOut().println(line);
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static String base64(byte[] bytes) {
-        return Base64.getEncoder().encodeToString(bytes);
     }
 }

@@ -293,7 +293,7 @@ final class DevSwarm implements AutoCloseable {
         return Objects.requireNonNull(agent.api()).bound().getPort();
     }
 
-    private static byte[] bytes(String text) {
+    static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 

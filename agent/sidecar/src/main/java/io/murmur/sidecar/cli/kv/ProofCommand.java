@@ -3,6 +3,7 @@ package io.murmur.sidecar.cli.kv;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Writer;
+import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
@@ -14,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +68,7 @@ public final class ProofCommand extends ApiCommand {
     @Override
     public Integer call() {
         String response = client().get("/v1/proofs/" + Client.escaped(key) + "?" + scope.parameter()
-                + writers.parameter() + "&under=" + under.name().toLowerCase(Locale.ROOT));
+                + writers.parameter() + "&under=" + Encodings.lower(under));
         ProofDocument proof = show(response, ProofDocument.class, ProofCommand::print);
         if (!verify && root == null) {
             return 0;

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.cli.kv;
 
 import io.murmur.protocol.state.Scope;
-import java.util.Locale;
+import io.murmur.sidecar.api.http.Encodings;
 import picocli.CommandLine.Option;
 
 /** The scope of a key. An entry is identified by its scope and key together. */
@@ -18,6 +18,6 @@ final class ScopeOption {
 
     /** Returns the query parameter, without a leading ampersand. */
     String parameter() {
-        return "scope=" + scope.name().toLowerCase(Locale.ROOT);
+        return "scope=" + Encodings.lower(scope);
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.kv;
 
+import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
@@ -9,7 +10,6 @@ import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
 import io.murmur.sidecar.feature.watch.WatchDocuments.ChangeDocument;
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -53,8 +53,8 @@ public final class WatchCommand extends ApiCommand {
 
     @Override
     public Integer call() throws IOException {
-        String path = "/v1/watch?of=" + of.name().toLowerCase(Locale.ROOT) + "&" + scope.parameter()
-                + writers.parameter() + Client.repeated("prefix", prefixes);
+        String path = "/v1/watch?of=" + Encodings.lower(of) + "&" + scope.parameter() + writers.parameter()
+                + Client.repeated("prefix", prefixes);
         WriterNames names = new WriterNames(client());
         EventStream.follow(client().stream(path, since), count, (event, data) -> print(event, data, names));
         return 0;

@@ -64,16 +64,12 @@ public final class ChooseCommand extends ApiCommand {
 
     @Override
     public Integer call() {
-        String path = "/v1/choose?count=" + count + parameter("by", by) + parameter("spread", spread)
-                + parameter("task", task) + filter.parameters();
+        String path = "/v1/choose?count=" + count + Client.parameter("by", by) + Client.parameter("spread", spread)
+                + Client.parameter("task", task) + filter.parameters();
         ChosenAgentsDocument choice =
                 show(gather.get(client(), path), ChosenAgentsDocument.class, ChooseCommand::print);
         warnIfPartial(choice.coverage());
         return choice.agents().size() < count ? Failure.NEGATIVE : 0;
-    }
-
-    private static String parameter(String name, @Nullable String value) {
-        return value == null ? "" : "&" + name + "=" + Client.escaped(value);
     }
 
     private static void print(ChosenAgentsDocument choice, PrintWriter out) {

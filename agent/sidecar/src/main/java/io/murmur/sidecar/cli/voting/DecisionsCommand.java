@@ -1,6 +1,5 @@
 package io.murmur.sidecar.cli.voting;
 
-import io.murmur.config.ConfigDuration;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
@@ -8,6 +7,7 @@ import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.EventStream;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.OutputFile;
+import io.murmur.sidecar.cli.base.StepTimeout;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.CertificateDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.QuestionDocument;
@@ -125,11 +125,7 @@ public final class DecisionsCommand extends ApiCommand {
     }
 
     private Duration timeout() {
-        try {
-            return Duration.ofNanos(ConfigDuration.parse(wait).nanos());
-        } catch (IllegalArgumentException | ArithmeticException e) {
-            throw new Failure(Failure.MISUSE, "--wait must be a duration such as 30s");
-        }
+        return StepTimeout.parse(wait, "--wait must be a duration such as 30s");
     }
 
     private static void print(QuestionDocument question, PrintWriter out) {

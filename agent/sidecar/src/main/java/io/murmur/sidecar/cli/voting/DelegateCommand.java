@@ -1,9 +1,9 @@
 package io.murmur.sidecar.cli.voting;
 
-import io.murmur.config.ConfigDuration;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.StepTimeout;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuerDocument;
 import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuersDocument;
@@ -70,19 +70,11 @@ public final class DelegateCommand extends ApiCommand {
         }
         if (!list) {
             options.validate();
-            Duration timeout = timeout();
+            Duration timeout = StepTimeout.parse(wait, "--wait must be a duration, such as 30s");
             Delegations.publish(client(), prepare(), timeout);
         }
         show(client().get("/v1/issuers"), IssuersDocument.class, DelegateCommand::print);
         return 0;
-    }
-
-    private Duration timeout() {
-        try {
-            return Duration.ofNanos(ConfigDuration.parse(wait).nanos());
-        } catch (IllegalArgumentException | ArithmeticException e) {
-            throw new Failure(Failure.MISUSE, "--wait must be a duration, such as 30s");
-        }
     }
 
     /** Prepares all first, so that a mistyped name leaves nothing half done. */

@@ -2,6 +2,7 @@ package io.murmur.sidecar.cli.voting;
 
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
@@ -14,7 +15,6 @@ import io.murmur.voting.epoch.Epoch;
 import io.murmur.voting.proof.CertificateCheck;
 import io.murmur.voting.proof.CertificateCheck.RejectionReason;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +65,7 @@ record PostQuantumVerifier(Bytes authority, @Nullable Bytes postQuantumAuthority
         Flaw flaw = new CountersignatureCheck(new VoteSignatures(), MlDsa::verify, new Hasher())
                 .verify(accepted.decision(), given, authority, postQuantumAuthority);
         if (flaw != null) {
-            return VerifyResult.rejected(flaw.name().toLowerCase(Locale.ROOT), explain(flaw));
+            return VerifyResult.rejected(Encodings.lower(flaw), explain(flaw));
         }
         return current == null || CertificateCheck.isByPresentVoters(accepted.decision(), given.signers(), current)
                 ? VerifyResult.accepted(accepted, names, "verified", given.signers())

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.cli.voting;
 
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.voting.agreement.QuestionOutcome;
@@ -15,7 +16,6 @@ import io.murmur.voting.proof.EquivocationProof;
 import io.murmur.voting.proof.Question;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -79,7 +79,7 @@ record VerifyResult(
             @Nullable Boolean countersigned) {}
 
     static VerifyResult rejected(RejectionReason why, String message) {
-        return rejected(why.name().toLowerCase(Locale.ROOT), message);
+        return rejected(Encodings.lower(why), message);
     }
 
     static VerifyResult rejected(String reason, String message) {
@@ -90,7 +90,7 @@ record VerifyResult(
         Liar liar = new Liar(
                 Display.id(found.key()),
                 names.get(found.key()),
-                found.evidence().kind().name().toLowerCase(Locale.ROOT));
+                Encodings.lower(found.evidence().kind()));
         return new VerifyResult(true, null, null, null, liar);
     }
 
@@ -126,7 +126,7 @@ record VerifyResult(
                 new Decision(
                         result.question().hex(),
                         question.text(),
-                        result.outcome().name().toLowerCase(Locale.ROOT),
+                        Encodings.lower(result.outcome()),
                         choice(question, result.choice()),
                         Display.time(found.decision().certificate().block().millis()),
                         all.quorum(),

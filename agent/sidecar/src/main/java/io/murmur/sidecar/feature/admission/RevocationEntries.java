@@ -8,6 +8,7 @@ import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.host.node.View;
@@ -17,7 +18,6 @@ import io.murmur.voting.chain.DecisionNames;
 import io.murmur.voting.epoch.Revocation;
 import java.security.SecureRandom;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
@@ -112,6 +112,6 @@ public final class RevocationEntries implements Observer {
     }
 
     private static String name(long id) {
-        return DecisionNames.REVOCATION + HexFormat.of().toHexDigits(id);
+        return DecisionNames.REVOCATION + Encodings.hex(id);
     }
 }

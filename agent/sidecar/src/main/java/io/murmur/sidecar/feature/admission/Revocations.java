@@ -2,6 +2,7 @@ package io.murmur.sidecar.feature.admission;
 
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.OwnPassport;
 import io.murmur.sidecar.trust.security.VoteSignatures;
@@ -9,7 +10,6 @@ import io.murmur.voting.chain.DecisionStore;
 import io.murmur.voting.epoch.Revocation;
 import io.murmur.voting.epoch.TrustedRevocations;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -93,7 +93,7 @@ public final class Revocations {
     }
 
     private String name(Revocation revocation) {
-        return RECORD + HexFormat.of().toHexDigits(revocation.id(hasher));
+        return RECORD + Encodings.hex(revocation.id(hasher));
     }
 
     /** Returns the revocation of an agent, or null. The agent may have a later passport, which it does not cover. */

@@ -13,7 +13,6 @@ import io.murmur.sidecar.feature.call.Callees.Candidates;
 import io.murmur.sidecar.feature.call.OpenCalls.Response;
 import io.murmur.sidecar.feature.call.OpenCalls.Started;
 import io.murmur.sidecar.os.process.TaskThreads;
-import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -191,7 +190,7 @@ final class CallProgress {
             result.complete(new Response(ended.callee().id(), name, reader == null ? ended.body() : Bytes.NONE));
             return;
         }
-        Problem problem = problem(outcome, name, new String(ended.body().toArray(), StandardCharsets.UTF_8));
+        Problem problem = problem(outcome, name, ended.body().text());
         if (!outcome.isNotStarted()) {
             lastRun = problem;
             runsLeft -= ended.runs();

@@ -355,7 +355,7 @@ public final class Joining {
                 + " If it has another address or is gone, name an issuer with --join";
     }
 
-    private static Instant time(long millis) {
+    static Instant time(long millis) {
         return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS);
     }
 }

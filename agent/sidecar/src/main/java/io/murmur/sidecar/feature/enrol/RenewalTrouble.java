@@ -4,8 +4,6 @@ import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.trust.authority.Credential;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -30,16 +28,18 @@ final class RenewalTrouble {
     static void check(Troubles troubles, @Nullable Credential credential, List<TokenTerms> tokens, long nowMillis) {
         Stream<String> ofTokens = tokens.stream()
                 .filter(token -> endsWithin(token.untilMillis(), TOKEN_WARNING_MILLIS, nowMillis))
-                .map(token -> "join token " + Encodings.hex(token.id()) + " expires at " + time(token.untilMillis())
-                        + ": replace it with one from `murmur invite`, and run `murmur invite delete "
-                        + Encodings.hex(token.id()) + "`");
+                .map(token ->
+                        "join token " + Encodings.hex(token.id()) + " expires at " + Joining.time(token.untilMillis())
+                                + ": replace it with one from `murmur invite`, and run `murmur invite delete "
+                                + Encodings.hex(token.id()) + "`");
         Stream<String> ofPassport = Optional.ofNullable(credential).stream()
                 .filter(held -> held.delegation() == null)
                 .map(Credential::passport)
                 // One for a month would be a trouble from its first day. It has the alert about a passport's last week.
                 .filter(passport -> passport.untilMillis() - passport.fromMillis() > 2 * PASSPORT_WARNING_MILLIS
                         && endsWithin(passport.untilMillis(), PASSPORT_WARNING_MILLIS, nowMillis))
-                .map(passport -> "the passport that the authority signed expires at " + time(passport.untilMillis())
+                .map(passport -> "the passport that the authority signed expires at "
+                        + Joining.time(passport.untilMillis())
                         + ": run `murmur ca issue` on the output of `murmur request`, and replace security.passport");
         Stream.concat(ofPassport, ofTokens)
                 .findFirst()
@@ -50,9 +50,5 @@ final class RenewalTrouble {
 
     private static boolean endsWithin(long untilMillis, long warningMillis, long nowMillis) {
         return nowMillis < untilMillis && untilMillis - nowMillis <= warningMillis;
-    }
-
-    private static Instant time(long millis) {
-        return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS);
     }
 }

@@ -17,7 +17,6 @@ import io.murmur.telemetry.FeatureSignals.HandlerRun;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -139,7 +138,7 @@ public final class CallHandlers implements Feature {
                 fail(handler, call, CallOutcome.FAILED, "printed more than the 1 MiB of a response");
             } else {
                 String end = result.timedOut() ? "timed out after " + handler.within() : "exited with " + result.code();
-                String errors = new String(result.errors().toArray(), StandardCharsets.UTF_8).strip();
+                String errors = result.errors().text().strip();
                 String last = errors.substring(Math.max(0, errors.length() - ERROR_CHARS_MAX));
                 fail(handler, call, CallOutcome.FAILED, last.isEmpty() ? end : end + ": " + last);
             }

@@ -19,6 +19,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Version;
 import io.murmur.schema.MurmurAttributes.HandlerOutcome;
 import io.murmur.schema.MurmurAttributes.QueryResponder;
+import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.os.health.Troubles;
@@ -28,10 +29,8 @@ import io.murmur.telemetry.FeatureSignals;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -182,7 +181,7 @@ public final class Handlers implements Observer, AutoCloseable {
         Member member = running.view().roster().find(now);
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("leader", member == null ? "" : member.name());
-        fields.put("leaderId", HexFormat.of().toHexDigits(now));
+        fields.put("leaderId", Encodings.hex(now));
         fields.put("term", Long.toString(term));
         fields.put("leads", Boolean.toString(id == null));
         trigger(Occurrence.of(HandlerTrigger.LEADER_CHANGED, fields));
@@ -191,23 +190,23 @@ public final class Handlers implements Observer, AutoCloseable {
     private void groupLost(MissingGroup lost) {
         Contact last = lost.last();
         Map<String, String> fields = new LinkedHashMap<>();
-        fields.put("group", HexFormat.of().toHexDigits(lost.group()));
+        fields.put("group", Encodings.hex(lost.group()));
         fields.put("sinceMillis", Long.toString(lost.sinceMillis()));
-        fields.put("leaderId", last == null ? "" : HexFormat.of().toHexDigits(last.id()));
+        fields.put("leaderId", last == null ? "" : Encodings.hex(last.id()));
         fields.put("leaderAddress", last == null ? "" : Addresses.text(last.address()));
         trigger(Occurrence.of(HandlerTrigger.GROUP_LOST, fields));
     }
 
     private void groupResolved(long group, boolean forgotten) {
         Map<String, String> fields = new LinkedHashMap<>();
-        fields.put("group", HexFormat.of().toHexDigits(group));
+        fields.put("group", Encodings.hex(group));
         fields.put("outcome", forgotten ? "forgotten" : "returned");
         trigger(Occurrence.of(HandlerTrigger.GROUP_RESOLVED, fields));
     }
 
     private void trouble(Troubles.Report report, boolean raised) {
         Map<String, String> fields = new LinkedHashMap<>();
-        fields.put("trouble", report.trouble().name().toLowerCase(Locale.ROOT));
+        fields.put("trouble", Encodings.lower(report.trouble()));
         fields.put("reason", report.reason());
         trigger(Occurrence.of(raised ? HandlerTrigger.TROUBLE : HandlerTrigger.TROUBLE_ENDED, fields));
     }
@@ -269,8 +268,8 @@ public final class Handlers implements Observer, AutoCloseable {
     private static Map<String, String> fields(SwarmEvent event, Entry entry) {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("name", event.name());
-        fields.put("owner", HexFormat.of().toHexDigits(entry.owner()));
-        fields.put(Occurrence.PAYLOAD, new String(event.payload().toArray(), StandardCharsets.UTF_8));
+        fields.put("owner", Encodings.hex(entry.owner()));
+        fields.put(Occurrence.PAYLOAD, event.payload().text());
         return fields;
     }
 

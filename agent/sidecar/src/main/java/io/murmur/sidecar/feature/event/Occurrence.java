@@ -5,11 +5,11 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.murmur.config.HandlerSpec;
 import io.murmur.config.HandlerTrigger;
 import io.murmur.protocol.roster.Member;
+import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.os.process.ChildProcess;
 import io.murmur.sidecar.os.transport.Addresses;
 import java.io.IOException;
 import java.io.StringWriter;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -41,7 +41,7 @@ record Occurrence(HandlerTrigger on, String name, Map<String, String> fields, lo
     static Occurrence of(HandlerTrigger on, Member member) {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("member", member.name());
-        fields.put("memberId", HexFormat.of().toHexDigits(member.id()));
+        fields.put("memberId", Encodings.hex(member.id()));
         fields.put("memberAddress", Addresses.text(member.address()));
         fields.put("memberZone", member.zone().label());
         return of(on, fields);

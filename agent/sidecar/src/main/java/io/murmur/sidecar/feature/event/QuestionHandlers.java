@@ -3,6 +3,7 @@ package io.murmur.sidecar.feature.event;
 import io.murmur.config.HandlerSpec;
 import io.murmur.config.HandlerTrigger;
 import io.murmur.sidecar.api.Feature;
+import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.feature.event.QuestionSource.Unanswered;
 import io.murmur.telemetry.FeatureSignals;
 import io.murmur.voting.chain.VoteOutcome;
@@ -13,7 +14,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -179,7 +179,7 @@ public final class QuestionHandlers implements Feature {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("question", open.id().hex());
         fields.put("electorate", task.source().electorate());
-        fields.put("author", HexFormat.of().toHexDigits(open.author()));
+        fields.put("author", Encodings.hex(open.author()));
         fields.put("endMillis", Long.toString(open.question().endMillis()));
         fields.put("text", open.question().text());
         for (int code = 0; code < byCode.size(); code++) {

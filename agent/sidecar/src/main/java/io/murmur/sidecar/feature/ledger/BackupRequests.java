@@ -7,6 +7,7 @@ import io.murmur.ledger.backup.LedgerRestore;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
+import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
@@ -15,7 +16,6 @@ import io.murmur.sidecar.feature.ledger.BackupDocuments.ErasureDocument;
 import io.murmur.sidecar.feature.ledger.BackupDocuments.RestoreDocument;
 import io.murmur.sidecar.feature.ledger.BackupDocuments.RestoreRequestDocument;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 
 /** Handles one backup, restore or erasure request. */
@@ -34,8 +34,7 @@ record BackupRequests(LedgerCalls calls, ApiRequest request) {
                         ProblemKind.IN_USE, "it has keys, sessions or an unfinished restore; nothing was changed")));
         return ApiResponse.json(
                 200,
-                new RestoreDocument(
-                        HexFormat.of().toHexDigits(started.id()), started.version(), Long.toString(started.version())));
+                new RestoreDocument(Encodings.hex(started.id()), started.version(), Long.toString(started.version())));
     }
 
     private RestoreRequestDocument restoreRequest() throws ApiException {

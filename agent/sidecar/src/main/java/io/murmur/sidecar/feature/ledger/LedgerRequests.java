@@ -15,6 +15,7 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
+import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.EventStream;
 import io.murmur.sidecar.api.http.Parameter;
 import io.murmur.sidecar.api.http.Problem;
@@ -26,7 +27,6 @@ import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerProofDocument;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerStatusDocument;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.ShardDocument;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.TransactionResultDocument;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -107,9 +107,7 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
         long id = snapshot.equals("new")
                 ? calls.administer(admin -> admin.snapshot(prefix))
                 : LedgerCalls.id(snapshot, "snapshot");
-        return page(
-                calls.administer(admin -> admin.list(id, after, limit)),
-                HexFormat.of().toHexDigits(id));
+        return page(calls.administer(admin -> admin.list(id, after, limit)), Encodings.hex(id));
     }
 
     private static ApiResponse page(LedgerPage page, @Nullable String snapshot) {

@@ -3,7 +3,6 @@ package io.murmur.sidecar.feature.ledger;
 import io.murmur.ledger.api.LedgerLock;
 import io.murmur.ledger.api.LedgerSession;
 import io.murmur.sidecar.api.http.Encodings;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +72,7 @@ public final class LockDocuments {
                     Encodings.hex(holder.session()),
                     holder.owner(),
                     holder.token(),
-                    new String(holder.value().toArray(), StandardCharsets.UTF_8));
+                    holder.value().text());
         }
     }
 }

@@ -34,7 +34,6 @@ import io.murmur.sidecar.host.node.View;
 import io.murmur.sidecar.os.transport.Addresses;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** The route that chooses agents for a task. */
 public record ChoiceRoutes(Node node, TagMatcher tags) implements Feature {
@@ -136,7 +135,7 @@ public record ChoiceRoutes(Node node, TagMatcher tags) implements Feature {
         List<ScoreDocument> why = new ArrayList<>();
         agent.scores(wish)
                 .forEach((criterion, score) ->
-                        why.add(new ScoreDocument(criterion.name().toLowerCase(Locale.ROOT), fraction(score), null)));
+                        why.add(new ScoreDocument(Encodings.lower(criterion), fraction(score), null)));
         for (Preference preference : wish.preferences()) {
             Long number = agent.numbers().get(preference.name());
             why.add(new ScoreDocument(

@@ -3,7 +3,6 @@ package io.murmur.sidecar.feature.service;
 import io.murmur.hierarchical.agent.TreeView;
 import io.murmur.hierarchical.query.facts.Where;
 import io.murmur.hierarchical.tree.model.Descriptor;
-import io.murmur.protocol.roster.Member;
 import io.murmur.sidecar.feature.service.Services.Search;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.View;
@@ -35,7 +34,7 @@ final class Selection {
             Map<String, String> agentTags = search.where().isEmpty()
                     ? Map.of()
                     : catalogue.tags(instance.owner()).values();
-            if (matches(instance, agentTags) && (!groupOnly || isPeer(instance.owner()))) {
+            if (matches(instance, agentTags) && (!groupOnly || view.roster().isLive(instance.owner()))) {
                 matching.add(instance);
             }
         }
@@ -50,7 +49,7 @@ final class Selection {
             if (each.group() != group
                     && matches(instance, each.agentTags())
                     && !owners.contains(instance.owner())
-                    && !isPeer(instance.owner())) {
+                    && !view.roster().isLive(instance.owner())) {
                 matching.add(instance);
                 if (!each.agentTags().isEmpty()) {
                     remoteTags.put(instance.owner(), each.agentTags());
@@ -70,11 +69,6 @@ final class Selection {
     private boolean matches(Instance instance, Map<String, String> agentTags) {
         return (instance.healthy() || search.includeUnhealthy())
                 && Where.all(search.where(), instance.spec().tags().values(), agentTags);
-    }
-
-    private boolean isPeer(long agent) {
-        Member member = view.roster().find(agent);
-        return member != null && member.status().live();
     }
 
     List<Instance> instances() {

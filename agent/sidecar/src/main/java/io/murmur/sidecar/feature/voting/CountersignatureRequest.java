@@ -46,12 +46,7 @@ record CountersignatureRequest(Voting voting, Block block) {
 
     @SuppressWarnings("ReferenceEquality") // a quorum of countersignatures publishes a new view, which may be equal
     private void awaitChange(DecisionView seen, long timeoutNanos) throws ApiException {
-        try {
-            Object _ = voting.board().await(view -> view == seen ? null : view, timeoutNanos);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the server is stopping"));
-        }
+        voting.board().holdRequest(view -> view == seen ? null : view, timeoutNanos);
     }
 
     static Problem problem(Collected.Refused refused) {

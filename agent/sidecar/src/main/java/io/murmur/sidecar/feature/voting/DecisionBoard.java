@@ -1,6 +1,9 @@
 package io.murmur.sidecar.feature.voting;
 
 import io.murmur.protocol.agent.Agent;
+import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.api.http.Problem;
+import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.trust.roll.CensusBoard;
 import io.murmur.voting.Decider;
 import io.murmur.voting.Decisions;
@@ -94,6 +97,16 @@ public final class DecisionBoard {
             found = find.apply(seen);
         }
         return found;
+    }
+
+    /** Waits as {@link #await} does, and fails the request if the server stops. */
+    <T> void holdRequest(Function<DecisionView, @Nullable T> find, long timeoutNanos) throws ApiException {
+        try {
+            Object _ = await(find, timeoutNanos);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the server is stopping"));
+        }
     }
 
     /**

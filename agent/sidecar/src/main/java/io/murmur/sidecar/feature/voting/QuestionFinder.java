@@ -125,7 +125,7 @@ final class QuestionFinder {
         }
         return new QuestionDocument(
                 result.question().hex(),
-                result.outcome().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                Encodings.lower(result.outcome()).replace('_', '-'),
                 question == null ? null : question.text(),
                 choices(names, weights),
                 name(names, result.choice()),

@@ -68,19 +68,10 @@ final class QuestionRequests {
     QuestionDocument read(String id, Duration wait) throws ApiException {
         needs.requireAuthority();
         if (wait.isPositive()) {
-            await(id, wait.toNanos());
+            voting.board().holdRequest(view -> closed(view, id), wait.toNanos());
         }
         DecisionView view = voting.board().view();
         return QuestionFinder.describe(view, find(view, id));
-    }
-
-    private void await(String id, long timeoutNanos) throws ApiException {
-        try {
-            Object _ = voting.board().await(view -> closed(view, id), timeoutNanos);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the server is stopping"));
-        }
     }
 
     private static @Nullable Finding closed(DecisionView view, String id) {

@@ -7,8 +7,6 @@ import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.gather.MemberFinder;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Encodings;
-import io.murmur.sidecar.api.http.Problem;
-import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.feature.kv.Entries;
 import io.murmur.sidecar.feature.voting.FactorDocuments.SupportDocument;
 import io.murmur.sidecar.feature.voting.FactorDocuments.SupporterDocument;
@@ -32,12 +30,7 @@ record SupportRequests(Voting voting, Entries entries) {
         byte[] request = AgentCalls.await(
                 voting.decide((decisions, now) -> decisions.survey().request()));
         var _ = entries.put(key, request, Scope.SWARM, Condition.NONE);
-        try {
-            Boolean _ = voting.board().await(_ -> isPending() ? null : true, wait.toNanos());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the server is stopping"));
-        }
+        voting.board().holdRequest(_ -> isPending() ? null : true, wait.toNanos());
         return describe(responses());
     }
 

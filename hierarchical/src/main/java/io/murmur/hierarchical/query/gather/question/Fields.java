@@ -7,7 +7,6 @@ import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -28,7 +27,7 @@ public final class Fields {
 
     /** Reads a text. Unlike {@link RecordReader#text}, accepts U+FFFD, which a tag or a name may contain. */
     public static String text(RecordReader from) {
-        return new String(from.sized(TEXT_BYTES_MAX).toArray(), StandardCharsets.UTF_8);
+        return from.sized(TEXT_BYTES_MAX).text();
     }
 
     public static void flag(RecordWriter to, boolean flag) {

@@ -6,7 +6,6 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -149,7 +148,7 @@ public record UnitQuery(long unit) implements GatherQuery<UnitQuery.Answer> {
                 new Zone(Fields.text(from)),
                 from.u64(),
                 from.u64(),
-                new String(from.sized(Member.NAME_BYTES_MAX).toArray(), StandardCharsets.UTF_8),
+                from.sized(Member.NAME_BYTES_MAX).text(),
                 Fields.count(from),
                 Fields.count(from),
                 Fields.count(from));
