@@ -44,8 +44,8 @@ public class ProofBench {
         long before = hasher.count();
         for (int i = 0; i < SAMPLES; i++) {
             proofs[i] = state.prove(keys[i], hasher);
-            bytes += proofs[i].encodedLength();
-            bytesMax = Math.max(bytesMax, proofs[i].encodedLength());
+            bytes += proofs[i].encode().length;
+            bytesMax = Math.max(bytesMax, proofs[i].encode().length);
             if (!(proofs[i].verify(state.root(), keys[i], hasher) instanceof Proof.Verdict.Present)) {
                 throw new IllegalStateException("a valid proof failed verification");
             }

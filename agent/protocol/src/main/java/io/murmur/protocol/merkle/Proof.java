@@ -246,20 +246,7 @@ public final class Proof {
         return (long) LONG.get(bytes, 1);
     }
 
-    /** Returns the encoded length in bytes, at most {@link #BYTES_MAX}. */
-    public int encodedLength() {
-        return bytes.length;
-    }
-
-    /**
-     * Writes {@link #encodedLength} bytes.
-     *
-     * @throws IndexOutOfBoundsException if the array is too short
-     */
-    public void encode(byte[] to, int offset) {
-        System.arraycopy(bytes, 0, to, offset, bytes.length);
-    }
-
+    /** Returns at most {@link #BYTES_MAX} bytes. */
     public byte[] encode() {
         return bytes.clone();
     }

@@ -105,11 +105,11 @@ class ProofProperties {
     void decodesWhatItEncodedAnywhereInAnArray(
             @ForAll @Size(max = 40) List<@From("keys") Hash> keys, @ForAll("keys") Hash key) {
         Proof proof = TestLeaf.trie(keys, hasher).prove(key, WATERMARK, hasher);
-        byte[] padded = new byte[proof.encodedLength() + 5];
-        proof.encode(padded, 3);
-        assertEquals(new Decoded(proof), Proof.decode(padded, 3, proof.encodedLength()));
+        byte[] padded = new byte[proof.encode().length + 5];
+        System.arraycopy(proof.encode(), 0, padded, 3, proof.encode().length);
+        assertEquals(new Decoded(proof), Proof.decode(padded, 3, proof.encode().length));
         assertEquals(WATERMARK, proof.watermark());
-        assertTrue(proof.encodedLength() <= Proof.BYTES_MAX);
+        assertTrue(proof.encode().length <= Proof.BYTES_MAX);
     }
 
     @Property(tries = 2000)
@@ -178,9 +178,9 @@ class ProofProperties {
         int longest = 0;
         for (int i = 0; i < 1_000; i++) {
             longest =
-                    Math.max(longest, trie.prove(keys.get(i), WATERMARK, hasher).encodedLength());
+                    Math.max(longest, trie.prove(keys.get(i), WATERMARK, hasher).encode().length);
             Hash absent = Hash.of(random.nextLong(), 1, 0, 0);
-            longest = Math.max(longest, trie.prove(absent, WATERMARK, hasher).encodedLength());
+            longest = Math.max(longest, trie.prove(absent, WATERMARK, hasher).encode().length);
         }
         assertTrue(longest <= 1024, "longest proof: " + longest);
     }
