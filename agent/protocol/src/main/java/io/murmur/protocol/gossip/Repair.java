@@ -182,6 +182,7 @@ public final class Repair {
             return;
         }
         boolean lists = !watermarks.awaitsListing(header, reply); // otherwise descends until the peer lists
+        boolean catchesUp = !gossip.sync().isSynchronised() || watermarks.isFollowing();
         int budget = PUSHES_MAX;
         int first = local.random().nextInt(Children.COUNT);
         for (int i = 0; i < Children.COUNT && !reply.exhausted(); i++) {
@@ -197,7 +198,7 @@ public final class Repair {
                 reply.add(leaves(depth, path));
             } else {
                 reply.add(nodes(depth, path, reach));
-                if (reach == Scope.GROUP && gossip.streaming()) {
+                if (reach == Scope.GROUP && gossip.streaming() && !catchesUp) {
                     return; // every subtree differs by what is in flight; the next repair starts at another child
                 }
                 if (hasBacklog()) {

@@ -53,9 +53,15 @@ class ChecksumsTest {
     }
 
     @Test
-    void aNewAgentFollows() {
+    void aNewAgentCopiesALargeStateDespiteLossAndFollows() {
+        for (int key = 0; key < 12_000; key++) {
+            swarm.put(key % 3, "more" + key, "x");
+            swarm.run(MILLI);
+        }
+        swarm.run(10 * SECOND);
+        swarm.network().loss(0.02);
         int index = swarm.join(0);
-        writeFor(30);
+        writeFor(15);
         assertEquals(watermark, swarm.agent(index).state().watermark());
         assertTrue(swarm.agent(index).sync().isInSync());
     }
