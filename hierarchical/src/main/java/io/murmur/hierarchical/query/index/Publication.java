@@ -46,10 +46,6 @@ final class Publication {
         this.topic = topic;
     }
 
-    Topic topic() {
-        return topic;
-    }
-
     /** Returns whether there is no version yet. */
     boolean isPending() {
         return current == null;

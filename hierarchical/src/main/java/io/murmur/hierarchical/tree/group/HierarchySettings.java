@@ -29,10 +29,6 @@ public record HierarchySettings(
     /** The number of unit levels in a swarm of a million agents. */
     private static final int LEVELS = 3;
 
-    public HierarchySettings with(SpreadSettings newSpread) {
-        return new HierarchySettings(newSpread, election, formation, priority, intervalNanos);
-    }
-
     public HierarchySettings with(FormationSettings newFormation) {
         return new HierarchySettings(spread, election, newFormation, priority, intervalNanos);
     }

@@ -115,11 +115,6 @@ public record KnownTree(List<Descriptor> chain, List<Directory> directories) {
         return unit == null ? null : unit.node(unit.numberOf(id));
     }
 
-    /** Returns whether a group is in the chain or in a known directory. */
-    public boolean contains(long group) {
-        return isInChain(group) || directories.stream().anyMatch(directory -> directory.find(group) != null);
-    }
-
     public boolean isInChain(long group) {
         return chain.stream().anyMatch(unit -> unit.group() == group);
     }

@@ -35,10 +35,6 @@ public final class SampleChecker {
                 .toList();
     }
 
-    public Schema schema() {
-        return declared.schema();
-    }
-
     /**
      * Checks a sample and its parts.
      *

@@ -3,7 +3,6 @@ package io.murmur.schema.check;
 import io.murmur.schema.Instrument;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.common.Value;
-import io.opentelemetry.sdk.common.InstrumentationScopeInfo;
 import io.opentelemetry.sdk.logs.data.LogRecordData;
 import io.opentelemetry.sdk.metrics.data.DoubleExemplarData;
 import io.opentelemetry.sdk.metrics.data.DoublePointData;
@@ -29,15 +28,6 @@ public final class SdkSamples {
 
     public static Sample.Resource of(Resource resource) {
         return new Sample.Resource(of(resource.getAttributes()));
-    }
-
-    public static Sample.Scope of(InstrumentationScopeInfo scope) {
-        return new Sample.Scope(
-                scope.getName(),
-                Objects.requireNonNullElse(scope.getVersion(), ""),
-                Objects.requireNonNullElse(scope.getSchemaUrl(), ""),
-                of(scope.getAttributes()),
-                0);
     }
 
     public static Sample.Metric of(MetricData data) {

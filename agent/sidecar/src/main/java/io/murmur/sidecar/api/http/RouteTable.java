@@ -31,10 +31,6 @@ final class RouteTable {
         this.page = page;
     }
 
-    List<Route> routes() {
-        return routes;
-    }
-
     /** Returns the template that matches a path, or null. */
     @Nullable
     String template(String path) {
