@@ -27,7 +27,7 @@ public final class AgentCalls {
     public static void requireAdmitted(Node node) throws ApiException {
         String reason = node.troubles().reason(Trouble.ADMISSION);
         if (!reason.isEmpty()) {
-            throw new ApiException(Problem.of(ProblemKind.NOT_ADMITTED, reason));
+            throw new ApiException(ProblemKind.NOT_ADMITTED, reason);
         }
     }
 
@@ -46,12 +46,11 @@ public final class AgentCalls {
             }
             if (e.getCause() instanceof NotPersistedException unsaved) {
                 String detail = String.valueOf(unsaved.getMessage());
-                throw new ApiException(Problem.of(ProblemKind.NOT_SAVED, detail));
+                throw new ApiException(ProblemKind.NOT_SAVED, detail);
             }
-            throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "it is busy or has stopped"));
+            throw new ApiException(ProblemKind.NOT_RUNNING, "it is busy or has stopped");
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the server is stopping"));
+            throw ApiException.interrupted();
         }
     }
 

@@ -5,7 +5,6 @@ import io.murmur.hierarchical.query.gather.question.PagedQuery;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.Parameter;
-import io.murmur.sidecar.api.http.Problem;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.OptionalLong;
@@ -38,8 +37,8 @@ public final class GatherParameters {
         return after == null
                 ? 0
                 : id(after)
-                        .orElseThrow(() -> new ApiException(
-                                Problem.badRequest("after must be the `next` value of the previous page")));
+                        .orElseThrow(
+                                () -> ApiException.badRequest("after must be the `next` value of the previous page"));
     }
 
     /** Parses an agent's id, which has 16 hexadecimal digits. */

@@ -6,7 +6,6 @@ import io.murmur.hierarchical.query.gather.question.GroupState;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.host.node.Node;
 import java.time.Duration;
@@ -58,10 +57,9 @@ public record GatherRequest(boolean group, Duration within) {
         try {
             return future.get(within.plus(GRACE).toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException e) {
-            throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "it is busy or has stopped"));
+            throw new ApiException(ProblemKind.NOT_RUNNING, "it is busy or has stopped");
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the server is stopping"));
+            throw ApiException.interrupted();
         }
     }
 }

@@ -9,6 +9,20 @@ public final class ApiException extends Exception {
         this.problem = problem;
     }
 
+    public ApiException(ProblemKind kind, String detail) {
+        this(Problem.of(kind, detail));
+    }
+
+    public static ApiException badRequest(String detail) {
+        return new ApiException(Problem.badRequest(detail));
+    }
+
+    /** Restores the thread's interrupt status, and reports that the server is stopping. */
+    public static ApiException interrupted() {
+        Thread.currentThread().interrupt();
+        return new ApiException(ProblemKind.NOT_RUNNING, "the server is stopping");
+    }
+
     public Problem problem() {
         return problem;
     }

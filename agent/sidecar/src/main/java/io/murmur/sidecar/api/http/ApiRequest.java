@@ -79,7 +79,7 @@ public final class ApiRequest {
         try {
             return new QueryStringDecoder(query, StandardCharsets.UTF_8, false, PARAMETERS_MAX, true).parameters();
         } catch (IllegalArgumentException e) {
-            throw new ApiException(Problem.badRequest("malformed request target"));
+            throw ApiException.badRequest("malformed request target");
         }
     }
 
@@ -132,8 +132,8 @@ public final class ApiRequest {
 
     /** Returns the refusal of an action that the limits of the caller's token exclude. */
     public ApiException beyondLimits(String action) {
-        return new ApiException(Problem.of(
-                ProblemKind.ROLE, caller.name() + " is limited to " + caller.limits() + ", and may not " + action));
+        return new ApiException(
+                ProblemKind.ROLE, caller.name() + " is limited to " + caller.limits() + ", and may not " + action);
     }
 
     private Problem lacks(AccessRole needed) {
@@ -192,7 +192,7 @@ public final class ApiRequest {
         for (String given : parameters.keySet()) {
             if (!names.contains(given)) {
                 String allowed = names.isEmpty() ? "none" : String.join(", ", names);
-                throw new ApiException(Problem.badRequest("unknown parameter \"" + given + "\"; allowed: " + allowed));
+                throw ApiException.badRequest("unknown parameter \"" + given + "\"; allowed: " + allowed);
             }
         }
     }
@@ -291,8 +291,7 @@ public final class ApiRequest {
             int high = complete ? Character.digit(raw[i + 1], 16) : -1;
             int low = complete ? Character.digit(raw[i + 2], 16) : -1;
             if (high < 0 || low < 0) {
-                throw new ApiException(
-                        Problem.badRequest("a % in the path must be followed by two hexadecimal digits"));
+                throw ApiException.badRequest("a % in the path must be followed by two hexadecimal digits");
             }
             out.write(high << 4 | low);
             i += 2;

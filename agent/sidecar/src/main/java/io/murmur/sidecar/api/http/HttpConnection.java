@@ -96,9 +96,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             server.guard().check(http, target);
             requireTls(context);
             if (surplus && !target.path().startsWith(Route.HEALTH)) {
-                throw new ApiException(Problem.of(
+                throw new ApiException(
                         ProblemKind.CONNECTIONS,
-                        Listener.CONNECTIONS_MAX + " are open; nothing was done, so retry with fewer at once"));
+                        Listener.CONNECTIONS_MAX + " are open; nothing was done, so retry with fewer at once");
             }
             HttpHeaders headers = http.headers();
             Caller known = server.access().caller(headers);
@@ -160,7 +160,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     /** Rejects a plaintext request if the API has a certificate. */
     private void requireTls(ChannelHandlerContext context) throws ApiException {
         if (server.access().certificate() != null && !usesTls(context)) {
-            throw new ApiException(Problem.of(ProblemKind.PLAIN, "use an https:// URL"));
+            throw new ApiException(ProblemKind.PLAIN, "use an https:// URL");
         }
     }
 

@@ -181,6 +181,6 @@ public record Parameter(
 
     /** Returns the 400 error for a value that is not allowed. */
     public ApiException invalid() {
-        return new ApiException(Problem.badRequest(name + " must be " + values));
+        return ApiException.badRequest(name + " must be " + values);
     }
 }

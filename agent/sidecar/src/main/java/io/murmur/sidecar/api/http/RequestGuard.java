@@ -61,7 +61,7 @@ final class RequestGuard {
         }
         HttpVersion version = request.protocolVersion();
         if (version.majorVersion() != 1) {
-            throw new ApiException(Problem.of(ProblemKind.VERSION, "the request uses " + version));
+            throw new ApiException(ProblemKind.VERSION, "the request uses " + version);
         }
         HttpHeaders headers = request.headers();
         checkHost(headers, version, target);
@@ -69,7 +69,7 @@ final class RequestGuard {
         boolean asteriskForm =
                 target.path().equals("*") && request.method().name().equals("OPTIONS");
         if (!asteriskForm && !target.path().startsWith("/")) {
-            throw new ApiException(Problem.badRequest("malformed request target"));
+            throw ApiException.badRequest("malformed request target");
         }
         checkBody(headers);
     }
@@ -95,14 +95,14 @@ final class RequestGuard {
     private void checkHost(HttpHeaders headers, HttpVersion version, Target target) throws ApiException {
         List<String> hosts = headers.getAll(HttpHeaderNames.HOST);
         if (hosts.size() > 1 || (hosts.isEmpty() && version.minorVersion() > 0)) {
-            throw new ApiException(Problem.badRequest("exactly one Host header is required"));
+            throw ApiException.badRequest("exactly one Host header is required");
         }
         String host = target.host() != null ? target.host() : hosts.isEmpty() ? "localhost" : hosts.getFirst();
         Matcher parts = HOST.matcher(host);
         if (!parts.matches() || !(known(normalise(parts.group(1))) || (anyName() && !fromBrowser(headers)))) {
-            throw new ApiException(Problem.of(
+            throw new ApiException(
                     ProblemKind.HOST,
-                    "use an IP address or localhost, or add \"" + host + "\" without its port to api.hosts"));
+                    "use an IP address or localhost, or add \"" + host + "\" without its port to api.hosts");
         }
     }
 
@@ -149,10 +149,10 @@ final class RequestGuard {
         boolean own = site.equals("none") || site.equals("same-origin") || navigation;
         String origin = headers.get(HttpHeaderNames.ORIGIN);
         if (!own || (origin != null && !isSelf(origin, headers))) {
-            throw new ApiException(Problem.of(ProblemKind.ORIGIN, "pages of other sites may not use this API"));
+            throw new ApiException(ProblemKind.ORIGIN, "pages of other sites may not use this API");
         }
         if (origin != null && !reads && !development && !headers.contains(HttpHeaderNames.AUTHORIZATION)) {
-            throw new ApiException(Problem.of(ProblemKind.ORIGIN, "a page needs a token to write"));
+            throw new ApiException(ProblemKind.ORIGIN, "a page needs a token to write");
         }
     }
 
@@ -168,7 +168,7 @@ final class RequestGuard {
         boolean allowed = TokenAuthenticator.isBearer(headers.get(HttpHeaderNames.AUTHORIZATION))
                 || (development && headers.get(SITE, "").equals("same-origin"));
         if (browser && !allowed) {
-            throw new ApiException(Problem.of(ProblemKind.ORIGIN, "a browser needs a token for this request"));
+            throw new ApiException(ProblemKind.ORIGIN, "a browser needs a token for this request");
         }
     }
 
@@ -181,10 +181,10 @@ final class RequestGuard {
     private static void checkBody(HttpHeaders headers) throws ApiException {
         String coding = headers.get(HttpHeaderNames.CONTENT_ENCODING, "identity");
         if (!coding.equalsIgnoreCase("identity")) {
-            throw new ApiException(Problem.of(ProblemKind.CODING, "send the body without " + coding));
+            throw new ApiException(ProblemKind.CODING, "send the body without " + coding);
         }
         if (headers.contains(HttpHeaderNames.CONTENT_RANGE)) {
-            throw new ApiException(Problem.badRequest("Content-Range is not supported"));
+            throw ApiException.badRequest("Content-Range is not supported");
         }
     }
 }

@@ -20,7 +20,7 @@ final class Watchers {
     void add(Channel connection) throws ApiException {
         if (open.incrementAndGet() > max) {
             open.decrementAndGet();
-            throw new ApiException(Problem.of(ProblemKind.WATCHERS, "the limit is " + max + " (api.watchersMax)"));
+            throw new ApiException(ProblemKind.WATCHERS, "the limit is " + max + " (api.watchersMax)");
         }
         var _ = connection.closeFuture().addListener(_ -> open.decrementAndGet());
     }

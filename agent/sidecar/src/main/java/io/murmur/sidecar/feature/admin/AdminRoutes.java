@@ -139,8 +139,7 @@ public record AdminRoutes(Node node, Operations operations, String version, Feat
             operations.keys().permit(permit);
             return ApiResponse.json(200, new KeyPermitDocument(permit.untilMillis()));
         } catch (SwarmFileException e) {
-            throw new ApiException(
-                    Problem.badRequest("the body must be a file written by `murmur ca permit`: " + e.getMessage()));
+            throw ApiException.badRequest("the body must be a file written by `murmur ca permit`: " + e.getMessage());
         } catch (OperationException e) {
             throw toApiException(e);
         }
@@ -206,6 +205,6 @@ public record AdminRoutes(Node node, Operations operations, String version, Feat
             case CUT -> CUT;
             case PERMIT -> PERMIT;
         };
-        return new ApiException(Problem.of(kind, String.valueOf(e.getMessage())));
+        return new ApiException(kind, String.valueOf(e.getMessage()));
     }
 }

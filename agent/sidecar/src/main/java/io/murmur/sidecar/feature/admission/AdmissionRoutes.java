@@ -15,7 +15,6 @@ import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Parameter;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.admission.AdmissionDocuments.AdmissionDocument;
@@ -113,7 +112,7 @@ public record AdmissionRoutes(
                 admission.authorities().all(),
                 authority -> revocation.isSignedBy(authority, new VoteSignatures(), hasher));
         if (admission.isFull() && admission.revocations().get(revocation.id(hasher)) == null) {
-            throw new ApiException(Problem.of(ProblemKind.FULL, AdmissionTroubles.FULL));
+            throw new ApiException(ProblemKind.FULL, AdmissionTroubles.FULL);
         }
         if (!Boolean.parseBoolean(request.choice(FORCE))) {
             requireNoIssuer(revocation.id(hasher));
@@ -136,11 +135,11 @@ public record AdmissionRoutes(
                 && admission
                         .authorities()
                         .anySigned(key -> delegation.isSignedBy(key, new VoteSignatures(), new Hasher()))) {
-            throw new ApiException(Problem.of(
+            throw new ApiException(
                     ProblemKind.ISSUER,
                     "revoking " + Encodings.hex(id)
                             + " also cuts off every agent whose passport it issued or renewed. If it is compromised, repeat with"
-                            + " --force; otherwise stop it without revoking it"));
+                            + " --force; otherwise stop it without revoking it");
         }
     }
 
@@ -161,8 +160,7 @@ public record AdmissionRoutes(
         try {
             return SwarmFile.REVOCATION.parse(new String(body, StandardCharsets.UTF_8));
         } catch (SwarmFileException e) {
-            throw new ApiException(
-                    Problem.badRequest("the body must be a file written by `murmur ca revoke`: " + e.getMessage()));
+            throw ApiException.badRequest("the body must be a file written by `murmur ca revoke`: " + e.getMessage());
         }
     }
 }

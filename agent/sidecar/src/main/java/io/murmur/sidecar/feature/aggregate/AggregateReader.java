@@ -62,8 +62,8 @@ final class AggregateReader {
     AggregateDocument prove(Definition definition, List<Double> quantiles, GatherRequest gather, @Nullable String agent)
             throws ApiException {
         if (gather.group()) {
-            throw new ApiException(Problem.badRequest(
-                    "a proof leads to the figures of the swarm, so it cannot be combined with group"));
+            throw ApiException.badRequest(
+                    "a proof leads to the figures of the swarm, so it cannot be combined with group");
         }
         Covered<Total> total = gather.run(
                 node, new AggregateQuery(definition, agent == null ? node.self().id() : idOf(agent)));
@@ -90,7 +90,7 @@ final class AggregateReader {
             throw notFound("no live member is named " + agent, named.coverage());
         }
         if (live.size() > 1) {
-            throw new ApiException(Problem.badRequest("several members are named " + agent + "; use an id"));
+            throw ApiException.badRequest("several members are named " + agent + "; use an id");
         }
         return live.getFirst().id();
     }

@@ -31,7 +31,7 @@ record AggregateRequests(Node node, Entries entries, FeatureSignals signals) {
     static String text(byte[] utf8, String what) throws ApiException {
         String text = new String(utf8, StandardCharsets.UTF_8);
         if (!Arrays.equals(utf8, text.getBytes(StandardCharsets.UTF_8))) {
-            throw new ApiException(Problem.badRequest(what + " must be UTF-8"));
+            throw ApiException.badRequest(what + " must be UTF-8");
         }
         return text;
     }
@@ -41,7 +41,7 @@ record AggregateRequests(Node node, Entries entries, FeatureSignals signals) {
         try {
             return parser.get();
         } catch (IllegalArgumentException e) {
-            throw new ApiException(Problem.badRequest(String.valueOf(e.getMessage())));
+            throw ApiException.badRequest(String.valueOf(e.getMessage()));
         }
     }
 

@@ -12,7 +12,6 @@ import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.Parameter;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.aggregate.AggregateDocuments.AggregateDefinitionDocument;
@@ -121,15 +120,15 @@ public final class AggregateRoutes implements Feature {
             Definition last = requests.find(next.name());
             if (last == null
                     && !new Definitions().hasRoomFor(requests.node().view().state(), next.name())) {
-                throw new ApiException(Problem.of(
+                throw new ApiException(
                         ProblemKind.AGGREGATES,
-                        "a swarm has at most " + Definitions.MAX + " aggregates; delete one first"));
+                        "a swarm has at most " + Definitions.MAX + " aggregates; delete one first");
             }
             if (last != null && last.shape().equals(Shape.TEXT) != shape.equals(Shape.TEXT)) {
-                throw new ApiException(Problem.of(
+                throw new ApiException(
                         ProblemKind.AGGREGATE_KIND,
                         next.name() + " takes " + (shape.equals(Shape.TEXT) ? "numbers" : "texts")
-                                + "; delete it first, or use another name"));
+                                + "; delete it first, or use another name");
             }
             ApiResponse response = ApiResponse.json(200, AggregateDefinitionDocument.of(next));
             return response.wrote(
@@ -173,15 +172,14 @@ public final class AggregateRoutes implements Feature {
                 .map(String::strip)
                 .toList();
         if (parts.size() > QUANTILES_MAX || !parts.stream().allMatch(FRACTION.asMatchPredicate())) {
-            throw new ApiException(Problem.badRequest(
-                    "quantiles must be up to " + QUANTILES_MAX + " fractions from 0 to 1, such as 0.5,0.999"));
+            throw ApiException.badRequest(
+                    "quantiles must be up to " + QUANTILES_MAX + " fractions from 0 to 1, such as 0.5,0.999");
         }
         List<Double> quantiles = parts.stream().map(Double::valueOf).toList();
         // generated clients send the default
         if (!definition.shape().equals(Shape.HISTOGRAM)
                 && !Objects.equals(request.text(QUANTILES), QUANTILES.defaultValue())) {
-            throw new ApiException(
-                    Problem.badRequest(definition.name() + " has no quantiles; define it with a histogram"));
+            throw ApiException.badRequest(definition.name() + " has no quantiles; define it with a histogram");
         }
         return quantiles;
     }

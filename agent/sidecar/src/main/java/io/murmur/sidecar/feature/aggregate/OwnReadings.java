@@ -6,7 +6,6 @@ import io.murmur.hierarchical.query.facts.Readings;
 import io.murmur.hierarchical.query.summary.Reading;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.sidecar.api.http.ApiException;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.publish.FactPublisher;
@@ -45,15 +44,15 @@ public final class OwnReadings {
     /** Sets a reading. Throws if there is no room for it, and then changes nothing. */
     public synchronized CompletableFuture<@Nullable Outcome> report(String name, Reading reading) throws ApiException {
         if (!current().hasRoomFor(name)) {
-            throw new ApiException(Problem.of(
+            throw new ApiException(
                     ProblemKind.AGGREGATES,
-                    "an agent reports at most " + Readings.NAMES_MAX + " values; withdraw one first"));
+                    "an agent reports at most " + Readings.NAMES_MAX + " values; withdraw one first");
         }
         int bytesMax = node.config().settings().limits().valueBytesMax();
         if (current().with(name, reading).encode().length() > bytesMax) {
-            throw new ApiException(Problem.of(
+            throw new ApiException(
                     ProblemKind.VALUE_SIZE,
-                    "this agent's values would exceed the " + bytesMax + " bytes of an entry; withdraw one first"));
+                    "this agent's values would exceed the " + bytesMax + " bytes of an entry; withdraw one first");
         }
         if (reporter == null) {
             reporter = new Reporter(Readings.NONE);

@@ -12,7 +12,6 @@ import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.Parameter;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.aggregate.AggregateDocuments.ReportedValueDocument;
@@ -79,9 +78,9 @@ public final class ReportRoutes implements Feature {
                 .strip();
         Definition definition = requests.find(name);
         if (definition != null && definition.shape().equals(Shape.TEXT) != text) {
-            throw new ApiException(Problem.of(
+            throw new ApiException(
                     ProblemKind.AGGREGATE_KIND,
-                    name + (text ? " takes numbers, not texts" : " takes texts; use --text, or text=true")));
+                    name + (text ? " takes numbers, not texts" : " takes texts; use --text, or text=true"));
         }
         Reading reading = AggregateRequests.parse(() -> text ? Reading.ofText(body) : Reading.parse(body));
         AgentCalls.requireAdmitted(requests.node());

@@ -5,7 +5,6 @@ import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.EventStream;
 import io.murmur.sidecar.api.http.Parameter;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.application.ApplicationDocuments.ApplicationDocument;
@@ -81,7 +80,7 @@ public final class Applications implements Feature {
 
     void requireOpen(String application) throws ApiException {
         if (!isOpen(application)) {
-            throw new ApiException(Problem.of(ProblemKind.NO_APPLICATION, "open a new stream, and write again"));
+            throw new ApiException(ProblemKind.NO_APPLICATION, "open a new stream, and write again");
         }
     }
 
@@ -105,8 +104,7 @@ public final class Applications implements Feature {
         }
         requireOpen(application);
         if (stacks.size() >= SUBJECTS_MAX && !stacks.containsKey(subject)) {
-            throw new ApiException(
-                    Problem.of(ProblemKind.FULL, "applications have too many services, tags and reports"));
+            throw new ApiException(ProblemKind.FULL, "applications have too many services, tags and reports");
         }
         Layer layer = new Layer(application, undo.get());
         T result = write.run();

@@ -15,7 +15,6 @@ import io.murmur.sidecar.api.gather.GatherParameters;
 import io.murmur.sidecar.api.gather.GatherRequest;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiResponse;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.admission.PassportAdmission;
@@ -91,13 +90,12 @@ public record AuthorityRoutes(Voting voting, Entries entries, PassportAdmission 
                 .map(key -> HexFormat.of().formatHex(key.toArray()))
                 .toList();
         if (!request.group() && node.config().hierarchical() && node.view().flatAgents() != null) {
-            throw new ApiException(Problem.of(
-                    ProblemKind.BUSY, "the swarm still has flat agents, which a tree cannot count: finish the switch"));
+            throw new ApiException(
+                    ProblemKind.BUSY, "the swarm still has flat agents, which a tree cannot count: finish the switch");
         }
         Covered<Page<TallyQuery.Row>> found = request.run(node, BY_PROGRESS);
         if (found.answer().more()) {
-            throw new ApiException(
-                    Problem.of(ProblemKind.BUSY, "the agents trust too many different authorities to count"));
+            throw new ApiException(ProblemKind.BUSY, "the agents trust too many different authorities to count");
         }
         return new AuthorityDocument(
                 keys, found.answer().rows().stream().map(AuthorityRoutes::set).toList(), found.coverage());
@@ -130,9 +128,9 @@ public record AuthorityRoutes(Voting voting, Entries entries, PassportAdmission 
         VotingPreconditions.requireSigned(
                 keys, key -> key.equals(plan.before().getFirst()) && plan.isSigned(signatures));
         if (!plan.before().equals(keys)) {
-            throw new ApiException(Problem.of(
+            throw new ApiException(
                     ProblemKind.CUT,
-                    "the plan is not for the authorities that this agent trusts, " + Progress.text(keys)));
+                    "the plan is not for the authorities that this agent trusts, " + Progress.text(keys));
         }
         List<AuthorityPlan> known = published.plans().toList();
         for (Bytes key : plan.after()) {
@@ -140,18 +138,18 @@ public record AuthorityRoutes(Voting voting, Entries entries, PassportAdmission 
                     && known.stream()
                             .anyMatch(each -> each.before().getFirst().equals(key) && each.isSigned(signatures));
             if (isRetired) {
-                throw new ApiException(Problem.of(
+                throw new ApiException(
                         ProblemKind.CUT,
                         "the key " + Progress.text(List.of(key))
-                                + " is a former authority of this swarm: use a new one"));
+                                + " is a former authority of this swarm: use a new one");
             }
         }
         if (!AuthorityPlan.path(
                         keys, Stream.concat(known.stream(), Stream.of(plan)).toList(), signatures)
                 .contains(plan)) {
-            throw new ApiException(Problem.of(
+            throw new ApiException(
                     ProblemKind.CUT,
-                    "the swarm has another plan for these authorities, or has abandoned this successor"));
+                    "the swarm has another plan for these authorities, or has abandoned this successor");
         }
         return publish(AuthorityEntries.name(plan), plan.encode(), Lifetime.FOREVER);
     }
@@ -176,7 +174,7 @@ public record AuthorityRoutes(Voting voting, Entries entries, PassportAdmission 
         try {
             return kind.parse(new String(body, StandardCharsets.UTF_8));
         } catch (SwarmFileException e) {
-            throw new ApiException(Problem.badRequest("the body is invalid: " + e.getMessage()));
+            throw ApiException.badRequest("the body is invalid: " + e.getMessage());
         }
     }
 }

@@ -179,7 +179,7 @@ public final class CallRoutes implements Feature {
     private ApiResponse call(ApiRequest request, boolean streams) throws ApiException {
         CallSpec spec = CallSpec.of(request, request.header("traceparent"), Bytes.of(request.body()));
         if (!connections.tryAcquire()) {
-            throw new ApiException(Problem.of(CALLS, CONNECTIONS_MAX + " requests are waiting for their calls"));
+            throw new ApiException(CALLS, CONNECTIONS_MAX + " requests are waiting for their calls");
         }
         ResponseEvents events = null;
         try {
@@ -219,7 +219,7 @@ public final class CallRoutes implements Feature {
 
     private ApiResponse openChannel(ApiRequest request) throws ApiException {
         if (!FrameChannel.PROTOCOL.equals(request.header("Upgrade"))) {
-            throw new ApiException(Problem.badRequest("send the header Upgrade: " + FrameChannel.PROTOCOL));
+            throw ApiException.badRequest("send the header Upgrade: " + FrameChannel.PROTOCOL);
         }
         String service = request.text(SERVE);
         Attachment attachment = service == null ? null : attach(request, service);
@@ -233,8 +233,7 @@ public final class CallRoutes implements Feature {
         try {
             for (String tag : request.all(TAG)) {
                 if (Tags.parse(tag).values().size() > 1) {
-                    throw new ApiException(
-                            Problem.badRequest("a tag's value cannot have an equals sign after a comma: " + tag));
+                    throw ApiException.badRequest("a tag's value cannot have an equals sign after a comma: " + tag);
                 }
             }
             Tags tags = Tags.parse(Tags.join(request.all(TAG)));
@@ -243,7 +242,7 @@ public final class CallRoutes implements Feature {
             return worker;
         } catch (RegistrationException | IllegalArgumentException e) {
             boolean full = e instanceof RegistrationException refused && refused.reason() == Reason.LIMIT;
-            throw new ApiException(Problem.of(full ? SERVICES : BAD_REQUEST, String.valueOf(e.getMessage())));
+            throw new ApiException(full ? SERVICES : BAD_REQUEST, String.valueOf(e.getMessage()));
         }
     }
 
@@ -253,7 +252,7 @@ public final class CallRoutes implements Feature {
         CallOutcome outcome = request.choice(DECLINED).equals("true") ? CallOutcome.BUSY : ran;
         if (request.sent(PART) != null) {
             if (outcome != CallOutcome.OK) {
-                throw new ApiException(Problem.badRequest("part cannot go with failed or declined"));
+                throw ApiException.badRequest("part cannot go with failed or declined");
             }
             return emit(request);
         }
@@ -261,7 +260,7 @@ public final class CallRoutes implements Feature {
         if (!longResponses.send(
                 request.body().length,
                 () -> workers.respond(request.caller(), call, outcome, Bytes.of(request.body())))) {
-            throw new ApiException(Problem.of(CALL_ENDED, "respond once, while the worker's stream is open"));
+            throw new ApiException(CALL_ENDED, "respond once, while the worker's stream is open");
         }
         return ApiResponse.noContent();
     }
@@ -277,8 +276,7 @@ public final class CallRoutes implements Feature {
             var _ = request.disconnected().thenRun(() -> room.complete(false));
         }
         if (!room.join()) {
-            throw new ApiException(
-                    Problem.of(CALL_ENDED, "nobody reads further parts; end the response, to free its place"));
+            throw new ApiException(CALL_ENDED, "nobody reads further parts; end the response, to free its place");
         }
         return ApiResponse.noContent();
     }

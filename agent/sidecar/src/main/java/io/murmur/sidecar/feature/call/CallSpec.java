@@ -7,7 +7,6 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.Parameter;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.feature.service.TagRoutes;
 import java.time.Duration;
@@ -56,11 +55,11 @@ record CallSpec(
         String agent = Objects.requireNonNullElse(request.text(AGENT), "");
         List<Where> where = TagRoutes.where(request);
         if (service.isEmpty() ? agent.isEmpty() : !ServiceIndex.isName(service)) {
-            throw new ApiException(Problem.badRequest(
-                    "a call needs an agent, or a service of up to 63 lower-case letters, digits and dashes"));
+            throw ApiException.badRequest(
+                    "a call needs an agent, or a service of up to 63 lower-case letters, digits and dashes");
         }
         if (!agent.isEmpty() && !where.isEmpty()) {
-            throw new ApiException(Problem.badRequest("where selects among agents, so it cannot go with agent"));
+            throw ApiException.badRequest("where selects among agents, so it cannot go with agent");
         }
         if (!request.caller().mayCall(service)) {
             throw request.beyondLimits("call " + (service.isEmpty() ? "an agent without a service" : service));
@@ -87,8 +86,8 @@ record CallSpec(
 
     static void requireSize(int bytes) throws ApiException {
         if (bytes > CallRequest.BODY_BYTES_MAX) {
-            throw new ApiException(Problem.of(
-                    ProblemKind.BODY_SIZE, "the limit for a call is " + CallRequest.BODY_BYTES_MAX + " bytes"));
+            throw new ApiException(
+                    ProblemKind.BODY_SIZE, "the limit for a call is " + CallRequest.BODY_BYTES_MAX + " bytes");
         }
     }
 }

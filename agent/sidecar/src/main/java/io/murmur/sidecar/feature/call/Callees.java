@@ -10,7 +10,6 @@ import io.murmur.sidecar.api.gather.GatherRequest;
 import io.murmur.sidecar.api.gather.MemberFinder;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Encodings;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.feature.service.Found;
 import io.murmur.sidecar.feature.service.Instance;
@@ -102,10 +101,10 @@ final class Callees {
         String hint = registered ? "; its registered instances take no calls, so connect to their addresses" : "";
         String scope =
                 found.conclusive() && node.hasJoined() ? "" : " in the part of the swarm that this agent reaches";
-        throw new ApiException(Problem.of(
+        throw new ApiException(
                 ProblemKind.NO_INSTANCE,
                 "no worker serves " + call.service() + (conditions.isEmpty() ? "" : " with " + conditions) + scope
-                        + hint));
+                        + hint);
     }
 
     private static Search search(CallSpec call) {
@@ -161,15 +160,14 @@ final class Callees {
         if (!live.isEmpty()) {
             String ids =
                     live.stream().limit(3).map(each -> Encodings.hex(each.id())).collect(Collectors.joining(", "));
-            throw new ApiException(
-                    Problem.badRequest(live.size() + " agents are named " + agent + "; use an id, such as " + ids));
+            throw ApiException.badRequest(live.size() + " agents are named " + agent + "; use an id, such as " + ids);
         }
         if (named.coverage().partial()) {
-            throw new ApiException(Problem.of(ProblemKind.PARTIAL, "no group that responded has an agent " + agent));
+            throw new ApiException(ProblemKind.PARTIAL, "no group that responded has an agent " + agent);
         }
         boolean gone = withId != null || !named.answer().isEmpty();
-        throw new ApiException(Problem.of(
+        throw new ApiException(
                 ProblemKind.UNKNOWN_AGENT,
-                gone ? agent + " is dead or has left" : "no agent has the name or id " + agent));
+                gone ? agent + " is dead or has left" : "no agent has the name or id " + agent);
     }
 }

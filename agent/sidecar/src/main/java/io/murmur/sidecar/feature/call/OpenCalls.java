@@ -78,12 +78,12 @@ public final class OpenCalls implements Observer {
             throw new ApiException(leaving());
         }
         if (open.size() >= OPEN_MAX) {
-            throw new ApiException(Problem.of(ProblemKind.CALLS, OPEN_MAX + " calls are running or waiting"));
+            throw new ApiException(ProblemKind.CALLS, OPEN_MAX + " calls are running or waiting");
         }
         int bytes = CALL_BYTES + spec.body().length();
         if (!memory.tryAcquire(bytes)) {
-            throw new ApiException(Problem.of(
-                    ProblemKind.CALLS, "their bodies take an eighth of the heap; retry when some have ended"));
+            throw new ApiException(
+                    ProblemKind.CALLS, "their bodies take an eighth of the heap; retry when some have ended");
         }
         CallProgress call = new CallProgress(agent, numbers.incrementAndGet(), spec, signals, reader);
         open.put(call.number, call);

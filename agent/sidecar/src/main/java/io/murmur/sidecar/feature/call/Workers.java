@@ -9,7 +9,6 @@ import io.murmur.protocol.call.StreamPart;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.ApiException;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.feature.service.RegistrationException;
 import io.murmur.sidecar.feature.service.Registrations;
 import io.murmur.sidecar.host.node.Observer;
@@ -245,7 +244,7 @@ public final class Workers implements Observer {
         if (index == served.parts) {
             emit(caller, call, part, _ -> {});
         } else if (index != served.parts - 1 && !served.cancelled) {
-            throw new ApiException(Problem.badRequest("the next part is " + served.parts + ", not " + index));
+            throw ApiException.badRequest("the next part is " + served.parts + ", not " + index);
         }
         return served.room();
     }

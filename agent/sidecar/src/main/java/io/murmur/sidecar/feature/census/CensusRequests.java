@@ -65,8 +65,8 @@ final class CensusRequests {
         new VotingPreconditions(node).requireAuthority();
         requireLibrary();
         if (node.config().store().dataDir().isEmpty()) {
-            throw new ApiException(Problem.of(
-                    ProblemKind.CENSUS, "set store.dataDir: without it the agent has a new identity after each start"));
+            throw new ApiException(
+                    ProblemKind.CENSUS, "set store.dataDir: without it the agent has a new identity after each start");
         }
         return new RollRequestDocument(
                 SwarmFile.ROLL_REQUEST.text(RollRequest.of(owner, node.self().name())));
@@ -77,8 +77,8 @@ final class CensusRequests {
         long nowMillis = node.wallMillis(node.nowNanos());
         Question question = QuestionBodies.question(body, nowMillis);
         if (question.endMillis() - nowMillis > Censuses.OPEN_MILLIS_MAX) {
-            throw new ApiException(Problem.badRequest("a census stays open for at most "
-                    + Duration.ofMillis(Censuses.OPEN_MILLIS_MAX).toDays() + " days"));
+            throw ApiException.badRequest("a census stays open for at most "
+                    + Duration.ofMillis(Censuses.OPEN_MILLIS_MAX).toDays() + " days");
         }
         Roll roll = requireRoll(board);
         long nonce = new SecureRandom().nextLong();
@@ -105,7 +105,7 @@ final class CensusRequests {
         if (error.isEmpty() && roll != null) {
             return roll;
         }
-        throw new ApiException(Problem.of(ProblemKind.CENSUS, error));
+        throw new ApiException(ProblemKind.CENSUS, error);
     }
 
     private static Problem problem(AskOutcome.Declined why) {
@@ -155,9 +155,9 @@ final class CensusRequests {
     CensusDocument cancel(String id) throws ApiException {
         CensusView census = find(id);
         if (!census.isOwn()) {
-            throw new ApiException(Problem.of(
+            throw new ApiException(
                     ProblemKind.KEY_OWNER,
-                    "only agent " + Encodings.hex(census.question().asker()) + " can cancel it"));
+                    "only agent " + Encodings.hex(census.question().asker()) + " can cancel it");
         }
         if (census.result().stage() == CensusResult.Stage.CANCELLED) {
             return CensusDescriptions.describe(census); // a retry
@@ -165,13 +165,13 @@ final class CensusRequests {
         Cancellation cancellation = AgentCalls.await(
                 voting.census((censuses, now) -> censuses.cancel(now, census.id()), Cancellation.NOT_SAVED::equals));
         if (cancellation == Cancellation.REFUSED && find(id).result().stage() != CensusResult.Stage.CANCELLED) {
-            throw new ApiException(Problem.of(ProblemKind.CLOSED, "it cannot be changed any more"));
+            throw new ApiException(ProblemKind.CLOSED, "it cannot be changed any more");
         }
         await(census.id().hex(), view -> !view.result().isOpen(), SHORT_WAIT);
         CensusView after = find(census.id().hex());
         if (after.result().isOpen()) {
-            throw new ApiException(Problem.of(
-                    ProblemKind.NOT_SAVED, "the census closes once the agent has persisted the cancellation"));
+            throw new ApiException(
+                    ProblemKind.NOT_SAVED, "the census closes once the agent has persisted the cancellation");
         }
         return CensusDescriptions.describe(after);
     }
@@ -198,8 +198,8 @@ final class CensusRequests {
             throw new ApiException(Problem.notFound("this agent knows no census whose id starts with \"" + id + "\""));
         }
         if (found.size() > 1 || id.isEmpty()) {
-            throw new ApiException(Problem.badRequest(
-                    found.size() + " censuses have an id that starts with \"" + id + "\": use a longer prefix"));
+            throw ApiException.badRequest(
+                    found.size() + " censuses have an id that starts with \"" + id + "\": use a longer prefix");
         }
         return found.getFirst();
     }
@@ -222,8 +222,7 @@ final class CensusRequests {
                 int _ = changes.drainPermits();
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the server is stopping"));
+            throw ApiException.interrupted();
         } finally {
             board.removeListener(listener);
         }
@@ -233,7 +232,7 @@ final class CensusRequests {
         try {
             Bls.requireLibrary();
         } catch (BlsUnavailableException e) {
-            throw new ApiException(Problem.of(ProblemKind.CENSUS, String.valueOf(e.getMessage())));
+            throw new ApiException(ProblemKind.CENSUS, String.valueOf(e.getMessage()));
         }
     }
 

@@ -9,7 +9,6 @@ import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.Encodings;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.enrol.IssuerDirectory.Listing;
@@ -94,7 +93,7 @@ record IssuerRoutes(Node node, @Nullable Issuing issuing) {
             // An issuer whose delegation has ended may not be admitted, and then cannot write an entry.
             String problem = own.delegation().offer(file);
             if (!problem.isEmpty()) {
-                throw new ApiException(Problem.of(ProblemKind.NOT_SAVED, problem));
+                throw new ApiException(ProblemKind.NOT_SAVED, problem);
             }
         } else {
             byte[] name = (IssuerEntries.OFFER + Encodings.hex(file.issuer())).getBytes(StandardCharsets.UTF_8);
@@ -111,11 +110,10 @@ record IssuerRoutes(Node node, @Nullable Issuing issuing) {
         Delegation offered = file.delegation();
         String agent = "agent " + Encodings.hex(file.issuer());
         if (trust.revoked().test(offered.issuer())) {
-            throw new ApiException(Problem.badRequest(agent + " is revoked"));
+            throw ApiException.badRequest(agent + " is revoked");
         }
         if (!trust.isInForce(offered)) {
-            throw new ApiException(
-                    Problem.badRequest("the delegation expired at " + Instant.ofEpochMilli(offered.untilMillis())));
+            throw ApiException.badRequest("the delegation expired at " + Instant.ofEpochMilli(offered.untilMillis()));
         }
         for (Listing listing : own.directory().all()) {
             DelegationFile held = new DelegationFile(listing.delegation(), null);
@@ -124,8 +122,8 @@ record IssuerRoutes(Node node, @Nullable Issuing issuing) {
                     && trust.authorities()
                             .anySigned(key -> held.isSignedBy(key, trust.signatures())
                                     && file.isSignedBy(key, trust.signatures()))) {
-                throw new ApiException(Problem.badRequest(agent + " has a delegation that ends later, at "
-                        + Instant.ofEpochMilli(held.delegation().untilMillis())));
+                throw ApiException.badRequest(agent + " has a delegation that ends later, at "
+                        + Instant.ofEpochMilli(held.delegation().untilMillis()));
             }
         }
     }
@@ -134,15 +132,14 @@ record IssuerRoutes(Node node, @Nullable Issuing issuing) {
         try {
             return DelegationFile.parse(new String(body, StandardCharsets.UTF_8));
         } catch (SwarmFileException e) {
-            throw new ApiException(
-                    Problem.badRequest("the body must be a file written by `murmur ca delegate`: " + e.getMessage()));
+            throw ApiException.badRequest("the body must be a file written by `murmur ca delegate`: " + e.getMessage());
         }
     }
 
     private Issuing require() throws ApiException {
         if (issuing == null) {
             throw new ApiException(
-                    Problem.of(ProblemKind.NOT_AN_ISSUER, "this agent knows no issuers: security.passport is not set"));
+                    ProblemKind.NOT_AN_ISSUER, "this agent knows no issuers: security.passport is not set");
         }
         return issuing;
     }

@@ -107,10 +107,10 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
             JoinTokens.Status added =
                     own.tokens().add(secret.publicKey(), untilMillis, uses, token.deliversKeys(), nowMillis);
             if (added == null) {
-                throw new ApiException(Problem.of(
+                throw new ApiException(
                         ProblemKind.FULL,
                         "an issuer keeps at most " + JoinTokens.TOKENS_MAX + " join tokens, with " + JoinTokens.USES_MAX
-                                + " uses in all; delete one"));
+                                + " uses in all; delete one");
             }
             own.share();
             return ApiResponse.json(200, JoinTokenDocument.of(added, token.text()))
@@ -146,7 +146,7 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
         try {
             return TokenAddresses.resolveInterfaces(TokenAddresses.parse(given, own.port()));
         } catch (IllegalArgumentException | UnknownHostException e) {
-            throw new ApiException(Problem.badRequest("address must be HOST or HOST:PORT; " + e.getMessage()));
+            throw ApiException.badRequest("address must be HOST or HOST:PORT; " + e.getMessage());
         }
     }
 
@@ -177,9 +177,9 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
 
     private Issuing issuer() throws ApiException {
         if (issuing == null || !issuing.delegation().isIssuer()) {
-            throw new ApiException(Problem.of(
+            throw new ApiException(
                     ProblemKind.NOT_AN_ISSUER,
-                    "this agent is not an issuer: security.delegation is not set" + otherIssuers()));
+                    "this agent is not an issuer: security.delegation is not set" + otherIssuers());
         }
         return issuing;
     }
@@ -187,8 +187,8 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
     private Delegation delegation() throws ApiException {
         Delegation delegation = issuer().delegation().current();
         if (delegation == null) {
-            throw new ApiException(Problem.of(
-                    ProblemKind.NOT_AN_ISSUER, "this agent has no valid delegation; `murmur health` shows why"));
+            throw new ApiException(
+                    ProblemKind.NOT_AN_ISSUER, "this agent has no valid delegation; `murmur health` shows why");
         }
         return delegation;
     }
@@ -209,6 +209,6 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
     }
 
     private static ApiException notSaved(IOException cause) {
-        return new ApiException(Problem.of(ProblemKind.NOT_SAVED, "cannot save the join tokens: " + cause));
+        return new ApiException(ProblemKind.NOT_SAVED, "cannot save the join tokens: " + cause);
     }
 }

@@ -12,7 +12,6 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.feature.event.EventDocuments.EventDocument;
 import io.murmur.sidecar.feature.kv.Entries;
@@ -58,8 +57,8 @@ final class EventRequests {
     static String name(ApiRequest request) throws ApiException {
         String name = request.keyText();
         if (!SwarmEvent.isName(name)) {
-            throw new ApiException(Problem.badRequest(
-                    "the name must have 1 to " + SwarmEvent.NAME_BYTES_MAX + " bytes and no control characters"));
+            throw ApiException.badRequest(
+                    "the name must have 1 to " + SwarmEvent.NAME_BYTES_MAX + " bytes and no control characters");
         }
         return name;
     }
@@ -68,10 +67,10 @@ final class EventRequests {
             throws ApiException {
         String name = name(request);
         if (request.body().length > SwarmEvent.PAYLOAD_BYTES_MAX) {
-            throw new ApiException(Problem.of(
+            throw new ApiException(
                     ProblemKind.VALUE_SIZE,
                     "up to " + SwarmEvent.PAYLOAD_BYTES_MAX
-                            + " bytes; store a larger payload in an entry and send its key"));
+                            + " bytes; store a larger payload in an entry and send its key");
         }
         return new SwarmEvent(name, Bytes.of(request.body()), audience, inquiry);
     }
@@ -85,9 +84,9 @@ final class EventRequests {
         long elapsedMillis = (node.nowNanos() - sentNanos.getOrDefault(turn.key(), startNanos)) / 1_000_000;
         long waitMillis = Math.min(turn.waitMillis(), cooldownMillis - elapsedMillis);
         if (waitMillis > 0) {
-            throw new ApiException(Problem.of(
+            throw new ApiException(
                     ProblemKind.EVENTS,
-                    "its last " + EventRing.SLOTS + " events are still spreading; retry in " + waitMillis + " ms"));
+                    "its last " + EventRing.SLOTS + " events are still spreading; retry in " + waitMillis + " ms");
         }
         Lifetime lifetime = OwnLifetime.ofEvent(node.config());
         Entry sent = entries.put(turn.key().toArray(), event.encode(), Scope.SWARM, lifetime, Condition.NONE);

@@ -4,7 +4,6 @@ import io.murmur.protocol.event.SwarmEvent;
 import io.murmur.schema.MurmurAttributes.StreamKind;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Encodings;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.feature.event.EventDocuments.IncomingQueryDocument;
 import io.murmur.telemetry.FeatureSignals;
@@ -88,12 +87,12 @@ public final class QueryPrograms {
     private synchronized Consumer<byte[]> claim(String id) throws ApiException {
         Pending query = pending.get(id);
         if (query == null || isExpired(query)) {
-            throw new ApiException(Problem.of(
-                    ProblemKind.QUERY_EXPIRED, "respond within timeoutMillis, at the agent that delivered the query"));
+            throw new ApiException(
+                    ProblemKind.QUERY_EXPIRED, "respond within timeoutMillis, at the agent that delivered the query");
         }
         Consumer<byte[]> responder = query.responder();
         if (responder == null) {
-            throw new ApiException(Problem.of(ProblemKind.ANSWERED, "the first response to this query was sent"));
+            throw new ApiException(ProblemKind.ANSWERED, "the first response to this query was sent");
         }
         pending.put(id, new Pending(query.endNanos(), null));
         return responder;

@@ -18,7 +18,6 @@ import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Parameter;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.feature.event.EventDocuments.QueryDocument;
 import io.murmur.sidecar.feature.event.EventDocuments.ReplyDocument;
@@ -104,8 +103,7 @@ final class QueryRequests {
                             oneIn,
                             targets.coverage()));
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the server is stopping"));
+            throw ApiException.interrupted();
         }
     }
 
@@ -153,7 +151,7 @@ final class QueryRequests {
         try {
             return node.queries().collect(inquiry, asked == null ? Integer.MAX_VALUE : asked);
         } catch (IllegalStateException e) {
-            throw new ApiException(Problem.of(ProblemKind.EVENTS, String.valueOf(e.getMessage())));
+            throw new ApiException(ProblemKind.EVENTS, String.valueOf(e.getMessage()));
         }
     }
 

@@ -5,7 +5,6 @@ import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.EventStream;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.event.EventDocuments.IncomingQueryDocument;
@@ -60,10 +59,10 @@ public record ResponderRoutes(Node node, QueryPrograms programs) implements Feat
 
     private ApiResponse respond(ApiRequest request) throws ApiException {
         if (request.body().length > OpenQueries.RESPONSE_BYTES_MAX) {
-            throw new ApiException(Problem.of(
+            throw new ApiException(
                     ProblemKind.VALUE_SIZE,
                     "up to " + OpenQueries.RESPONSE_BYTES_MAX
-                            + " bytes; store a larger response in an entry and send its key"));
+                            + " bytes; store a larger response in an entry and send its key");
         }
         programs.respond(request.keyText(), request.body());
         return ApiResponse.noContent();

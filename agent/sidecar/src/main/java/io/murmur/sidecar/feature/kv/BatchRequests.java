@@ -14,7 +14,6 @@ import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.kv.BatchDocuments.ChangesDocument;
@@ -85,7 +84,7 @@ final class BatchRequests {
         Scope scope = request.scope();
         KeyPrefixes prefixes = keys.prefixes(request);
         if (prefixes.isUnfiltered()) {
-            throw new ApiException(Problem.badRequest("a non-empty prefix or writers is required"));
+            throw ApiException.badRequest("a non-empty prefix or writers is required");
         }
         List<GuardedDraft> drafts = new ArrayList<>();
         View view = node.view();

@@ -10,7 +10,6 @@ import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.Parameter;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.feature.kv.BatchDocuments.ChangesDocument;
 import io.murmur.sidecar.feature.kv.BatchDocuments.WantedChange;
@@ -44,12 +43,11 @@ final class ChangeReader {
 
     List<GuardedDraft> read(byte[] body) throws ApiException {
         if (body.length > BYTES_MAX) {
-            throw new ApiException(
-                    Problem.of(ProblemKind.BODY_SIZE, "the limit for a batch is " + BYTES_MAX + " bytes"));
+            throw new ApiException(ProblemKind.BODY_SIZE, "the limit for a batch is " + BYTES_MAX + " bytes");
         }
         List<WantedChange> changes = parse(body);
         if (changes.isEmpty() || changes.size() > CHANGES_MAX) {
-            throw new ApiException(Problem.badRequest("changes must have 1 to " + CHANGES_MAX + " items"));
+            throw ApiException.badRequest("changes must have 1 to " + CHANGES_MAX + " items");
         }
         List<GuardedDraft> drafts = new ArrayList<>(changes.size());
         Set<ScopedKey> seen = new HashSet<>();
@@ -57,7 +55,7 @@ final class ChangeReader {
             try {
                 GuardedDraft draft = draft(changes.get(i));
                 if (!seen.add(new ScopedKey(draft.draft().key(), draft.draft().scope()))) {
-                    throw new ApiException(Problem.badRequest("duplicate key"));
+                    throw ApiException.badRequest("duplicate key");
                 }
                 drafts.add(draft);
             } catch (ApiException e) {
@@ -75,26 +73,26 @@ final class ChangeReader {
                 return document.changes();
             }
         } catch (IllegalArgumentException e) {
-            throw new ApiException(Problem.badRequest("invalid batch: " + e.getMessage()));
+            throw ApiException.badRequest("invalid batch: " + e.getMessage());
         }
-        throw new ApiException(Problem.badRequest("the body must be {\"changes\": [...]}"));
+        throw ApiException.badRequest("the body must be {\"changes\": [...]}");
     }
 
     private GuardedDraft draft(WantedChange change) throws ApiException {
         byte[] name = bytes("key", change.key(), change.keyBase64());
         if (name == null) {
-            throw new ApiException(Problem.badRequest("key is required"));
+            throw ApiException.badRequest("key is required");
         }
         Bytes key = Bytes.of(keys.forWrite(name, change.writers()));
         Scope scope = scope(change.scope());
         byte[] value = bytes("value", change.value(), change.valueBase64());
         boolean deletes = Boolean.TRUE.equals(change.delete());
         if (deletes == (value != null)) {
-            throw new ApiException(Problem.badRequest("either a value or \"delete\": true is required"));
+            throw ApiException.badRequest("either a value or \"delete\": true is required");
         }
         Lifetime lifetime = lifetime(change, scope);
         if (deletes && lifetime.expires()) {
-            throw new ApiException(Problem.badRequest("a deletion cannot have a ttl or lifetime"));
+            throw ApiException.badRequest("a deletion cannot have a ttl or lifetime");
         }
         EntryDraft.Content content =
                 deletes ? new EntryDraft.Deletion() : new EntryDraft.Value(Bytes.of(Objects.requireNonNull(value)));
@@ -103,21 +101,20 @@ final class ChangeReader {
 
     private byte @Nullable [] bytes(String field, @Nullable String text, @Nullable String base64) throws ApiException {
         if (text != null && base64 != null) {
-            throw new ApiException(Problem.badRequest(field + " and " + field + "Base64 are mutually exclusive"));
+            throw ApiException.badRequest(field + " and " + field + "Base64 are mutually exclusive");
         }
         try {
             byte[] bytes = text != null
                     ? text.getBytes(StandardCharsets.UTF_8)
                     : base64 == null ? null : Base64.getDecoder().decode(base64);
             if (bytes != null && field.equals("value") && bytes.length > limits.valueBytesMax()) {
-                throw new ApiException(Problem.of(
+                throw new ApiException(
                         ProblemKind.VALUE_SIZE,
-                        "the limit in a batch is " + limits.valueBytesMax()
-                                + " bytes; write larger values separately"));
+                        "the limit in a batch is " + limits.valueBytesMax() + " bytes; write larger values separately");
             }
             return bytes;
         } catch (IllegalArgumentException e) {
-            throw new ApiException(Problem.badRequest(field + "Base64 is not valid Base64"));
+            throw ApiException.badRequest(field + "Base64 is not valid Base64");
         }
     }
 
@@ -147,7 +144,7 @@ final class ChangeReader {
         String version = change.ifMatch();
         if (Boolean.TRUE.equals(change.ifAbsent())) {
             if (deletes || version != null) {
-                throw new ApiException(Problem.badRequest("ifAbsent cannot be combined with delete or ifMatch"));
+                throw ApiException.badRequest("ifAbsent cannot be combined with delete or ifMatch");
             }
             return current -> current == null;
         }

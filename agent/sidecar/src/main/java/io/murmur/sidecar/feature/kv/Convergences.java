@@ -35,7 +35,7 @@ record Convergences(Node node) {
     /** @param groupOnly whether to use only the gossip that this agent has already received */
     ConvergenceDocument of(Hash key, Scope scope, boolean groupOnly) throws ApiException {
         if (scope == Scope.AGENT) {
-            throw new ApiException(Problem.badRequest("keys of scope agent are not replicated"));
+            throw ApiException.badRequest("keys of scope agent are not replicated");
         }
         CompletableFuture<Convergence.@Nullable Estimate> pending = node.convergence(key);
         Convergence.Estimate estimate = AgentCalls.await(pending);

@@ -132,7 +132,7 @@ public final class Entries {
                 2 * AgentCalls.TIMEOUT_SECONDS);
         if (bytes == null) {
             String why = fetching.isDone() ? "no agent that has it responded" : "it is still being fetched";
-            throw new ApiException(Problem.of(ProblemKind.ELSEWHERE, why + "; retry later"));
+            throw new ApiException(ProblemKind.ELSEWHERE, why + "; retry later");
         }
         return bytes.toArray();
     }
@@ -222,8 +222,7 @@ public final class Entries {
      */
     ProofDocument proof(byte[] key, Scope scope, Scope under) throws ApiException {
         if (scope == Scope.AGENT || !scope.reaches(under)) {
-            throw new ApiException(
-                    Problem.badRequest("this root does not cover keys of scope " + Encodings.lower(scope)));
+            throw ApiException.badRequest("this root does not cover keys of scope " + Encodings.lower(scope));
         }
         Hash keyHash = keyHash(key, scope);
         View view = node.view();

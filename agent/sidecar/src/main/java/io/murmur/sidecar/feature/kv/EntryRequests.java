@@ -9,7 +9,6 @@ import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.Parameter;
 import io.murmur.sidecar.api.http.PendingResponse;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.application.ApplicationKeys;
 import io.murmur.sidecar.feature.application.Applications;
@@ -92,8 +91,7 @@ record EntryRequests(Entries entries, RequestKeys keys, ApplicationKeys owned) {
         static Replication of(ApiRequest request) throws ApiException {
             int copies = request.number(Parameter.COPIES);
             if (copies > 1 && request.scope() == Scope.AGENT) {
-                throw new ApiException(
-                        Problem.badRequest("keys of scope agent are not replicated, so copies must be 1"));
+                throw ApiException.badRequest("keys of scope agent are not replicated, so copies must be 1");
             }
             return new Replication(copies, request.duration(Parameter.WITHIN));
         }

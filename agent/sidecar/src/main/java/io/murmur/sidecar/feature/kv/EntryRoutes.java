@@ -26,7 +26,6 @@ import io.murmur.sidecar.api.gather.GatherParameters;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.application.ApplicationKeys;
@@ -114,7 +113,7 @@ public record EntryRoutes(Node node, Entries entries, RequestKeys keys, Applicat
         try {
             return after == null ? null : HexFormat.of().parseHex(after);
         } catch (IllegalArgumentException e) {
-            throw new ApiException(Problem.badRequest("after must be the \"next\" value of the previous page"));
+            throw ApiException.badRequest("after must be the \"next\" value of the previous page");
         }
     }
 

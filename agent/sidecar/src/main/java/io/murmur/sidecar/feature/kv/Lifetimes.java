@@ -5,7 +5,6 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.Parameter;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.feature.application.Applications;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +18,7 @@ final class Lifetimes {
             return stated;
         }
         if (stated.millis() > 0 || request.scope() == Scope.AGENT) {
-            throw new ApiException(Problem.badRequest("a key of an application cannot have a ttl, or scope agent"));
+            throw ApiException.badRequest("a key of an application cannot have a ttl, or scope agent");
         }
         return new Lifetime(0, true, true);
     }
@@ -34,7 +33,7 @@ final class Lifetimes {
         Lifetime parsed = new Lifetime(
                 ttl == null ? 0 : Parameter.TTL.parseDuration(ttl).toMillis(), !lifetime.equals("unlimited"));
         if (parsed.expires() && scope == Scope.AGENT) {
-            throw new ApiException(Problem.badRequest("keys of scope agent cannot expire"));
+            throw ApiException.badRequest("keys of scope agent cannot expire");
         }
         return parsed;
     }

@@ -5,7 +5,6 @@ import io.murmur.protocol.state.Version;
 import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.host.write.Condition;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.util.ArrayList;
@@ -62,8 +61,7 @@ record Preconditions(@Nullable Tags match, @Nullable Tags noneMatch) implements 
             at = tag.end();
         }
         if (tags.isEmpty() || at < text.length()) {
-            throw new ApiException(
-                    Problem.badRequest(name + " must be * or a comma-separated list of quoted versions"));
+            throw ApiException.badRequest(name + " must be * or a comma-separated list of quoted versions");
         }
         return new Tags(false, tags);
     }

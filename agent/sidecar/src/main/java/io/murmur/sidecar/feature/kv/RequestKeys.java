@@ -52,11 +52,11 @@ public final class RequestKeys {
         byte[] key = OwnedName.of(writers(writers), name).key();
         if (name.length == 0 || key.length > keyBytesMax) {
             int nameBytesMax = keyBytesMax - (key.length - name.length);
-            throw new ApiException(Problem.of(
+            throw new ApiException(
                     ProblemKind.KEY_SIZE,
                     nameBytesMax < 1
                             ? "with this many writers, limits.key leaves no space for a name"
-                            : "with these writers, a name must have 1 to " + nameBytesMax + " bytes"));
+                            : "with these writers, a name must have 1 to " + nameBytesMax + " bytes");
         }
         return key;
     }
@@ -72,12 +72,12 @@ public final class RequestKeys {
         OwnedName owned = OwnedName.read(key);
         if (owned != null && owned.isReserved()) {
             throw new ApiException(
-                    Problem.of(ProblemKind.RESERVED, "choose a name that does not begin with " + OwnedName.RESERVED));
+                    ProblemKind.RESERVED, "choose a name that does not begin with " + OwnedName.RESERVED);
         }
         if (Entries.hasOwnRoutes(key)) {
-            throw new ApiException(Problem.of(
+            throw new ApiException(
                     ProblemKind.RESERVED,
-                    "this key belongs to a value that merges or to an aggregate; use their routes"));
+                    "this key belongs to a value that merges or to an aggregate; use their routes");
         }
         return key;
     }
@@ -98,7 +98,7 @@ public final class RequestKeys {
     private Set<Writer> writers(String text) throws ApiException {
         String[] names = text.split(",", -1);
         if (names.length > OwnedName.WRITERS_MAX) {
-            throw new ApiException(Problem.badRequest("a key can have up to " + OwnedName.WRITERS_MAX + " writers"));
+            throw ApiException.badRequest("a key can have up to " + OwnedName.WRITERS_MAX + " writers");
         }
         Set<Writer> writers = new TreeSet<>();
         for (String name : names) {
@@ -127,8 +127,7 @@ public final class RequestKeys {
 
     private long id(String name) throws ApiException {
         if (name.isEmpty()) {
-            throw new ApiException(
-                    Problem.badRequest("writers must be comma-separated names or ids of agents, or self"));
+            throw ApiException.badRequest("writers must be comma-separated names or ids of agents, or self");
         }
         Covered<List<Member>> named = members.byName(name);
         List<Member> found = named.answer();
@@ -140,8 +139,8 @@ public final class RequestKeys {
         if (found.size() > 1) {
             List<String> ids =
                     found.stream().map(member -> Encodings.hex(member.id())).toList();
-            throw new ApiException(Problem.badRequest(
-                    "several members are named " + name + "; use one of these ids: " + String.join(", ", ids)));
+            throw ApiException.badRequest(
+                    "several members are named " + name + "; use one of these ids: " + String.join(", ", ids));
         }
         return found.getFirst().id();
     }

@@ -9,7 +9,6 @@ import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Json;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.feature.ledger.BackupDocuments.ErasedReplicaDocument;
 import io.murmur.sidecar.feature.ledger.BackupDocuments.ErasureDocument;
@@ -30,8 +29,8 @@ record BackupRequests(LedgerCalls calls, ApiRequest request) {
         RestoreRequestDocument body = restoreRequest();
         LedgerRestore.Begun started = calls.administer(admin ->
                         admin.restore().begin(body.counter(), body.margin(), body.shardBytes(), body.replace()))
-                .orElseThrow(() -> new ApiException(Problem.of(
-                        ProblemKind.IN_USE, "it has keys, sessions or an unfinished restore; nothing was changed")));
+                .orElseThrow(() -> new ApiException(
+                        ProblemKind.IN_USE, "it has keys, sessions or an unfinished restore; nothing was changed"));
         return ApiResponse.json(
                 200,
                 new RestoreDocument(Encodings.hex(started.id()), started.version(), Long.toString(started.version())));
@@ -45,7 +44,7 @@ record BackupRequests(LedgerCalls calls, ApiRequest request) {
             }
             return body;
         } catch (IllegalArgumentException e) {
-            throw new ApiException(Problem.badRequest(String.valueOf(e.getMessage())));
+            throw ApiException.badRequest(String.valueOf(e.getMessage()));
         }
     }
 

@@ -9,7 +9,6 @@ import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Parameter;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import java.util.HexFormat;
 import java.util.Objects;
@@ -88,7 +87,7 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
     /** Parses the id of a restore or a snapshot. */
     static long id(String text, String of) throws ApiException {
         if (!text.matches("[0-9a-f]{16}")) {
-            throw new ApiException(Problem.badRequest("the id of a " + of + " has 16 hexadecimal digits"));
+            throw ApiException.badRequest("the id of a " + of + " has 16 hexadecimal digits");
         }
         return HexFormat.fromHexDigitsToLong(text);
     }
@@ -104,13 +103,13 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
             case NO_SESSION -> ProblemKind.NO_SESSION;
             case COMPACTED -> ProblemKind.COMPACTED;
         };
-        return new ApiException(Problem.of(kind, failure.getMessage()));
+        return new ApiException(kind, failure.getMessage());
     }
 
     /** Returns a parameter that may occur once; empty if it is absent. */
     static String text(ApiRequest request, Parameter parameter) throws ApiException {
         if (request.all(parameter).size() > 1) {
-            throw new ApiException(Problem.badRequest("the ledger accepts only one " + parameter.name()));
+            throw ApiException.badRequest("the ledger accepts only one " + parameter.name());
         }
         return Objects.requireNonNullElse(request.sent(parameter), "");
     }
@@ -119,7 +118,7 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
     static String name(ApiRequest request) throws ApiException {
         String name = Encodings.utf8OrNull(request.key());
         if (name == null) {
-            throw new ApiException(Problem.badRequest("names in the ledger must be UTF-8"));
+            throw ApiException.badRequest("names in the ledger must be UTF-8");
         }
         return name;
     }

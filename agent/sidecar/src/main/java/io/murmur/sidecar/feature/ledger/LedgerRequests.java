@@ -65,7 +65,7 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
         List<LedgerStep> steps = LedgerSteps.guarded(request, step);
         LedgerResult result = calls.call(ledger -> ledger.transact(steps));
         if (!result.committed()) {
-            throw new ApiException(Problem.of(ProblemKind.PRECONDITION, result.reason()));
+            throw new ApiException(ProblemKind.PRECONDITION, result.reason());
         }
         return result.last();
     }
@@ -137,15 +137,15 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
         String key = LedgerCalls.name(request);
         String version = request.sent(LedgerRoutes.VERSION);
         if (version != null && !version.matches("[1-9][0-9]{0,17}")) {
-            throw new ApiException(Problem.badRequest("version must be the version of a write, at least 1"));
+            throw ApiException.badRequest("version must be the version of a write, at least 1");
         }
         LedgerProof proof =
                 calls.call(ledger -> version == null ? ledger.prove(key) : ledger.prove(key, Long.parseLong(version)));
         LedgerRoots.Anchor anchor = calls.host().roots().anchor(proof.root());
         if (anchor == null) {
-            throw new ApiException(Problem.of(
+            throw new ApiException(
                     ProblemKind.NOT_RUNNING,
-                    "it cannot write the shard's root into the gossiped state now; see `murmur health`"));
+                    "it cannot write the shard's root into the gossiped state now; see `murmur health`");
         }
         return ApiResponse.json(
                 200,

@@ -4,7 +4,6 @@ import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.Parameter;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerKeyDocument;
@@ -262,7 +261,7 @@ public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feat
 
     LedgerCalls calls(ApiRequest request) throws ApiException {
         if (host == null) {
-            throw new ApiException(Problem.of(ProblemKind.NO_LEDGER, "set ledger.bind, or use an agent that has it"));
+            throw new ApiException(ProblemKind.NO_LEDGER, "set ledger.bind, or use an agent that has it");
         }
         return LedgerCalls.of(host, request);
     }

@@ -5,7 +5,6 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.Json;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.StepDocument;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.TransactionDocument;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -36,8 +35,8 @@ final class LedgerSteps {
         }
         Matcher version = VERSION.matcher(String.valueOf(match));
         if (noneMatch != null || !version.matches()) {
-            throw new ApiException(
-                    Problem.badRequest("the ledger accepts If-Match with one version in quotes, or If-None-Match: *"));
+            throw ApiException.badRequest(
+                    "the ledger accepts If-Match with one version in quotes, or If-None-Match: *");
         }
         return List.of(new LedgerStep.ExpectVersion(step.key(), Long.parseLong(version.group(1))), step);
     }
@@ -49,7 +48,7 @@ final class LedgerSteps {
             try {
                 steps.add(step(step));
             } catch (IllegalArgumentException e) {
-                throw new ApiException(Problem.badRequest("steps[" + steps.size() + "]: " + e.getMessage()));
+                throw ApiException.badRequest("steps[" + steps.size() + "]: " + e.getMessage());
             }
         }
         return steps;
@@ -59,7 +58,7 @@ final class LedgerSteps {
         try {
             return required(Json.readStrictly(body, TransactionDocument.class).steps(), "steps");
         } catch (IllegalArgumentException e) {
-            throw new ApiException(Problem.badRequest("the body is not a transaction: " + e.getMessage()));
+            throw ApiException.badRequest("the body is not a transaction: " + e.getMessage());
         }
     }
 

@@ -15,7 +15,6 @@ import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.EventStream;
 import io.murmur.sidecar.api.http.Parameter;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.feature.ledger.LockDocuments.LockDocument;
 import io.murmur.sidecar.feature.ledger.LockDocuments.LocksDocument;
@@ -76,7 +75,7 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
     ApiResponse watch(long heartbeatNanos) throws ApiException {
         boolean isSingle = request.sent(LedgerRoutes.LOCK) != null;
         if (isSingle && request.sent(LedgerRoutes.LOCK_PREFIX) != null) {
-            throw new ApiException(Problem.badRequest("give either lock or prefix, not both"));
+            throw ApiException.badRequest("give either lock or prefix, not both");
         }
         String text = LedgerCalls.text(request, isSingle ? LedgerRoutes.LOCK : LedgerRoutes.LOCK_PREFIX);
         LockUpdate first = calls.call(ledger -> isSingle ? ledger.watchLock(text) : ledger.watchLocks(text));
@@ -89,7 +88,7 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
         int permits = request.number(LedgerRoutes.PERMITS);
         Duration wait = request.duration(Parameter.WAIT);
         if (Encodings.utf8OrNull(request.body()) == null) {
-            throw new ApiException(Problem.badRequest("the value of a lock must be UTF-8"));
+            throw ApiException.badRequest("the value of a lock must be UTF-8");
         }
         LedgerLock lock = calls.lock(
                 LockOperation.ACQUIRE,
@@ -104,7 +103,7 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
         }
         String owners =
                 lock.holders().stream().map(LedgerLock.Holder::owner).distinct().collect(Collectors.joining(", "));
-        throw new ApiException(Problem.of(ProblemKind.HELD, name + " is held at " + owners));
+        throw new ApiException(ProblemKind.HELD, name + " is held at " + owners);
     }
 
     ApiResponse release() throws ApiException {
@@ -119,7 +118,7 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
 
     private static long session(@Nullable String id) throws ApiException {
         if (id == null || !id.matches("\\p{XDigit}{16}")) {
-            throw new ApiException(Problem.badRequest("session must be an id returned by POST /v1/sessions"));
+            throw ApiException.badRequest("session must be an id returned by POST /v1/sessions");
         }
         return HexFormat.fromHexDigitsToLong(id);
     }

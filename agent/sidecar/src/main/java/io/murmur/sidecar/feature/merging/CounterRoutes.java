@@ -185,7 +185,7 @@ public final class CounterRoutes implements Feature {
             return Long.MAX_VALUE;
         }
         if (addition.id() == null) {
-            throw new ApiException(Problem.badRequest("a retry with an age needs the id of its first attempt"));
+            throw ApiException.badRequest("a retry with an age needs the id of its first attempt");
         }
         return node.nowNanos() - request.duration(AGE).plus(TRANSIT_MAX).toNanos();
     }
@@ -194,15 +194,15 @@ public final class CounterRoutes implements Feature {
         try {
             AdditionDocument addition = Json.readStrictly(body, AdditionDocument.class);
             if (addition.amount() == null) { // binding leaves a missing field null
-                throw new ApiException(Problem.badRequest("the body needs an amount, as in {\"amount\": 1}"));
+                throw ApiException.badRequest("the body needs an amount, as in {\"amount\": 1}");
             }
             String id = addition.id();
             if (id != null && (id.isEmpty() || id.getBytes(StandardCharsets.UTF_8).length > ID_BYTES_MAX)) {
-                throw new ApiException(Problem.badRequest("an id must have 1 to " + ID_BYTES_MAX + " bytes"));
+                throw ApiException.badRequest("an id must have 1 to " + ID_BYTES_MAX + " bytes");
             }
             return addition;
         } catch (JsonException e) {
-            throw new ApiException(Problem.badRequest(String.valueOf(e.getMessage())));
+            throw ApiException.badRequest(String.valueOf(e.getMessage()));
         }
     }
 
@@ -227,13 +227,12 @@ public final class CounterRoutes implements Feature {
             case AddOutcome.Repeated repeated ->
                 new AddedDocument(name, repeated.total().sum(), true);
             case AddOutcome.IdReused(long amount) ->
-                throw new ApiException(
-                        Problem.of(ProblemKind.ID_REUSED, "this id has already added " + amount + " to " + name));
+                throw new ApiException(ProblemKind.ID_REUSED, "this id has already added " + amount + " to " + name);
             case AddOutcome.Unknown _ ->
-                throw new ApiException(Problem.of(
+                throw new ApiException(
                         ProblemKind.OUTCOME_UNKNOWN,
                         "this retry added nothing to " + name
-                                + ", because the agent no longer knows whether the first attempt counted"));
+                                + ", because the agent no longer knows whether the first attempt counted");
             case AddOutcome.WrongKind(ValueKind actual) ->
                 throw MergingRequests.wrongKind(ValueKind.COUNTER, name, actual);
             case AddOutcome.Exceeded(AddOutcome.Limit limit) -> throw new ApiException(exceeded(name, limit));

@@ -45,9 +45,9 @@ record ExtremeRequests(MergingRequests requests, Watches watches, ValueKind kind
                 return value;
             }
         } catch (IllegalArgumentException e) {
-            throw new ApiException(Problem.badRequest("invalid number: " + e.getMessage()));
+            throw ApiException.badRequest("invalid number: " + e.getMessage());
         }
-        throw new ApiException(Problem.badRequest("the body needs a value, as in {\"value\": 42}"));
+        throw ApiException.badRequest("the body needs a value, as in {\"value\": 42}");
     }
 
     ApiResponse watch(ApiRequest request) throws ApiException {

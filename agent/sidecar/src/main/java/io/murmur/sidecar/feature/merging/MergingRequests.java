@@ -40,8 +40,8 @@ public record MergingRequests(Node node, Entries entries, FeatureSignals signals
     public static String name(ApiRequest request) throws ApiException {
         String name = Encodings.utf8OrNull(request.key());
         if (name == null || !PartKey.isName(name)) {
-            throw new ApiException(Problem.badRequest(
-                    "a name must have 1 to " + PartKey.NAME_BYTES_MAX + " bytes of UTF-8, and no control characters"));
+            throw ApiException.badRequest(
+                    "a name must have 1 to " + PartKey.NAME_BYTES_MAX + " bytes of UTF-8, and no control characters");
         }
         return name;
     }
@@ -50,8 +50,8 @@ public record MergingRequests(Node node, Entries entries, FeatureSignals signals
     static String element(ApiRequest request) throws ApiException {
         String element = Encodings.utf8OrNull(request.secondKey());
         if (element == null || !Part.isElement(element)) {
-            throw new ApiException(Problem.badRequest(
-                    "an element or a field must have 1 to " + Part.ELEMENT_BYTES_MAX + " bytes of UTF-8"));
+            throw ApiException.badRequest(
+                    "an element or a field must have 1 to " + Part.ELEMENT_BYTES_MAX + " bytes of UTF-8");
         }
         return element;
     }
@@ -67,9 +67,9 @@ public record MergingRequests(Node node, Entries entries, FeatureSignals signals
     }
 
     public static ApiException wrongKind(ValueKind wanted, String name, ValueKind actual) {
-        return new ApiException(Problem.of(
+        return new ApiException(
                 ProblemKind.WRONG_KIND,
-                name + " is a " + Encodings.lower(actual) + ", not a " + Encodings.lower(wanted)));
+                name + " is a " + Encodings.lower(actual) + ", not a " + Encodings.lower(wanted));
     }
 
     /** Returns the route that lists the names of a kind. */
@@ -143,8 +143,8 @@ public record MergingRequests(Node node, Entries entries, FeatureSignals signals
             case ChangeOutcome.Absent() -> throw absent(change.kind(), change.name());
             case ChangeOutcome.WrongKind(ValueKind actual) -> throw wrongKind(change.kind(), change.name(), actual);
             case ChangeOutcome.TooManyElements() ->
-                throw new ApiException(Problem.of(
-                        ProblemKind.ELEMENTS, change.name() + " has reached the limit of " + ValueWriter.ELEMENTS_MAX));
+                throw new ApiException(
+                        ProblemKind.ELEMENTS, change.name() + " has reached the limit of " + ValueWriter.ELEMENTS_MAX);
             case ChangeOutcome.Rejected(WriteRejection reason) -> throw new ApiException(problemFor(reason));
         };
     }

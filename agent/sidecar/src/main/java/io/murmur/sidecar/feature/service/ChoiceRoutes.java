@@ -23,7 +23,6 @@ import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Parameter;
 import io.murmur.sidecar.api.http.Parameter.Choice;
 import io.murmur.sidecar.api.http.Parameter.Range;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.service.ChoiceDocuments.ChosenAgentsDocument;
@@ -98,7 +97,7 @@ public record ChoiceRoutes(Node node, TagMatcher tags) implements Feature {
         try {
             return Criteria.parse(request.text(BY)).request(request.number(COUNT), spread, task == null ? "" : task);
         } catch (IllegalArgumentException e) {
-            throw new ApiException(Problem.badRequest("by is invalid: " + e.getMessage()));
+            throw ApiException.badRequest("by is invalid: " + e.getMessage());
         }
     }
 
@@ -110,8 +109,8 @@ public record ChoiceRoutes(Node node, TagMatcher tags) implements Feature {
             if (answer.stats().get(i).count() == 0
                     && answer.candidates() > 0
                     && !best.coverage().partial()) {
-                throw new ApiException(Problem.badRequest("no candidate reports a number named '"
-                        + wish.preferences().get(i).name() + "'; " + Criteria.SYNTAX));
+                throw ApiException.badRequest("no candidate reports a number named '"
+                        + wish.preferences().get(i).name() + "'; " + Criteria.SYNTAX);
             }
         }
         List<ChosenDocument> chosen =

@@ -5,7 +5,6 @@ import io.murmur.hierarchical.query.index.ServiceIndex;
 import io.murmur.sidecar.api.gather.GatherParameters;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Encodings;
-import io.murmur.sidecar.api.http.Problem;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +25,7 @@ record InstanceKey(long owner, String id) implements Comparable<InstanceKey> {
         String[] parts = cursor.split("\\.", -1);
         OptionalLong owner = GatherParameters.id(parts[0]);
         if (parts.length != 2 || owner.isEmpty() || !ServiceIndex.isName(parts[1])) {
-            throw new ApiException(Problem.badRequest("after must be the `next` value of the previous page"));
+            throw ApiException.badRequest("after must be the `next` value of the previous page");
         }
         return new InstanceKey(owner.getAsLong(), parts[1]);
     }

@@ -77,7 +77,7 @@ public record RegistrationRoutes(Registrations registrations, Entries entries) i
         }));
         Instance instance = find(service);
         if (instance == null) {
-            throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the service was deregistered concurrently"));
+            throw new ApiException(ProblemKind.NOT_RUNNING, "the service was deregistered concurrently");
         }
         ApiResponse response = ApiResponse.json(200, InstanceDocument.of(instance));
         return before == null || place(before).equals(place(instance))
@@ -100,9 +100,9 @@ public record RegistrationRoutes(Registrations registrations, Entries entries) i
         try {
             return ServiceSpec.read(request.keyText(), TextFile.decode(request.body()));
         } catch (EncodingException e) {
-            throw new ApiException(Problem.badRequest(e.about("the body")));
+            throw ApiException.badRequest(e.about("the body"));
         } catch (ConfigException | IllegalArgumentException e) {
-            throw new ApiException(Problem.badRequest(String.valueOf(e.getMessage())));
+            throw ApiException.badRequest(String.valueOf(e.getMessage()));
         }
     }
 
@@ -137,6 +137,6 @@ public record RegistrationRoutes(Registrations registrations, Entries entries) i
             case LIMIT -> SERVICES;
             case INVALID -> ProblemKind.BAD_REQUEST;
         };
-        return new ApiException(Problem.of(kind, String.valueOf(e.getMessage())));
+        return new ApiException(kind, String.valueOf(e.getMessage()));
     }
 }

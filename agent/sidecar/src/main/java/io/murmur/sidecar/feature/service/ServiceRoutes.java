@@ -18,7 +18,6 @@ import io.murmur.sidecar.api.http.Parameter;
 import io.murmur.sidecar.api.http.Parameter.Choice;
 import io.murmur.sidecar.api.http.Parameter.Range;
 import io.murmur.sidecar.api.http.Parameter.Text;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.service.ServiceDocuments.InstancesDocument;
@@ -108,7 +107,7 @@ public final class ServiceRoutes implements Feature {
     private ApiResponse list(ApiRequest request) throws ApiException {
         String after = Objects.requireNonNullElse(request.text(AFTER), "");
         if (!after.isEmpty() && !ServiceIndex.isName(after)) {
-            throw new ApiException(Problem.badRequest("after must be the `next` value of the previous page"));
+            throw ApiException.badRequest("after must be the `next` value of the previous page");
         }
         int unpaged = services.asksOtherGroups() ? ALL : Integer.MAX_VALUE;
         int limit = request.sent(LIMIT) == null ? unpaged : request.number(LIMIT);
@@ -116,7 +115,7 @@ public final class ServiceRoutes implements Feature {
         if (agent != null) {
             long id = GatherParameters.id(agent).orElse(0);
             if (id == 0) {
-                throw new ApiException(Problem.badRequest("agent must be an id of 16 hexadecimal digits"));
+                throw ApiException.badRequest("agent must be an id of 16 hexadecimal digits");
             }
             return ApiResponse.json(200, pages.servicesAt(id, after, limit, GatherRequest.of(request)));
         }
@@ -154,7 +153,7 @@ public final class ServiceRoutes implements Feature {
     private ApiResponse targets(ApiRequest request) throws ApiException {
         if (!node.hasJoined()) {
             // Prometheus keeps its targets after an error, but would drop them all for an empty list.
-            throw new ApiException(Problem.of(ProblemKind.JOINING, "no seed has responded to this agent yet"));
+            throw new ApiException(ProblemKind.JOINING, "no seed has responded to this agent yet");
         }
         List<String> names = request.all(SERVICE);
         List<TargetDocument> all = new ArrayList<>();

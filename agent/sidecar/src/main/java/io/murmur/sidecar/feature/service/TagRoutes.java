@@ -11,7 +11,6 @@ import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.Parameter;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.application.Applications;
@@ -66,7 +65,7 @@ public record TagRoutes(Registrations registrations, Entries entries) implements
                     .flatMap(text -> Where.parseAll(text).stream())
                     .toList();
         } catch (IllegalArgumentException e) {
-            throw new ApiException(Problem.badRequest(String.valueOf(e.getMessage())));
+            throw ApiException.badRequest(String.valueOf(e.getMessage()));
         }
     }
 
@@ -74,13 +73,13 @@ public record TagRoutes(Registrations registrations, Entries entries) implements
     public static Audience audience(ApiRequest request) throws ApiException {
         String zone = request.text(ZONE);
         if (zone != null && (zone.isEmpty() || !Zone.isValid(zone))) {
-            throw new ApiException(Problem.badRequest("zone must be labels between slashes, such as eu-west/1a"));
+            throw ApiException.badRequest("zone must be labels between slashes, such as eu-west/1a");
         }
         var _ = where(request); // validates the conditions
         String where = String.join(",", request.all(WHERE));
         if (where.getBytes(StandardCharsets.UTF_8).length > Audience.WHERE_BYTES_MAX) {
-            throw new ApiException(
-                    Problem.badRequest("the tag conditions may total at most " + Audience.WHERE_BYTES_MAX + " bytes"));
+            throw ApiException.badRequest(
+                    "the tag conditions may total at most " + Audience.WHERE_BYTES_MAX + " bytes");
         }
         return new Audience(zone == null ? Zone.NONE : new Zone(zone), where);
     }
@@ -108,7 +107,7 @@ public record TagRoutes(Registrations registrations, Entries entries) implements
             entries.awaitWrite(registrations.updateTag(request.text(Applications.APPLICATION), name, change));
             return document();
         } catch (IllegalArgumentException e) {
-            throw new ApiException(Problem.badRequest(String.valueOf(e.getMessage())));
+            throw ApiException.badRequest(String.valueOf(e.getMessage()));
         }
     }
 

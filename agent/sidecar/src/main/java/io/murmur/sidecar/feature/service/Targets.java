@@ -8,7 +8,6 @@ import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.api.gather.GatherRequest;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Encodings;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.feature.service.ServiceDocuments.TargetDocument;
 import io.murmur.sidecar.feature.service.Services.Search;
@@ -72,18 +71,18 @@ final class Targets {
 
     private static void requireFew(String service, Found found) throws ApiException {
         if (found.total() != null && found.total() > TARGETS_MAX) {
-            throw new ApiException(Problem.badRequest(service + " has " + found.total()
-                    + " instances, and a list has at most " + TARGETS_MAX + ": divide them with `where` or `group`"));
+            throw ApiException.badRequest(service + " has " + found.total() + " instances, and a list has at most "
+                    + TARGETS_MAX + ": divide them with `where` or `group`");
         }
     }
 
     private void complete(Request request, Found found, Map<InstanceKey, Seen> targets, long now) throws ApiException {
         CoverageDocument coverage = found.coverage();
         if (coverage.partial() && !"missing".equals(coverage.reason()) && !"changing".equals(coverage.reason())) {
-            throw new ApiException(Problem.of(ProblemKind.PARTIAL, coverage.explanation()));
+            throw new ApiException(ProblemKind.PARTIAL, coverage.explanation());
         }
         if (found.total() == null || found.total() > targets.size()) {
-            throw new ApiException(Problem.of(ProblemKind.PARTIAL, "the agent could not fetch every instance"));
+            throw new ApiException(ProblemKind.PARTIAL, "the agent could not fetch every instance");
         }
         if (coverage.partial()) {
             Objects.requireNonNullElse(earlier().getIfPresent(request), Map.<InstanceKey, Seen>of())

@@ -12,7 +12,6 @@ import io.murmur.sidecar.api.gather.Covered;
 import io.murmur.sidecar.api.gather.GatherRequest;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Encodings;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.feature.kv.Entries;
 import io.murmur.sidecar.feature.swarm.TreeDocuments.CountDocument;
@@ -45,10 +44,9 @@ public record Counts(Node node, Entries entries) {
             case Counted.Answered(Headcount headcount) -> tree(headcount, version, holders);
             case Counted.Flat _ -> flat(version);
             case Counted.Unanswered _ ->
-                throw new ApiException(
-                        Problem.of(ProblemKind.UNCOUNTED, "no leader responded with a count; retry later"));
+                throw new ApiException(ProblemKind.UNCOUNTED, "no leader responded with a count; retry later");
             case Counted.Busy _ ->
-                throw new ApiException(Problem.of(ProblemKind.BUSY, "earlier counts are still pending; retry later"));
+                throw new ApiException(ProblemKind.BUSY, "earlier counts are still pending; retry later");
         };
     }
 

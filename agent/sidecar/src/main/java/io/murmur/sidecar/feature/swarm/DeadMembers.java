@@ -52,10 +52,10 @@ record DeadMembers(Node node) {
             throw notDead(found);
         }
         if (result.coverage().partial() && (found == null || found.status() != Status.DEAD)) {
-            throw new ApiException(Problem.of(
+            throw new ApiException(
                     ProblemKind.PARTIAL,
                     "no dead member has the id " + id + " in the answer; "
-                            + result.coverage().explanation()));
+                            + result.coverage().explanation());
         }
         if (found == null) {
             throw unknown(id);
@@ -74,9 +74,9 @@ record DeadMembers(Node node) {
     }
 
     private static ApiException notDead(Member member) {
-        return new ApiException(Problem.of(
+        return new ApiException(
                 ProblemKind.NOT_DEAD,
                 member.name() + " is " + Encodings.lower(member.status())
-                        + "; only a dead member can be forgotten, stop it first"));
+                        + "; only a dead member can be forgotten, stop it first");
     }
 }

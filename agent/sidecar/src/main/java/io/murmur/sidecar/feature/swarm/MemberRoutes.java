@@ -24,7 +24,6 @@ import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.Parameter;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.service.Catalogue;
 import io.murmur.sidecar.feature.service.TagRoutes;
@@ -132,7 +131,7 @@ public final class MemberRoutes implements Feature {
     private static MemberFilter filter(ApiRequest request) throws ApiException {
         String name = request.text(NAME);
         if (name != null && name.isEmpty()) {
-            throw new ApiException(Problem.badRequest("name must not be empty"));
+            throw ApiException.badRequest("name must not be empty");
         }
         return new MemberFilter(
                 Zone.NONE,
@@ -156,7 +155,7 @@ public final class MemberRoutes implements Feature {
     }
 
     private static ApiException invalidIds() {
-        return new ApiException(Problem.badRequest(
-                "id must be up to " + MemberFilter.IDS_MAX + " comma-separated ids of 16 hexadecimal digits"));
+        return ApiException.badRequest(
+                "id must be up to " + MemberFilter.IDS_MAX + " comma-separated ids of 16 hexadecimal digits");
     }
 }

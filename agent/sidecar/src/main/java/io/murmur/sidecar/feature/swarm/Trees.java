@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 record Trees(Node node) {
 
     private static ApiException flat() {
-        return new ApiException(Problem.of(ProblemKind.FLAT, "swarm.topology is flat"));
+        return new ApiException(ProblemKind.FLAT, "swarm.topology is flat");
     }
 
     /** Returns the agent's view of the tree. Throws in a flat swarm, which has no groups or leaders. */

@@ -35,10 +35,10 @@ final class Units {
             return found;
         }
         if (gathered.coverage().partial()) {
-            throw new ApiException(Problem.of(
+            throw new ApiException(
                     ProblemKind.PARTIAL,
                     "the answer lacks the group " + name + ": "
-                            + gathered.coverage().explanation()));
+                            + gathered.coverage().explanation());
         }
         throw unknown(name);
     }

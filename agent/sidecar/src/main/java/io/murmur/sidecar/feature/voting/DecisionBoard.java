@@ -2,8 +2,6 @@ package io.murmur.sidecar.feature.voting;
 
 import io.murmur.protocol.agent.Agent;
 import io.murmur.sidecar.api.http.ApiException;
-import io.murmur.sidecar.api.http.Problem;
-import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.trust.roll.CensusBoard;
 import io.murmur.voting.Decider;
 import io.murmur.voting.Decisions;
@@ -104,8 +102,7 @@ public final class DecisionBoard {
         try {
             Object _ = await(find, timeoutNanos);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the server is stopping"));
+            throw ApiException.interrupted();
         }
     }
 

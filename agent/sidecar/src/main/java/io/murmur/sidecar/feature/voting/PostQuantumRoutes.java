@@ -19,7 +19,6 @@ import io.murmur.sidecar.api.http.ApiRequest;
 import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.Parameter;
 import io.murmur.sidecar.api.http.PolledWatches;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.kv.Entries;
@@ -125,8 +124,8 @@ public final class PostQuantumRoutes implements Feature {
                 authority -> attestation.isSignedBy(authority, new VoteSignatures(), new Hasher()));
         byte[] value = attestation.encode().toArray();
         if (value.length > node.config().settings().limits().valueBytesMax()) {
-            throw new ApiException(Problem.of(
-                    ProblemKind.VALUE_SIZE, "the limit for inline values must be at least " + value.length + " bytes"));
+            throw new ApiException(
+                    ProblemKind.VALUE_SIZE, "the limit for inline values must be at least " + value.length + " bytes");
         }
         byte[] key = AgentCalls.await(voting.decide((decisions, now) -> decisions.attestationKey(attestation)));
         var _ = entries.put(key, value, Scope.SWARM, Condition.NONE);
@@ -138,8 +137,7 @@ public final class PostQuantumRoutes implements Feature {
         try {
             return SwarmFile.ATTESTATION.parse(new String(body, StandardCharsets.UTF_8));
         } catch (SwarmFileException e) {
-            throw new ApiException(
-                    Problem.badRequest("the body must be a file written by `murmur ca attest`: " + e.getMessage()));
+            throw ApiException.badRequest("the body must be a file written by `murmur ca attest`: " + e.getMessage());
         }
     }
 

@@ -4,7 +4,6 @@ import io.murmur.config.ConfigDuration;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.JsonException;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.AnswerDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.AskDocument;
 import io.murmur.voting.agreement.QuestionResult;
@@ -36,20 +35,20 @@ public final class QuestionBodies {
     @SuppressWarnings("ConstantValue") // A JSON list may contain nulls.
     private static void validate(String text, List<String> choices) throws ApiException {
         if (text.isBlank() || bytes(text) > Question.TEXT_BYTES_MAX) {
-            throw new ApiException(Problem.badRequest("text must have 1 to " + Question.TEXT_BYTES_MAX + " bytes"));
+            throw ApiException.badRequest("text must have 1 to " + Question.TEXT_BYTES_MAX + " bytes");
         }
         boolean withinLimits = choices.stream()
                 .allMatch(choice -> choice != null && !choice.isBlank() && bytes(choice) <= Question.CHOICE_BYTES_MAX);
         if (choices.size() < 2 || choices.size() > QuestionResult.CHOICES_MAX || !withinLimits) {
-            throw new ApiException(Problem.badRequest("there must be 2 to " + QuestionResult.CHOICES_MAX
-                    + " choices, each with 1 to " + Question.CHOICE_BYTES_MAX + " bytes"));
+            throw ApiException.badRequest("there must be 2 to " + QuestionResult.CHOICES_MAX
+                    + " choices, each with 1 to " + Question.CHOICE_BYTES_MAX + " bytes");
         }
         if (!isValidUnicode(text) || !choices.stream().allMatch(QuestionBodies::isValidUnicode)) {
-            throw new ApiException(Problem.badRequest(
-                    "text and choices must be valid Unicode, without unpaired surrogates or U+FFFD"));
+            throw ApiException.badRequest(
+                    "text and choices must be valid Unicode, without unpaired surrogates or U+FFFD");
         }
         if (choices.stream().distinct().count() < choices.size()) {
-            throw new ApiException(Problem.badRequest("two choices are the same"));
+            throw ApiException.badRequest("two choices are the same");
         }
     }
 
@@ -73,8 +72,8 @@ public final class QuestionBodies {
         } catch (IllegalArgumentException | ArithmeticException | DateTimeParseException e) {
             // Rejected below.
         }
-        throw new ApiException(Problem.badRequest(
-                "until must be a duration such as 10m, or a future instant such as 2027-01-31T12:00:00Z"));
+        throw ApiException.badRequest(
+                "until must be a duration such as 10m, or a future instant such as 2027-01-31T12:00:00Z");
     }
 
     /** Returns the number of a choice. Names take precedence over numbers. */
@@ -89,7 +88,7 @@ public final class QuestionBodies {
                 return number;
             }
         }
-        throw new ApiException(Problem.badRequest("the choices are: " + String.join(", ", choices)));
+        throw ApiException.badRequest("the choices are: " + String.join(", ", choices));
     }
 
     private static <T> T read(byte[] body, Class<T> type) throws ApiException {
@@ -99,10 +98,10 @@ public final class QuestionBodies {
                 return document;
             }
         } catch (JsonException e) {
-            throw new ApiException(Problem.badRequest(String.valueOf(e.getMessage())));
+            throw ApiException.badRequest(String.valueOf(e.getMessage()));
         }
-        throw new ApiException(Problem.badRequest("the body must be a JSON document with "
-                + (type == AskDocument.class ? "text, and may have choices and until" : "a choice")));
+        throw ApiException.badRequest("the body must be a JSON document with "
+                + (type == AskDocument.class ? "text, and may have choices and until" : "a choice"));
     }
 
     @SuppressWarnings("ConstantValue") // The JSON reader leaves missing fields null.

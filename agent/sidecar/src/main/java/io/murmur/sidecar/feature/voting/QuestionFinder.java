@@ -3,7 +3,6 @@ package io.murmur.sidecar.feature.voting;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Encodings;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.ChoiceDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.EpochDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.QuestionDocument;
@@ -76,8 +75,8 @@ final class QuestionFinder {
                 .filter(finding -> finding.id().hex().startsWith(wanted))
                 .toList();
         if (found.size() > 1 || wanted.isEmpty()) {
-            throw new ApiException(Problem.badRequest(
-                    found.size() + " questions have an id that starts with \"" + prefix + "\": use a longer prefix"));
+            throw ApiException.badRequest(
+                    found.size() + " questions have an id that starts with \"" + prefix + "\": use a longer prefix");
         }
         return found.isEmpty() ? null : found.getFirst();
     }

@@ -56,7 +56,7 @@ final class QuestionRequests {
     ApiResponse watch(@Nullable String id) throws ApiException {
         needs.requireAuthority();
         if (id != null && !id.matches("\\p{XDigit}{1,64}")) {
-            throw new ApiException(Problem.badRequest("question must be the id of a question, or its first digits"));
+            throw ApiException.badRequest("question must be the id of a question, or its first digits");
         }
         return QuestionStream.response(
                 voting.board(),
@@ -94,7 +94,7 @@ final class QuestionRequests {
     private static Open findOpen(DecisionView view, String id) throws ApiException {
         return switch (find(view, id)) {
             case Open open -> open;
-            case Closed _ -> throw new ApiException(Problem.of(ProblemKind.CLOSED, "it cannot be changed any more"));
+            case Closed _ -> throw new ApiException(ProblemKind.CLOSED, "it cannot be changed any more");
         };
     }
 
@@ -105,9 +105,8 @@ final class QuestionRequests {
         byte[] key = AgentCalls.await(voting.decide((decisions, now) ->
                 decisions.mayAsk() ? decisions.questionKey(UUID.randomUUID().toString()) : new byte[0]));
         if (key.length == 0) {
-            throw new ApiException(Problem.of(
-                    ProblemKind.QUESTIONS,
-                    "wait for a result or cancel a question; a non-voter may ask once a second"));
+            throw new ApiException(
+                    ProblemKind.QUESTIONS, "wait for a result or cancel a question; a non-voter may ask once a second");
         }
         var _ = entries.put(key, question.toArray(), Scope.SWARM, Condition.NONE);
         DecisionView view = voting.board().view();
@@ -123,12 +122,12 @@ final class QuestionRequests {
         AskedQuestion asked = open.poll().asked();
         if (asked.author() != node.self().id()) {
             String author = Encodings.hex(asked.author());
-            throw new ApiException(Problem.of(ProblemKind.KEY_OWNER, "only agent " + author + " can cancel it"));
+            throw new ApiException(ProblemKind.KEY_OWNER, "only agent " + author + " can cancel it");
         }
         Optional<Bytes> withdrawal = AgentCalls.await(
                 voting.decide((decisions, now) -> Optional.ofNullable(decisions.cancellation(asked.id()))));
         if (withdrawal.isEmpty()) {
-            throw new ApiException(Problem.of(ProblemKind.CLOSED, "the result preceded the cancellation"));
+            throw new ApiException(ProblemKind.CLOSED, "the result preceded the cancellation");
         }
         var _ = entries.put(asked.key().toArray(), withdrawal.get().toArray(), Scope.SWARM, Condition.NONE);
         return QuestionFinder.describe(view, open);

@@ -4,7 +4,6 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Encodings;
-import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.VoterChangeDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.VoterDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.VotersDocument;
@@ -169,8 +168,8 @@ record VoterFinder(DecisionView view, View swarm, Map<Long, Member> members, boo
                     .toList();
         }
         if (found.size() > 1) {
-            throw new ApiException(Problem.badRequest(
-                    found.size() + " voters match \"" + wanted + "\": use the id, or a longer prefix of it"));
+            throw ApiException.badRequest(
+                    found.size() + " voters match \"" + wanted + "\": use the id, or a longer prefix of it");
         }
         return found.isEmpty() ? null : found.getFirst().key();
     }

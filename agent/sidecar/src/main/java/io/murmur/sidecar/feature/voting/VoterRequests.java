@@ -116,12 +116,12 @@ final class VoterRequests {
                 started != null && started.signedEpoch().epoch().hash().equals(epoch.hash());
         boolean isKnown = started != null && started.signedEpoch().equals(founding);
         if (named == null ? epoch.number() > 0 : !hasStarted && !epoch.replaces(named)) {
-            throw new ApiException(Problem.of(
+            throw new ApiException(
                     ProblemKind.FOUNDED,
                     named == null
                             ? "start with the first voter set, which this agent does not know"
                             : "replace them with `murmur ca found --after` and the file that appointed them;"
-                                    + " if they have permanently lost their quorum, start over with a new authority"));
+                                    + " if they have permanently lost their quorum, start over with a new authority");
         }
         if (!isKnown) {
             byte[] key = AgentCalls.await(voting.decide((decisions, now) -> decisions.epochKey(epoch)));
@@ -142,8 +142,7 @@ final class VoterRequests {
         try {
             return SwarmFile.FOUNDING.parse(new String(body, StandardCharsets.UTF_8));
         } catch (SwarmFileException e) {
-            throw new ApiException(
-                    Problem.badRequest("the body must be a file written by `murmur ca found`: " + e.getMessage()));
+            throw ApiException.badRequest("the body must be a file written by `murmur ca found`: " + e.getMessage());
         }
     }
 }

@@ -15,8 +15,8 @@ public record VotingPreconditions(Node node) {
     /** Rejects the request if no authority is configured. */
     public void requireAuthority() throws ApiException {
         if (node.config().security().authority().isEmpty()) {
-            throw new ApiException(Problem.of(
-                    ProblemKind.NO_AUTHORITY, "set security.authority at all agents to the authority's public key"));
+            throw new ApiException(
+                    ProblemKind.NO_AUTHORITY, "set security.authority at all agents to the authority's public key");
         }
     }
 
@@ -24,9 +24,9 @@ public record VotingPreconditions(Node node) {
     void requireVoters(DecisionBoard board) throws ApiException {
         requireAuthority();
         if (board.view().currentEpoch() == null) {
-            throw new ApiException(Problem.of(
+            throw new ApiException(
                     ProblemKind.NO_VOTERS,
-                    "sign a voter set with `murmur ca found`, and publish it with `murmur found`"));
+                    "sign a voter set with `murmur ca found`, and publish it with `murmur found`");
         }
     }
 
@@ -34,9 +34,8 @@ public record VotingPreconditions(Node node) {
     public static void requireSigned(List<Bytes> authorities, Predicate<Bytes> isSignedBy) throws ApiException {
         if (authorities.stream().noneMatch(isSignedBy)) {
             throw new ApiException(
-                    Problem.of(
-                            ProblemKind.FORGED,
-                            "its signature does not match this agent's security.authority; use the key of the current authority"));
+                    ProblemKind.FORGED,
+                    "its signature does not match this agent's security.authority; use the key of the current authority");
         }
     }
 
