@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.murmur.telemetry.vocabulary.Build;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -31,10 +30,7 @@ class MainTest {
     private final StringWriter out = new StringWriter();
 
     private int run(String... arguments) {
-        return Main.command()
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(out))
-                .execute(arguments);
+        return Simulator.run(out, arguments);
     }
 
     @Test

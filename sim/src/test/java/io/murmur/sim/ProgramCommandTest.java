@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,10 +50,7 @@ class ProgramCommandTest {
 
     private void run(int code, String command) {
         StringWriter text = new StringWriter();
-        int actual = Main.command()
-                .setOut(new PrintWriter(text))
-                .setErr(new PrintWriter(text))
-                .execute(words(command));
+        int actual = Simulator.run(text, words(command));
         out = text.toString();
         assertEquals(code, actual, out);
     }

@@ -38,10 +38,7 @@ class SimTextTest {
     Path directory = Path.of("");
 
     private int run(String words) {
-        return Main.command()
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(out))
-                .execute(words.split(" "));
+        return Simulator.run(out, words.split(" "));
     }
 
     private JsonNode result(String scenario, String options) throws IOException {

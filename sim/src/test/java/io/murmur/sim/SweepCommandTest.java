@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.murmur.sim.scenario.ScenarioReader;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,10 +70,9 @@ class SweepCommandTest {
 
     private void run(int code, String command) {
         StringWriter text = new StringWriter();
-        int actual = Main.command()
-                .setOut(new PrintWriter(text))
-                .setErr(new PrintWriter(text))
-                .execute(List.of(command.split(" ")).stream()
+        int actual = Simulator.run(
+                text,
+                List.of(command.split(" ")).stream()
                         .map(word -> word.replace("@", directory + "/"))
                         .toArray(String[]::new));
         out = text.toString();

@@ -1,5 +1,6 @@
 package io.murmur.sim.engine;
 
+import static io.murmur.sim.engine.Rounds.advance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -53,9 +54,7 @@ final class DeployedAgentTest {
                     0,
                     OwnedName.of(List.of(writer), "murmur/flat".getBytes(StandardCharsets.US_ASCII))
                             .key());
-            for (int round = 0; round < 15; round++) {
-                swarm.advance();
-            }
+            advance(swarm, 15);
 
             for (int index = 0; index <= AGENTS; index++) {
                 Agent agent = Objects.requireNonNull(swarm.agent(index));

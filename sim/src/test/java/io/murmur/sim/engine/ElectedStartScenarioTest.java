@@ -1,5 +1,6 @@
 package io.murmur.sim.engine;
 
+import static io.murmur.sim.engine.Rounds.advance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -114,9 +115,7 @@ class ElectedStartScenarioTest {
     void aCrashedLeaderIsSucceededInTheNextTerm() {
         try (Swarm swarm = elected(400, TimingKind.NETWORK)) {
             swarm.crash(100);
-            for (int round = 0; round < 10; round++) {
-                swarm.advance();
-            }
+            advance(swarm, 10);
             List<Long> terms = changes.stream()
                     .flatMap(change -> change instanceof TreeEvent.Elected(int level, long _, var event)
                                     && level == 0

@@ -1,5 +1,6 @@
 package io.murmur.sim.engine;
 
+import static io.murmur.sim.engine.Rounds.advance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -48,12 +49,6 @@ final class LagTest {
 
         assertEquals(900, log.millis.getFirst(), 100, "it arrived in the first of five rounds");
         assertTrue(log.millis.getLast() < 5, log.millis::toString);
-    }
-
-    private static void advance(Swarm swarm, int rounds) {
-        for (int round = 0; round < rounds; round++) {
-            swarm.advance();
-        }
     }
 
     private static Plan plan(int perMachine) {

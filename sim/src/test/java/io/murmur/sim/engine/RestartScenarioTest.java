@@ -1,5 +1,6 @@
 package io.murmur.sim.engine;
 
+import static io.murmur.sim.engine.Rounds.advance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -75,12 +76,6 @@ class RestartScenarioTest {
             if (before != null && before != candidate) {
                 doubleVotes.add("agent " + agent + " in term " + term + " of level " + level);
             }
-        }
-    }
-
-    private static void advance(Swarm swarm, int rounds) {
-        for (int round = 0; round < rounds; round++) {
-            swarm.advance();
         }
     }
 

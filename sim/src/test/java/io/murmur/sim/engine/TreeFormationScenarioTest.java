@@ -1,5 +1,6 @@
 package io.murmur.sim.engine;
 
+import static io.murmur.sim.engine.Rounds.advance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -48,12 +49,6 @@ class TreeFormationScenarioTest {
             swarm.advance();
         }
         return swarm;
-    }
-
-    private static void advance(Swarm swarm, int rounds) {
-        for (int round = 0; round < rounds; round++) {
-            swarm.advance();
-        }
     }
 
     private static TreeView view(Swarm swarm, int index) {

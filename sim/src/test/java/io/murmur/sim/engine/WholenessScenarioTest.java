@@ -1,5 +1,6 @@
 package io.murmur.sim.engine;
 
+import static io.murmur.sim.engine.Rounds.advance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -78,12 +79,6 @@ class WholenessScenarioTest {
 
     private static Swarm formed() {
         return formed(FormationSettings.lan().forgetNanos());
-    }
-
-    private static void advance(Swarm swarm, int rounds) {
-        for (int round = 0; round < rounds; round++) {
-            swarm.advance();
-        }
     }
 
     private static void cut(Swarm swarm) {

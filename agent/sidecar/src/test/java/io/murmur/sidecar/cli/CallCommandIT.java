@@ -25,7 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,17 +34,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code murmur call}. */
 @Timeout(120)
 class CallCommandIT {
+    @AutoClose
     private final TestSwarm swarm = new TestSwarm();
+
     private final Sidecar agent = swarm.start("""
             {agent: {name: ben}, events: {handlers: [
               {on: call, name: echo, run: cat, tags: {size: large}},
               {on: call, name: fails, run: [sh, -c, 'echo no model >&2; exit 9']}]}}""");
     private final Requests api = Requests.to(agent);
-
-    @AfterEach
-    void stop() {
-        swarm.close();
-    }
 
     private CommandRun call(String words) {
         return CommandRun.at(agent, ("call " + words).split(" ", -1));

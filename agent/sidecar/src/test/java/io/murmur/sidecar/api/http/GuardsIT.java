@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,17 +35,14 @@ class GuardsIT {
                     + "|sessions|sets|tags|workers)(/.*)?";
 
     private final Path folder;
+
+    @AutoClose
     private final InitSwarm swarm;
 
     GuardsIT(@TempDir Path folder) {
         this.folder = folder;
         this.swarm =
                 new InitSwarm(folder.resolve("too long for a socket ".repeat(5).strip()));
-    }
-
-    @AfterEach
-    void stop() {
-        swarm.close();
     }
 
     private static String path(Route route) {

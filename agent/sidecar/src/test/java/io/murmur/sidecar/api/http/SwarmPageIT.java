@@ -24,7 +24,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,7 +36,9 @@ class SwarmPageIT {
     private static final String BROWSER = "Accept: text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8\r\n";
     private static final Pattern LINK = Pattern.compile("(?:href=|src=|from ?)[\"'](?:\\./)?([a-z]+\\.[a-z]+)[\"']");
 
+    @AutoClose
     private final TestSwarm swarm = new TestSwarm();
+
     private final String token = Tokens.generate(new SecureRandom());
 
     @TempDir
@@ -50,11 +52,6 @@ class SwarmPageIT {
         Path tokens = Files.writeString(directory.resolve("tokens"), Tokens.line("will", AccessRole.WRITE, token));
         agent = swarm.start("api: {health: '127.0.0.1:0', tokens: '" + tokens + "'}");
         api = Objects.requireNonNull(agent.api()).bound();
-    }
-
-    @AfterEach
-    void stop() {
-        swarm.close();
     }
 
     private Reply send(String line, String headers) throws IOException {

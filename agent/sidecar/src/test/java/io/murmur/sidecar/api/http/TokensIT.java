@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,7 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 class TokensIT {
     private static final SecureRandom RANDOM = new SecureRandom();
 
+    @AutoClose
     private final TestSwarm swarm = new TestSwarm();
+
     private final String reader = Tokens.generate(RANDOM);
     private final String writer = Tokens.generate(RANDOM);
     private final String admin = Tokens.generate(RANDOM);
@@ -58,11 +60,6 @@ class TokensIT {
 
     private Sidecar start(Path tokens) {
         return swarm.start("api: {tokens: '" + tokens + "'}");
-    }
-
-    @AfterEach
-    void stop() {
-        swarm.close();
     }
 
     private HttpResponse<String> send(String token, String method, String path) throws Exception {

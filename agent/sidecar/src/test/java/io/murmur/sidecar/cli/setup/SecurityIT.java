@@ -23,7 +23,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,18 +36,16 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class SecurityIT {
     private final Path folder;
+
+    @AutoClose
     private final InitSwarm swarm;
+
     private final Sidecar ada;
 
     SecurityIT(@TempDir Path folder) throws Exception {
         this.folder = folder;
         this.swarm = new InitSwarm(folder);
         this.ada = swarm.start("ada", Map.of());
-    }
-
-    @AfterEach
-    void stop() {
-        swarm.close();
     }
 
     private Sidecar secondIssuer() throws Exception {

@@ -33,7 +33,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,6 +46,7 @@ class KeyRotationIT {
     /** The number of keys that each writer cycles through. */
     private static final int KEYS = 50;
 
+    @AutoClose
     private final TestSwarm swarm;
 
     /** The members that any agent suspected or declared dead. */
@@ -55,11 +56,6 @@ class KeyRotationIT {
         // long probe timeouts, so that a busy machine is not mistaken for a key mismatch
         swarm = new TestSwarm("{api: {writeWait: 30s}, membership: {probeInterval: 6s, probeTimeout: 3s}}")
                 .withKeyFiles(directory);
-    }
-
-    @AfterEach
-    void stop() {
-        swarm.close();
     }
 
     private final class SuspicionRecorder implements Observer {

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,7 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
 class TreeKeysIT {
     private static final int AGENTS = 6;
 
+    @AutoClose
     private final TestSwarm swarm;
+
     private final KeyRotation keys;
     /** The agents of other groups than that of {@link #keys}. */
     private final List<Sidecar> others;
@@ -50,11 +52,6 @@ class TreeKeysIT {
         Eventually.until(this::hasSplit);
         long group = group(swarm.agents().getFirst());
         others = swarm.agents().stream().filter(agent -> group(agent) != group).toList();
-    }
-
-    @AfterEach
-    void stop() {
-        swarm.close();
     }
 
     private static long group(Sidecar agent) {

@@ -19,7 +19,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,15 +28,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** What one agent refuses, proves and keeps. */
 @Timeout(150)
 class OneAgentIT {
+    @AutoClose
     private final TestSwarm swarm = new TestSwarm();
 
     @TempDir
     private Path directory = Path.of("");
-
-    @AfterEach
-    void stop() {
-        swarm.close();
-    }
 
     private Sidecar start() {
         return swarm.start("{store: {dataDir: '%s'}}".formatted(directory.resolve("data")));

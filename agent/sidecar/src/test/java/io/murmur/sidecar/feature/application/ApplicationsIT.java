@@ -22,7 +22,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,12 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Writes that end with an application. The Python client's tests kill real processes, flat and in a tree. */
 @Timeout(60)
 class ApplicationsIT {
+    @AutoClose
     private final TestSwarm swarm = new TestSwarm();
-
-    @AfterEach
-    void stop() {
-        swarm.close();
-    }
 
     private record App(Requests agent, Events stream, String id) {
         static App at(Sidecar agent) throws IOException, InterruptedException {

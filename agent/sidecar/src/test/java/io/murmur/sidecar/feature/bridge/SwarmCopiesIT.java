@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,9 @@ class SwarmCopiesIT {
     private static final String WEB = FactNames.service("web", "web");
     private static final String SETTINGS = "{agent: {tags: {role: db}}, gossip: {driftMax: 1s}, tree: {report: 200ms}}";
 
+    @AutoClose
     private final TestSwarm swarm = new TestSwarm();
+
     private final Sidecar owner;
     private final Sidecar reader;
     private final long id;
@@ -64,11 +66,6 @@ class SwarmCopiesIT {
         assertEquals(List.of(), copies());
         witness();
         Eventually.until(() -> copies().equals(List.of(WEB, FactNames.TAGS)) && isFound());
-    }
-
-    @AfterEach
-    void stop() {
-        swarm.close();
     }
 
     private void witness() {

@@ -27,7 +27,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -38,12 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 class CallChannelIT {
     private static final String ECHO = "events: {handlers: [{on: call, name: echo, run: cat}]}";
 
+    @AutoClose
     private final TestSwarm swarm = new TestSwarm();
-
-    @AfterEach
-    void stop() {
-        swarm.close();
-    }
 
     private static void assertEchoes(FrameClient frames) throws IOException {
         frames.send(FrameClient.CALL, 7, "hello", "agent=agent-0");

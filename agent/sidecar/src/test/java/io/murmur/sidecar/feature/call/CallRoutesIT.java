@@ -24,19 +24,15 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Calls and workers over plain HTTP. */
 @Timeout(120)
 class CallRoutesIT {
+    @AutoClose
     private final TestSwarm swarm = new TestSwarm();
-
-    @AfterEach
-    void stop() {
-        swarm.close();
-    }
 
     /** Starts a call to {@code job} as soon as the agent knows a worker. */
     private static Future<HttpResponse<String>> call(Requests caller, byte[] body) throws Exception {

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tokens that may serve and call only some services. */
 @Timeout(60)
 class LimitedTokensIT {
+    @AutoClose
     private final TestSwarm swarm = new TestSwarm();
+
     private final Path file;
     private final Path audit;
     private final String server;
@@ -44,11 +46,6 @@ class LimitedTokensIT {
         planner = token("planner write --call llm").out().strip();
         agent = swarm.start("api: {tokens: '%s', audit: '%s'}".formatted(file, audit));
         api = Requests.to(agent);
-    }
-
-    @AfterEach
-    void stop() {
-        swarm.close();
     }
 
     private CommandRun token(String words) {

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,12 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Calls that wait, move to another worker, stream, or outlast the order to stop. */
 @Timeout(120)
 class LongCallsIT {
+    @AutoClose
     private final TestSwarm swarm = new TestSwarm();
-
-    @AfterEach
-    void stop() {
-        swarm.close();
-    }
 
     private static IncomingCallDocument next(Events worker) throws IOException {
         return worker.next("call", IncomingCallDocument.class);

@@ -28,14 +28,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real agents enrol in a swarm that requires passports, driven through the command line. */
 class EnrolmentIT {
+    @AutoClose
     private final TestSwarm swarm = new TestSwarm();
+
     private final Path folder;
     private final TestAuthority authority;
     private String topology = "{}";
@@ -43,11 +45,6 @@ class EnrolmentIT {
     EnrolmentIT(@TempDir Path folder) {
         this.folder = folder;
         this.authority = TestAuthority.create(folder);
-    }
-
-    @AfterEach
-    void stop() {
-        swarm.close();
     }
 
     private Sidecar start(String name, String setting, Object value) {

@@ -29,14 +29,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real agents become issuers and voters without a file being copied, and share their join tokens. */
 class IssuersIT {
+    @AutoClose
     private final TestSwarm swarm = new TestSwarm();
+
     private final Path folder;
     private final TestAuthority authority;
     private final String key;
@@ -46,11 +48,6 @@ class IssuersIT {
         this.folder = folder;
         this.authority = TestAuthority.create(folder);
         this.key = authority.keyOption();
-    }
-
-    @AfterEach
-    void stop() {
-        swarm.close();
     }
 
     private Sidecar start(String name, String token) {

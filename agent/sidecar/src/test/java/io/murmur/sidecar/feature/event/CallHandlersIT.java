@@ -16,7 +16,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,15 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Handlers that serve calls. */
 @Timeout(120)
 class CallHandlersIT {
+    @AutoClose
     private final TestSwarm swarm = new TestSwarm();
 
     @TempDir
     private Path folder = Path.of("");
-
-    @AfterEach
-    void stop() {
-        swarm.close();
-    }
 
     private String handler(String name, String settings, String script) throws IOException {
         Path file = Files.writeString(Files.createTempFile(folder, name, ".sh"), "cd " + folder + "\n" + script);

@@ -6,35 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.Problem;
-import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.feature.kv.BatchDocuments.DeletedDocument;
 import io.murmur.sidecar.feature.kv.BatchDocuments.WrittenDocument;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntriesDocument;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
-import io.murmur.sidecar.testing.InBothTopologies;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Batch writes and bulk deletes. */
-class BatchIT extends InBothTopologies {
-    @SuppressWarnings("NullAway.Init")
-    private Requests api;
-
-    @Override
-    protected void startAgents() {
-        api = Requests.to(swarm.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
-    }
-
-    @AfterEach
-    void everyAgentGetsTheWrites() {
-        swarm.awaitConvergence();
-    }
-
+class BatchIT extends WritingThroughOneAgent {
     private HttpResponse<String> post(String... changes) throws IOException, InterruptedException {
         String body = "{\"changes\":[" + String.join(",", changes).replace('\'', '"') + "]}";
         return api.send(api.request("/v1/entries").POST(BodyPublishers.ofString(body)));

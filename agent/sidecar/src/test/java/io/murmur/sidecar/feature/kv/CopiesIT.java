@@ -14,7 +14,7 @@ import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.Objects;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,12 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 class CopiesIT {
 
+    @AutoClose
     private final TestSwarm swarm = new TestSwarm();
-
-    @AfterEach
-    void stop() {
-        swarm.close();
-    }
 
     @ParameterizedTest
     @ValueSource(strings = {"flat", "hierarchical"})

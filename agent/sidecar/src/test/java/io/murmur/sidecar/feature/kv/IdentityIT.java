@@ -19,7 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,15 +29,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class IdentityIT {
 
+    @AutoClose
     private final TestSwarm swarm = new TestSwarm();
 
     @TempDir
     private Path directory = Path.of("");
-
-    @AfterEach
-    void stop() {
-        swarm.close();
-    }
 
     private Sidecar start(String name, String dataDir) {
         return swarm.start(

@@ -13,31 +13,16 @@ import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.feature.kv.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.feature.watch.WatchDocuments.ChangeDocument;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.testing.InBothTopologies;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Expiring entries, as an application sees them. */
 @Timeout(60)
-class LifetimeIT extends InBothTopologies {
-    @SuppressWarnings("NullAway.Init")
-    private Requests api;
-
-    @Override
-    protected void startAgents() {
-        api = Requests.to(swarm.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
-    }
-
-    @AfterEach
-    void everyAgentGetsTheWrites() {
-        swarm.awaitConvergence();
-    }
-
+class LifetimeIT extends WritingThroughOneAgent {
     /** The watch reports the expiry, so the test does not sleep. */
     @Test
     void anEntryExpiresAfterItsTtl() throws IOException, InterruptedException {

@@ -6,9 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.Problem;
-import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
-import io.murmur.sidecar.testing.InBothTopologies;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -18,24 +16,10 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Conditional reads and writes: {@code If-Match} and {@code If-None-Match}. */
-class PreconditionsIT extends InBothTopologies {
-    @SuppressWarnings("NullAway.Init")
-    private Requests api;
-
-    @Override
-    protected void startAgents() {
-        api = Requests.to(swarm.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
-    }
-
-    @AfterEach
-    void everyAgentGetsTheWrites() {
-        swarm.awaitConvergence();
-    }
-
+class PreconditionsIT extends WritingThroughOneAgent {
     @Test
     void rejectsAWriteWithAStaleVersion() throws IOException, InterruptedException {
         String read = tag(api.put("/v1/entries/changed", "one"));

@@ -9,18 +9,14 @@ import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** An agent that cannot accept a write returns a problem and leaves its state unchanged. */
 class RejectedWritesIT {
+    @AutoClose
     private final TestSwarm swarm = new TestSwarm();
-
-    @AfterEach
-    void stop() {
-        swarm.close();
-    }
 
     private Requests start(String settings) {
         return Requests.to(swarm.start("api: {writeWait: 20ms}\n" + settings));

@@ -20,7 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,14 +32,11 @@ class WriteBurstIT {
     private static final int AGENTS = 9;
     private static final int CLIENTS = 4;
 
+    @AutoClose
     private final TestSwarm swarm = new TestSwarm();
+
     private final AtomicInteger rejected = new AtomicInteger();
     private final AtomicInteger deaths = new AtomicInteger();
-
-    @AfterEach
-    void stop() {
-        swarm.close();
-    }
 
     @Test
     void thousandsOfWritesReachAllAgentsWithTheDefaults() throws Exception {

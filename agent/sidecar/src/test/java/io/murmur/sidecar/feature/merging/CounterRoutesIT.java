@@ -13,7 +13,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,15 +22,11 @@ class CounterRoutesIT {
     private static final int BURST = 50;
     private static final String ONE = "{\"amount\": 1}";
 
+    @AutoClose
     private final TestSwarm swarm = new TestSwarm();
 
     @TempDir
     Path directory;
-
-    @AfterEach
-    void stop() {
-        swarm.close();
-    }
 
     private static HttpResponse<String> add(Sidecar agent, String name, String body) throws Exception {
         Requests api = Requests.to(agent);

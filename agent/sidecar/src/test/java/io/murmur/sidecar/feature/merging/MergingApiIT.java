@@ -28,7 +28,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,14 +36,11 @@ import org.junit.jupiter.api.Timeout;
 /** The routes and commands at one agent. */
 @Timeout(120)
 class MergingApiIT {
+    @AutoClose
     private final TestSwarm swarm = new TestSwarm();
+
     private final Sidecar agent = swarm.start();
     private final Requests api = Requests.to(agent);
-
-    @AfterEach
-    void stop() {
-        swarm.close();
-    }
 
     private String murmur(String... words) {
         return CommandRun.at(agent, words).expect(0);

@@ -13,7 +13,7 @@ import io.murmur.sidecar.testing.TestSwarm;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,12 +22,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(90)
 @Tag("slow")
 class OwnEntryExpiryIT {
+    @AutoClose
     private final TestSwarm swarm = new TestSwarm();
-
-    @AfterEach
-    void stop() {
-        swarm.close();
-    }
 
     /** Starts an agent whose tombstone retention is seconds, so that TTLs are short. */
     private Sidecar start() {

@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,15 +33,11 @@ import org.junit.jupiter.api.io.TempDir;
 class OwnFactsIT {
     private static final String FLAT = "{swarm: {topology: flat}}";
 
+    @AutoClose
     private final TestSwarm swarm = new TestSwarm();
 
     @TempDir
     private Path directory = Path.of("");
-
-    @AfterEach
-    void stop() {
-        swarm.close();
-    }
 
     private static List<Entry> facts(Sidecar at, Scope scope) {
         List<Entry> facts = new ArrayList<>();

@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,14 +40,10 @@ import org.junit.jupiter.api.io.TempDir;
 class SwarmLeaderIT {
     private static final String TOP = "/v1/leader?level=top";
 
+    @AutoClose
     private final TestSwarm swarm = new TestSwarm();
     /** The agents that know the top as a unit of three voters. */
     private final Set<Integer> votersAtTop = ConcurrentHashMap.newKeySet();
-
-    @AfterEach
-    void stop() {
-        swarm.close();
-    }
 
     private static LeaderDocument top(Sidecar agent) throws Exception {
         return Json.read(Requests.to(agent).get(TOP).body(), LeaderDocument.class);

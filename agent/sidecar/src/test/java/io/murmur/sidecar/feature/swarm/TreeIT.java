@@ -20,7 +20,7 @@ import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,12 +30,8 @@ import org.junit.jupiter.api.Timeout;
 class TreeIT {
     private static final int AGENTS = 5;
 
+    @AutoClose
     private final TestSwarm swarm = new TestSwarm();
-
-    @AfterEach
-    void stop() {
-        swarm.close();
-    }
 
     @Test
     void aGroupHasOneActingLeaderAndReplacesItWhenItDies() throws Exception {
