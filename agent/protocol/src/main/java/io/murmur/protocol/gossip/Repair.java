@@ -49,6 +49,10 @@ public final class Repair {
     /** The longest back-off after refused entries, in intervals. */
     private static final int BACKOFF_INTERVALS_MAX = 10;
 
+    /** In a stream of writes, each difference that is not in flight allows descending into this many more subtrees. */
+    private static final int CREDIT_PER_ENTRY = 4;
+
+    private static final int CREDIT_MAX = 1_024;
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final Gossip gossip;
@@ -65,6 +69,7 @@ public final class Repair {
 
     private long intervalNanos = Long.MIN_VALUE;
     private int started;
+    private int credit;
 
     /** The current back-off of the repair of group-scoped entries, and when it ends. */
     private long backoffNanos;
@@ -198,9 +203,10 @@ public final class Repair {
                 reply.add(leaves(depth, path));
             } else {
                 reply.add(nodes(depth, path, reach));
-                if (reach == Scope.GROUP && gossip.streaming() && !catchesUp) {
+                if (reach == Scope.GROUP && gossip.streaming() && !catchesUp && credit == 0) {
                     return; // every subtree differs by what is in flight; the next repair starts at another child
                 }
+                credit = Math.max(0, credit - 1);
                 if (hasBacklog()) {
                     return; // most of what it would find could not be queued
                 }
@@ -228,12 +234,17 @@ public final class Repair {
             watermarks.onLacking(collected, header, reply);
         }
         pushAll(reply, missing, PUSHES_MAX);
+        int found = missing.size();
         for (int i = 0; i < theirs.size(); i++) {
             if (solicits(reach, theirs.key(i))
                     && lacks(theirs.key(i), theirs.version(i), theirs.hash(i))
                     && !inFlight(theirs.version(i), reach)) {
                 requests().request(reply, theirs.key(i), theirs.version(i), 1);
+                found++;
             }
+        }
+        if (gossip.streaming()) {
+            credit = Math.min(CREDIT_MAX, credit + CREDIT_PER_ENTRY * found);
         }
     }
 
@@ -318,7 +329,7 @@ public final class Repair {
     /** Returns whether nothing is pending or counted, so that a new instance would behave alike. */
     boolean isIdle() {
         boolean counts = started > 0 && local.nowNanos() - intervalNanos < settings.intervalNanos();
-        return requests == null && catchUp == null && !counts && !hasRefusedLately();
+        return requests == null && catchUp == null && !counts && credit == 0 && !hasRefusedLately();
     }
 
     /**

@@ -17,7 +17,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Checks that agents follow a watermark although writes never pause, so that roots never match. */
+/** Checks that agents catch up and follow a watermark although writes never pause, so that roots never match. */
 class ChecksumsTest {
     private final Swarm swarm = Swarm.of(5, RescueTest.BRIEF, 1);
     private int writes;
@@ -33,10 +33,7 @@ class ChecksumsTest {
         swarm.put(4, "unseen", "x");
         swarm.crash(4);
         swarm.network().heal();
-        for (int key = 0; key < 1_000; key++) {
-            swarm.put(0, "key" + key, "old");
-            swarm.run(MILLI);
-        }
+        fill("key", 1_000);
         swarm.delete(0, "gone");
         swarm.run(120 * SECOND);
         watermark = swarm.agent(0).state().watermark();
@@ -52,13 +49,28 @@ class ChecksumsTest {
         }
     }
 
-    @Test
-    void aNewAgentCopiesALargeStateDespiteLossAndFollows() {
-        for (int key = 0; key < 12_000; key++) {
-            swarm.put(key % 3, "more" + key, "x");
+    private void fill(String prefix, int keys) {
+        for (int key = 0; key < keys; key++) {
+            swarm.put(key % 3, prefix + key, "x");
             swarm.run(MILLI);
         }
         swarm.run(10 * SECOND);
+    }
+
+    @Test
+    void anAgentGetsWhatItMissedInAPartitionWithinSeconds() {
+        fill("more", 12_000);
+        swarm.network().only((from, to) -> from != 3 && to != 3);
+        fill("missed", 1_000);
+        writeFor(1);
+        swarm.network().heal();
+        writeFor(8);
+        assertEquals(swarm.agent(0).state().size(), swarm.agent(3).state().size());
+    }
+
+    @Test
+    void aNewAgentCopiesALargeStateDespiteLossAndFollows() {
+        fill("more", 12_000);
         swarm.network().loss(0.02);
         int index = swarm.join(0);
         writeFor(15);
