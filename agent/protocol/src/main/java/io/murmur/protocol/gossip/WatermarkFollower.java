@@ -138,7 +138,11 @@ final class WatermarkFollower {
             }
             running = start();
         }
-        if (++idleSteps > TIMEOUT_INTERVALS || ++steps > POLL_INTERVALS_MAX) {
+        if (++idleSteps > TIMEOUT_INTERVALS && running.isMatchedByOne()) {
+            // witnesses with different watermarks can differ for ever, so that no state matches a quorum
+            local.state(local.state().adopt(running.confirmed()));
+            end();
+        } else if (idleSteps > TIMEOUT_INTERVALS || ++steps > POLL_INTERVALS_MAX) {
             fail(running);
         } else {
             running.step(gossip.repair());

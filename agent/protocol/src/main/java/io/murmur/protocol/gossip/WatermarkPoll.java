@@ -34,7 +34,7 @@ final class WatermarkPoll {
     /** The number of digests per step. */
     private static final int DIGESTS_MAX = 32;
 
-    /** The number of repairs that each step starts. */
+    /** The number of repairs that each step starts, unless the state is small. */
     private static final int REPAIRS_MAX = 8;
 
     private final AgentContext local;
@@ -129,7 +129,7 @@ final class WatermarkPoll {
         if (confirmed != Version.NEVER) {
             nextRepair = visit(
                     nextRepair,
-                    REPAIRS_MAX,
+                    compared.size() < Repair.PUSHES_MAX ? DIGESTS_MAX : REPAIRS_MAX,
                     witness -> !witness.matches && witness.watermark > base,
                     witness -> repair.start(witness.peer, selected.reach()));
         }
@@ -184,8 +184,7 @@ final class WatermarkPoll {
         witness.equalRanges = watermark == witness.watermark ? witness.equalRanges : 0;
         witness.watermark = watermark <= selected.ceiling() ? watermark : Version.NEVER;
         witness.matches = header.rootIs(rootUnder(watermark));
-        long[] shown = shownBy(_ -> true);
-        confirmed = shown.length < selected.quorum() ? Version.NEVER : shown[shown.length - selected.quorum()];
+        confirmed = reachedByQuorum(_ -> true);
         return true;
     }
 
@@ -220,15 +219,19 @@ final class WatermarkPoll {
                 .toArray();
     }
 
-    /** Returns the highest watermark that a quorum with this agent's entries shows, or {@link Version#NEVER}. */
+    private long reachedByQuorum(Predicate<Witness> filter) {
+        long[] shown = shownBy(filter);
+        return shown.length < selected.quorum() ? Version.NEVER : shown[shown.length - selected.quorum()];
+    }
+
+    /** Returns the highest watermark that a quorum with this agent's entries has reached, or {@link Version#NEVER}. */
     long matchedByQuorum() {
-        long[] shown = shownBy(Witness::agrees);
-        for (int low = shown.length - selected.quorum(); low >= 0; low--) {
-            if (shown[low] == shown[low + selected.quorum() - 1]) {
-                return shown[low];
-            }
-        }
-        return Version.NEVER;
+        return reachedByQuorum(Witness::agrees);
+    }
+
+    /** Returns whether a witness has the confirmed watermark and this agent's entries. */
+    boolean isMatchedByOne() {
+        return shownBy(witness -> witness.watermark == confirmed && witness.agrees()).length > 0;
     }
 
     /** Returns the higher watermarks in the group if every witness has this agent's entries, and otherwise none. */

@@ -115,6 +115,17 @@ class FalseWatermarkTest {
                 .encoded();
     }
 
+    /** As from backups of three days. Each has collected a deletion that the older ones have missed. */
+    @Test
+    void agentsConvergeAlthoughNoTwoHaveTheSameWatermark() {
+        Swarm swarm = new Swarm(TombstonesTest.forgetful(), 7);
+        Roster roster = Roster.of(IntStream.range(0, 3).mapToObj(Swarm::member).toList());
+        IntStream.range(0, 3).forEach(i -> swarm.add(roster, old(5 - i).collect(WATERMARK + i), List.of()));
+
+        assertTrue(swarm.until(swarm::agrees, 400 * SECOND));
+        assertEquals(old(4).trie(), swarm.agent(0).state().trie());
+    }
+
     /** As when a swarm grows tenfold at once. No entry is at stake, so no quorum is needed. */
     @Test
     void newAgentsAdoptTheWatermarkOfAMinorityOnceAllHaveTheSameEntries() {
