@@ -54,6 +54,7 @@ public final class EntryMerger {
         }
         appliedAny = !fresh.isEmpty();
         if (appliedAny) {
+            gossip.sync().checkAbsence();
             merge(entries(fresh), watermark);
             for (Message.Push push : fresh) {
                 if (fresh.size() == 1 || isStored(push.entry())) {
@@ -93,6 +94,7 @@ public final class EntryMerger {
         Scope reach = reply.reach();
         long watermark = gossip.watermarks().forMerge(last, reach);
         if (screen(assembled, List.of(), watermark, last.sender(), reach) == null) {
+            gossip.sync().checkAbsence();
             merge(List.of(assembled.entry()), watermark);
             applied(assembled, last, reply);
         }

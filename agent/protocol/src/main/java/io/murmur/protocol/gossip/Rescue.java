@@ -64,10 +64,12 @@ final class Rescue {
             long seenMillis = entry.owner() == local.id()
                     ? Math.min(sharedMillis, watchedMillis)
                     : sharedMillis + RECEIVED_MILLIS;
-            boolean isUnseen = Version.millis(entry.version()) >= Math.min(seenMillis, continuedMillis)
-                    && gossip.sync().isResponsibleFor(entry)
-                    && gossip.extension().accepts(entry)
-                    && !gossip.extension().isObsolete(entry);
+            boolean replacesOlder = stored != null && entry.owner() == local.id();
+            boolean isUnseen =
+                    (replacesOlder || Version.millis(entry.version()) >= Math.min(seenMillis, continuedMillis))
+                            && gossip.sync().isResponsibleFor(entry)
+                            && gossip.extension().accepts(entry)
+                            && !gossip.extension().isObsolete(entry);
             if (!entry.isTombstone()) {
                 values.add(entry);
             }

@@ -165,25 +165,32 @@ public final class Synchronisation {
     /** Handles the response of a group member whose root differs, although its watermark is the same. */
     void onDiffers(long peer, long roundTripNanos) {
         long now = local.nowNanos();
+        long sentMillis =
+                local.nowMillis() - roundTripNanos / NANOS_PER_MILLI; // the latest writes went with the digest
         if (now - freshNanos < SECOND && now - missingNanos >= IN_FLIGHT_NANOS && !gossip.full()) {
-            agreed(peer);
+            agreed(peer, sentMillis);
         } else if (!isReturning() && isInSync()) {
-            share(local.nowMillis() - roundTripNanos / NANOS_PER_MILLI); // the digest went with the latest writes
+            share(sentMillis);
         }
     }
 
     /** Handles a group member with the same root. */
     void onSame(long peer) {
-        agreed(peer);
+        agreed(peer, local.nowMillis());
     }
 
-    private void agreed(long peer) {
+    /** Called before a peer's entries are merged, which an absent agent must not take for those that it had. */
+    void checkAbsence() {
         if (returning == null && isAbsent()) {
             interrupt();
         }
+    }
+
+    private void agreed(long peer, long millis) {
+        checkAbsence();
         agreedNanos = local.nowNanos();
         if (returning == null) {
-            share(local.nowMillis());
+            share(millis);
         } else {
             requestHistory(returning, peer);
         }

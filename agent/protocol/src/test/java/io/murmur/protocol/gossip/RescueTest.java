@@ -121,6 +121,49 @@ class RescueTest {
                 report.discarded().stream().map(Entry::keyText).toList());
     }
 
+    /** Its history covers the deletion, but the swarm's older value shows that nobody received it. */
+    @Test
+    void aDeletionThatWasLostJustBeforeAnAbsenceIsRescued() {
+        Swarm swarm = Swarm.of(4, BRIEF, 46);
+        swarm.put(0, "key", "value");
+        swarm.run(10 * SECOND);
+        swarm.network().only((from, _) -> from != 3);
+        swarm.delete(3, "key");
+        swarm.agent(3).sync().onSame(Swarm.member(0).id()); // the response to an earlier digest
+        swarm.crash(3);
+        swarm.network().heal();
+        swarm.run(10 * SECOND);
+        collect(swarm, 0);
+
+        swarm.reboot(3, true, 0);
+        swarm.run(30 * SECOND);
+
+        assertNull(read(swarm, 0, "key"));
+    }
+
+    @Test
+    void anAbsentAgentDoesNotRescueWhatAnotherOneGaveIt() {
+        Swarm swarm = Swarm.of(5, TestSettings.withForget(BRIEF, 10 * SECOND), 45);
+        swarm.run(10 * SECOND);
+        swarm.network().only((from, to) -> from != 3 && to != 3);
+        swarm.run(10 * SECOND);
+        swarm.put(0, "key", "value");
+        swarm.run(10 * SECOND);
+        swarm.crash(4);
+        swarm.delete(0, "key");
+        collect(swarm, 0);
+
+        swarm.network().only((from, to) -> from < 3 == to < 3);
+        swarm.reboot(4, true, 0, 3);
+        swarm.run(10 * SECOND);
+        assertEquals("value", read(swarm, 3, "key"));
+        swarm.network().heal();
+        swarm.run(30 * SECOND);
+
+        assertTrue(swarm.agrees());
+        assertNull(read(swarm, 0, "key"));
+    }
+
     /** No agent of the swarm has been running since before the absence, but each has inherited that history. */
     @Test
     void aDeletionHoldsAlthoughAllOtherAgentsWereReplaced() {
