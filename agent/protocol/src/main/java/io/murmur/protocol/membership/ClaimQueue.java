@@ -5,6 +5,7 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.wire.DatagramWriter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,6 @@ final class ClaimQueue {
 
     private final AgentContext local;
     private List<Claim> claims = List.of();
-    private int cursor;
     private int pullRounds;
 
     /** Null until a claim has been sent. */
@@ -101,7 +101,6 @@ final class ClaimQueue {
 
     void clear() {
         claims = List.of();
-        cursor = 0;
         checked = null;
     }
 
@@ -142,18 +141,18 @@ final class ClaimQueue {
         return 2 * joins >= claims.size();
     }
 
-    /** Appends claims round-robin, up to {@code bytesMax}. */
+    /** Appends claims up to {@code bytesMax}. If some do not fit, the next datagram starts with the least sent. */
     void fill(DatagramWriter datagram, int bytesMax) {
         dropUnlisted();
         int reserved = datagram.remaining() - bytesMax;
         for (int i = 0; i < claims.size(); i++) {
-            Claim claim = claims.get(cursor % claims.size());
+            Claim claim = claims.get(i);
             int before = datagram.remaining();
             if (before <= reserved || !datagram.update(claim.member, claim.source)) {
+                claims.sort(Comparator.comparingInt(queued -> queued.transmits));
                 return;
             }
             claim.transmits += claim.weight;
-            cursor = (cursor + 1) % claims.size();
         }
     }
 

@@ -14,7 +14,9 @@ import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.testing.Rig;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Message;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Checks how one agent applies claims about members. */
@@ -49,6 +51,16 @@ class ClaimsTest {
         assertEquals(Status.DEAD, member(2).status());
         rig.receive(1, claim(2, 4, Status.ALIVE));
         assertEquals(Status.ALIVE, member(2).status());
+    }
+
+    @Test
+    void aNewClaimDoesNotWaitForThoseThatWereSentAlready() {
+        Rig large = new Rig(600, Settings.lan());
+        IntStream.range(3, 600).forEach(index -> large.receive(1, claim(index, 1, Status.ALIVE)));
+        large.run(2 * SECOND).sent();
+        Message late = claim(2, 1, Status.ALIVE);
+
+        assertTrue(Collections.frequency(large.receive(1, late).run(SECOND).sent(), late) > 1);
     }
 
     @Test
