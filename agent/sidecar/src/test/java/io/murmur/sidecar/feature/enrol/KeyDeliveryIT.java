@@ -148,11 +148,7 @@ class KeyDeliveryIT {
             var _ = agent.get();
         }
         Duration enrolling = Duration.ofNanos(System.nanoTime() - startNanos);
-        var _ = Eventually.read(
-                () -> swarm.agents().stream()
-                        .filter(agent -> !isAdmitted(agent))
-                        .count(),
-                out -> out == 0);
+        Eventually.until(() -> swarm.agents().stream().allMatch(KeyDeliveryIT::isAdmitted));
         Duration taken = Duration.ofNanos(System.nanoTime() - startNanos);
         System.out.println(agents + " agents had started after " + enrolling.toMillis()
                 + " ms, and were admitted after " + taken.toMillis() + " ms");
