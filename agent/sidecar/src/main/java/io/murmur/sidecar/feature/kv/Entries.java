@@ -138,7 +138,10 @@ public final class Entries {
     }
 
     public Entry delete(byte[] key, Scope scope, Condition condition) throws ApiException {
-        get(key, scope);
+        View view = node.view();
+        if (!view.isSetAside(keyHash(key, scope))) {
+            get(view, key, scope);
+        }
         AgentCalls.requireAdmitted(node);
         return awaitEntry(node.writes().delete(key, scope, condition));
     }

@@ -108,6 +108,12 @@ public record View(
                 stateToSave(), home, roster, contacts(), keepsPeers, dead, awaited, savedTree, lastVersion, history);
     }
 
+    /** Returns whether a value is hidden until a poll ends, which may put it back. */
+    public boolean isSetAside(Hash key) {
+        Entry entry = setAside == null || state.get(key) != null ? null : setAside.get(key);
+        return entry != null && !entry.isTombstone();
+    }
+
     private State stateToSave() {
         return setAside == null ? state : state.including(setAside);
     }
