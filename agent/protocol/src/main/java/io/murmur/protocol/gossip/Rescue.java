@@ -5,11 +5,14 @@ import io.murmur.protocol.expiry.ExpiryRecord;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Bytes;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Keeps the entries that a higher watermark covers, but that its holders never had. They are set aside while the agent
@@ -18,6 +21,9 @@ import java.util.List;
 final class Rescue {
     /** For this long after its last exchange, what an agent receives is assumed to reach the others too. */
     private static final long RECEIVED_MILLIS = 3_000;
+
+    /** An author that stays in the swarm for this long after a write has replicated the earlier ones. */
+    private static final long OUTLIVED_MILLIS = 30_000;
 
     private final Gossip gossip;
     private final AgentContext local;
@@ -56,6 +62,7 @@ final class Rescue {
     void finish(long sharedMillis, long continuedMillis, long watchedMillis) {
         List<Entry> values = new ArrayList<>();
         List<Entry> unseen = new ArrayList<>();
+        Map<Long, Long> replicated = replicatedByAuthors();
         setAside.trie().forEach(entry -> {
             Entry stored = local.state().get(entry.key());
             if (stored != null && !entry.supersedes(stored)) {
@@ -64,12 +71,13 @@ final class Rescue {
             long seenMillis = entry.owner() == local.id()
                     ? Math.min(sharedMillis, watchedMillis)
                     : sharedMillis + RECEIVED_MILLIS;
+            long unseenMillis =
+                    Math.max(Math.min(seenMillis, continuedMillis), replicated.getOrDefault(entry.owner(), 0L));
             boolean replacesOlder = stored != null && entry.owner() == local.id();
-            boolean isUnseen =
-                    (replacesOlder || Version.millis(entry.version()) >= Math.min(seenMillis, continuedMillis))
-                            && gossip.sync().isResponsibleFor(entry)
-                            && gossip.extension().accepts(entry)
-                            && !gossip.extension().isObsolete(entry);
+            boolean isUnseen = (replacesOlder || Version.millis(entry.version()) >= unseenMillis)
+                    && gossip.sync().isResponsibleFor(entry)
+                    && gossip.extension().accepts(entry)
+                    && !gossip.extension().isObsolete(entry);
             if (!entry.isTombstone()) {
                 values.add(entry);
             }
@@ -87,5 +95,23 @@ final class Rescue {
         if (count > 0) {
             local.observe(new CollectionEvent.Reconciled(count - values.size(), List.copyOf(values)));
         }
+    }
+
+    /**
+     * Returns for other authors the time of the last write that both this returning agent and the swarm had, if they wrote on
+     * without it. The history cannot tell if the agent was not in sync when it stopped.
+     */
+    private Map<Long, Long> replicatedByAuthors() {
+        Map<Long, Long> common = new HashMap<>();
+        Map<Long, Long> missed = new HashMap<>();
+        local.state().forEach(Scope.SWARM, entry -> {
+            boolean held = gossip.sync().isResponsibleFor(entry);
+            if (!entry.isTombstone()
+                    && (!held || entry.version() <= local.state().watermark())) {
+                (held ? common : missed).merge(entry.owner(), Version.millis(entry.version()), Math::max);
+            }
+        });
+        common.entrySet().removeIf(last -> missed.getOrDefault(last.getKey(), 0L) < last.getValue() + OUTLIVED_MILLIS);
+        return common;
     }
 }

@@ -11,6 +11,7 @@ import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.State;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.testing.TestSettings;
 import java.nio.charset.StandardCharsets;
@@ -139,6 +140,29 @@ class RescueTest {
         swarm.run(30 * SECOND);
 
         assertNull(read(swarm, 0, "key"));
+    }
+
+    /** The store of agent 3 has entries that are newer than its history, as after an import that overloaded it. */
+    @Test
+    void anAgentThatStoppedOutOfSyncUndoesNoDeletionOfAnAuthorThatStayed() {
+        Swarm swarm = Swarm.of(4, BRIEF, 47);
+        swarm.run(10 * SECOND);
+        swarm.crash(3);
+        swarm.run(10 * SECOND);
+        for (String key : List.of("deleted", "kept")) {
+            swarm.put(0, key, "value");
+            swarm.run(SECOND);
+        }
+        State received = swarm.agent(0).state();
+        swarm.delete(0, "deleted");
+        collect(swarm, 0);
+        swarm.put(0, "later", "value");
+
+        swarm.reboot(3, received, received.lastVersion(), 0);
+        swarm.run(30 * SECOND);
+
+        assertTrue(swarm.agrees());
+        assertNull(read(swarm, 0, "deleted"));
     }
 
     @Test
