@@ -49,7 +49,10 @@ public final class Repair {
     /** The longest back-off after refused entries, in intervals. */
     private static final int BACKOFF_INTERVALS_MAX = 10;
 
-    /** In a stream of writes, each difference that is not in flight allows descending into this many more subtrees. */
+    /** A younger entry may only be late, and repairing it would add to the overload. */
+    private static final long OVERDUE_MILLIS = 10_000;
+
+    /** In a stream of writes, each overdue entry that a repair finds allows descending into this many more subtrees. */
     private static final int CREDIT_PER_ENTRY = 4;
 
     private static final int CREDIT_MAX = 1_024;
@@ -234,17 +237,20 @@ public final class Repair {
             watermarks.onLacking(collected, header, reply);
         }
         pushAll(reply, missing, PUSHES_MAX);
-        int found = missing.size();
+        missing.forEach(entry -> earnCredit(entry.version()));
         for (int i = 0; i < theirs.size(); i++) {
             if (solicits(reach, theirs.key(i))
                     && lacks(theirs.key(i), theirs.version(i), theirs.hash(i))
                     && !inFlight(theirs.version(i), reach)) {
                 requests().request(reply, theirs.key(i), theirs.version(i), 1);
-                found++;
+                earnCredit(theirs.version(i));
             }
         }
-        if (gossip.streaming()) {
-            credit = Math.min(CREDIT_MAX, credit + CREDIT_PER_ENTRY * found);
+    }
+
+    private void earnCredit(long version) {
+        if (gossip.streaming() && local.nowMillis() - Version.millis(version) > OVERDUE_MILLIS) {
+            credit = Math.min(CREDIT_MAX, credit + CREDIT_PER_ENTRY);
         }
     }
 
