@@ -149,7 +149,7 @@ class LiarsScenarioTest {
                 faults:
                   - {kind: leave, at: 40, count: 9, inTurn: true} # authors would put their entries back
                   - {kind: join, from: 10, perRound: 9}
-                  - {kind: lie, from: 130, to: 250, count: 6, behaviour: colluding}
+                  - {kind: lie, from: 130, to: 250, count: 8, behaviour: colluding} # so would honest peers
                 """);
         assertTrue(broken(result).contains("only the deleted vanishes"), result.violations()::toString);
     }
