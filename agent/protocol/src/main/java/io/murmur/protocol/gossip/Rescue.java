@@ -98,8 +98,8 @@ final class Rescue {
     }
 
     /**
-     * Returns for other authors the time of the last write that both this returning agent and the swarm had, if they wrote on
-     * without it. The history cannot tell if the agent was not in sync when it stopped.
+     * Returns, for each author that kept writing during this agent's absence, the time of its last write that both the
+     * agent and the swarm had. The history ends earlier if the agent was out of sync when it stopped.
      */
     private Map<Long, Long> replicatedByAuthors() {
         Map<Long, Long> common = new HashMap<>();

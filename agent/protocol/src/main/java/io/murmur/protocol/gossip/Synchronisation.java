@@ -165,8 +165,8 @@ public final class Synchronisation {
     /** Handles the response of a group member whose root differs, although its watermark is the same. */
     void onDiffers(long peer, long roundTripNanos) {
         long now = local.nowNanos();
-        long sentMillis =
-                local.nowMillis() - roundTripNanos / NANOS_PER_MILLI; // the latest writes went with the digest
+        // the latest writes went with the digest
+        long sentMillis = local.nowMillis() - roundTripNanos / NANOS_PER_MILLI;
         if (now - freshNanos < SECOND && now - missingNanos >= IN_FLIGHT_NANOS && !gossip.full()) {
             agreed(peer, sentMillis);
         } else if (!isReturning() && isInSync()) {
