@@ -103,7 +103,7 @@ final class FaultKeys {
                     "from: 10, to: 60, share: 0.4",
                     FROM,
                     TO,
-                    share("the fraction of the agents on one side"),
+                    share("the probability that an agent is on one side"),
                     Key.flag("oneWay", false, "whether only the datagrams from that side are dropped"),
                     REGION),
             kind(
