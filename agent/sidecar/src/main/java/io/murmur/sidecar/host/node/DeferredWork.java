@@ -23,6 +23,11 @@ final class DeferredWork {
     /** How long deferred work may run before the event loop polls for probes. */
     private static final long SLICE_NANOS = 1_000_000;
 
+    /** A backlog of greetings may use a further slice for each batch of this size. */
+    private static final int GREETINGS_PER_SLICE = 8;
+
+    private static final int GREETING_SLICES_MAX = 20;
+
     /** Small enough that the caches still hold a window's entries and signatures when it is handled. */
     private static final int WINDOW_MAX = 64;
 
@@ -39,6 +44,9 @@ final class DeferredWork {
     /** Whether the last time slice left work undone. */
     private boolean behind;
 
+    /** When greetings last ran. */
+    private long greetedNanos;
+
     /** @param datagram null for a timer */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Work(Runnable task, byte @Nullable [] datagram) {}
@@ -47,6 +55,7 @@ final class DeferredWork {
     DeferredWork(LongSupplier nanos, Function<List<byte[]>, CompletableFuture<?>> prepare) {
         this.nanos = nanos;
         this.prepare = prepare;
+        this.greetedNanos = nanos.getAsLong();
     }
 
     boolean isEmpty() {
@@ -98,11 +107,15 @@ final class DeferredWork {
         return !greetings.isEmpty() || (!queue.isEmpty() && prepared.isDone());
     }
 
+    /** A backlog may run for as long as it has waited, or a seed on a slow event loop would let its cookies expire. */
     private void runGreetings() {
-        long end = nanos.getAsLong() + SLICE_NANOS;
+        long start = nanos.getAsLong();
+        int slices = Math.clamp(greetings.size() / GREETINGS_PER_SLICE, 1, GREETING_SLICES_MAX);
+        long end = start + Math.clamp(start - greetedNanos, SLICE_NANOS, slices * SLICE_NANOS);
         do {
             greetings.remove().run();
-        } while (!greetings.isEmpty() && nanos.getAsLong() - end < 0);
+            greetedNanos = nanos.getAsLong();
+        } while (!greetings.isEmpty() && greetedNanos - end < 0);
     }
 
     private void openWindow() {

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DeferredWorkTest {
@@ -97,6 +98,18 @@ class DeferredWorkTest {
         work.add(() -> handled.add("heartbeat"));
         assertFalse(work.runSlice());
         assertEquals(List.of("first", "heartbeat", "second"), handled);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"300, 0, 1", "300, 5, 5", "300, 200, 20", "8, 200, 1"})
+    void onlyABacklogOfGreetingsRunsLongerOnASlowLoop(int queued, long waitedMillis, long ranMillis) {
+        long millisecond = SECOND / 1_000;
+        assertTrue(IntStream.range(0, queued).allMatch(_ -> work.addGreeting(() -> nowNanos += millisecond)));
+        nowNanos = waitedMillis * millisecond;
+
+        assertTrue(work.runSlice());
+
+        assertEquals(ranMillis, nowNanos / millisecond - waitedMillis);
     }
 
     @Test
