@@ -62,21 +62,19 @@ final class AggregateJudge {
     private boolean isPossible(BigInteger sum, int number, long asked, Judgement of) {
         long least = 0;
         long most = 0;
-        for (int agent = 0; agent < truth.capacity(); agent++) {
-            if (truth.isPossible(agent, asked)) {
-                LongSummaryStatistics possible =
-                        values.outdated(agent, number, truth, asked).summaryStatistics();
-                possible.accept(values.latest(agent, number));
-                if (!of.isWhole() || !truth.isCertain(agent, asked)) {
-                    possible.accept(0);
-                }
-                least += possible.getMin();
-                most += possible.getMax();
+        IntStream current = IntStream.range(0, truth.capacity()).filter(agent -> truth.isPossible(agent, asked));
+        for (int agent :
+                IntStream.concat(current, IntStream.of(truth.replaced(asked))).toArray()) {
+            LongSummaryStatistics possible =
+                    values.outdated(agent, number, truth, asked).summaryStatistics();
+            possible.accept(values.latest(agent, number));
+            if (!of.isWhole() || !truth.isCertain(agent, asked)) {
+                possible.accept(0);
             }
+            least += possible.getMin();
+            most += possible.getMax();
         }
-        int times = of.allowsRepeats() ? 2 : 1;
-        return sum.compareTo(BigInteger.valueOf(times * least)) >= 0
-                && sum.compareTo(BigInteger.valueOf(times * most)) <= 0;
+        return sum.compareTo(BigInteger.valueOf(least)) >= 0 && sum.compareTo(BigInteger.valueOf(most)) <= 0;
     }
 
     /** Checks the other figures of a summary whose count and sum are exact. */

@@ -26,10 +26,6 @@ final class Judgement {
         repeats = true;
     }
 
-    boolean allowsRepeats() {
-        return repeats;
-    }
-
     /** Compares a count. Even a partial answer must not count too many. */
     void count(String what, int answered, Truth.Range truth) {
         differs |= answered != truth.exact();

@@ -75,7 +75,8 @@ final class LookupJudge {
         BitSet owners = owners(service).agents;
         BitSet listed = listed(service, answer);
         int known = listed.cardinality();
-        judgement.count("rows", answer.rows().size(), new Truth.Range(known, known, known + truth.replaced(asked)));
+        judgement.count(
+                "rows", answer.rows().size(), new Truth.Range(known, known, known + truth.replaced(asked).length));
         listed.stream().filter(index -> !truth.isLive(index)).forEach(index -> judgement.lists(index, true));
         if (status.partial()) {
             return judgement;

@@ -53,8 +53,10 @@ final class Truth {
     /** When each agent was last wrongly taken for dead, or left a group. */
     private final int[] doubtedRounds;
 
-    /** The rounds in which agents returned with new identities. */
-    private final List<Integer> renewals = new ArrayList<>();
+    private final List<Renewal> renewals = new ArrayList<>();
+
+    /** An agent returned with a new identity. */
+    private record Renewal(int index, int round) {}
 
     /**
      * Records the running agents.
@@ -101,7 +103,7 @@ final class Truth {
                 }
                 divided |= before != null;
                 if (before != null && agent != null && before.id() != agent.id()) {
-                    renewals.add(round);
+                    renewals.add(new Renewal(index, round));
                 }
                 started.set(index);
                 processes[index] = agent;
@@ -201,9 +203,12 @@ final class Truth {
         return renewals.size();
     }
 
-    /** Returns how many former identities an answer may still count beside their successors. */
-    int replaced(long asked) {
-        return (int) renewals.stream().filter(round -> isRecent(round, asked)).count();
+    /** Returns an agent's index for each former identity that an answer may still count beside its successor. */
+    int[] replaced(long asked) {
+        return renewals.stream()
+                .filter(renewal -> isRecent(renewal.round(), asked))
+                .mapToInt(Renewal::index)
+                .toArray();
     }
 
     boolean isLive(int index) {
@@ -272,7 +277,7 @@ final class Truth {
                 most += match || unsure || isNew(index, asked) ? 1 : 0;
             }
         }
-        return new Range(least, exact, most + replaced(asked));
+        return new Range(least, exact, most + replaced(asked).length);
     }
 
     /** A true count, and the bounds within which a whole answer must be. */
