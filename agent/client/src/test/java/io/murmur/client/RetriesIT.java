@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -121,6 +122,15 @@ class RetriesIT {
         script(problem(503, "not-running"), VERSION);
         assertThrows(
                 OutcomeUnknownException.class, () -> client.values().set("s").add("a"));
+    }
+
+    @Test
+    void aLeaseThatCouldEndBeforeTheNextHeartbeatIsRenewedBeforeTheLockIsReturned() {
+        server.createContext("/v1/sessions/", exchange -> send(exchange, problem(404, "no-session")));
+        script("200 {\"session\":\"expired\"}", "200 {\"token\":9}");
+
+        assertEquals(
+                Optional.empty(), client.locks().withTtl(Duration.ofSeconds(3)).tryAcquire("primary", Duration.ZERO));
     }
 
     @Test
