@@ -55,7 +55,7 @@ public abstract class SigningCommand implements Callable<Integer> {
         if (Files.notExists(file)) {
             throw new Failure(
                     Failure.MISUSE,
-                    "there is no key " + file + ": specify it with --key, or create one with: murmur ca init");
+                    "there is no key " + file + ": pass the key from `murmur init` or `murmur ca init` with --key");
         }
         InputFile.requirePrivate(file);
         return SwarmFile.AUTHORITY_KEY.read(file);

@@ -104,7 +104,7 @@ public final class CollectionWatch implements Observer, Feature {
         if (!entries.isEmpty()) {
             LOG.log(
                     Level.WARNING,
-                    "discarded {0} entries that count as deleted during an absence of this agent; {1}",
+                    "discarded {0} old entries that the swarm lacks, which count as deleted; {1}",
                     entries.size(),
                     save(entries));
         }
