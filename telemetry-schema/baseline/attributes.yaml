@@ -53,6 +53,7 @@ attributes:
         - {id: program, value: program, brief: "The program of an embedded agent has failed, or is blocked. Reported only while that lasts.", stability: development}
         - {id: overload, value: overload, brief: "The agent repeatedly runs half a second or more late. Reported only while that lasts.", stability: development}
         - {id: renewal, value: renewal, brief: "A long-lived join token, or a long-lived passport that the authority signed, expires soon. Reported only while that lasts.", stability: development}
+        - {id: isolated, value: isolated, brief: "All other members that the agent knows are dead. Reported only while that lasts.", stability: development}
   - key: murmur.service.health
     stability: development
     brief: The result of a service's last health check.
