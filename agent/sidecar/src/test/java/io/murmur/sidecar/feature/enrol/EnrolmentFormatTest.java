@@ -65,6 +65,14 @@ class EnrolmentFormatTest {
     }
 
     @Test
+    void anIssuersNamesKeepTheirFormat(@TempDir Path folder) throws IOException {
+        HostPort name = new HostPort("issuers.invalid", 7000);
+        TokenAddresses.saveNames(folder, new JoinToken(key(4), name));
+        assertEquals("issuers.invalid:7000\n", Files.readString(folder.resolve("issuer.names")));
+        assertEquals(List.of(name), TokenAddresses.savedNames(folder, 7946));
+    }
+
+    @Test
     void aResponseWithADelegatedPassportKeepsItsBytes() {
         Bytes written = bytes("""
             AQAAAAAAAAAHAAIBgTl3Dqh9F19Wo1Rmw0x+zMuNipG07jeiXfYPW4/Js5QABWZsZWV0AAABu5XQyAAAAAAAmn7IAIdYwrH39MRY
