@@ -57,9 +57,9 @@ def is_reached(machines: list[Machine], expected: list[str]) -> bool:
 
 
 def is_settled(machines: list[Machine]) -> bool:
-    """An agent can be healthy before its address is checked. Release 0.4 checks none."""
-    paths = (machine.get("network").get("paths", {}) for machine in machines)
-    return is_healthy(machines) and all(each.get("reachability") != "unchecked" for each in paths)
+    """An agent can be healthy before its address is checked."""
+    paths = (machine.get("network")["paths"] for machine in machines)
+    return is_healthy(machines) and all(each["reachability"] != "unchecked" for each in paths)
 
 
 class InternetTest(WorkspaceTest):

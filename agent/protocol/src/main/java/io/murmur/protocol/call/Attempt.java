@@ -96,8 +96,7 @@ final class Attempt {
             end(CallOutcome.BUSY, Bytes.NONE, false);
             return;
         }
-        boolean streams = call.streams && link.session % 2 == 0;
-        CallId sent = new CallId(link.session, slot, context.nextNumber(), streams ? 1 : 0);
+        CallId sent = new CallId(link.session, slot, context.nextNumber(), call.streams ? 1 : 0);
         id = sent;
         request = call.encode(callee);
         sendRequest(new Want(sent, false, 0, BodyReceiver.UNASKED));

@@ -4,7 +4,6 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.protocol.wire.Capability;
 import io.murmur.protocol.wire.DatagramWriter;
 import org.jspecify.annotations.Nullable;
 
@@ -46,11 +45,6 @@ public interface Host {
 
     /** Returns whether a datagram to an address would have to wait for a new pair key. */
     default boolean needsGreeting(Address peer) {
-        return false;
-    }
-
-    /** Returns whether the agent at an address has announced its capabilities, and this one is not among them. */
-    default boolean lacks(Address peer, Capability capability) {
         return false;
     }
 

@@ -34,7 +34,7 @@ final class OwnAddress {
     /** If witnesses see the advertised address, missing dial-backs are more likely to be packet loss. */
     private static final int FILTERED_ROUNDS = 15;
 
-    /** The silent rounds for which a joining agent waits. Its seeds may be of a release that checks nothing. */
+    /** The silent rounds for which a joining agent waits. */
     private static final int JOIN_ROUNDS = 3;
 
     private final AgentContext local;

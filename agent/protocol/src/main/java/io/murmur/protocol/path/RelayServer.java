@@ -3,8 +3,6 @@ package io.murmur.protocol.path;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.path.PathMessage.Request;
 import io.murmur.protocol.roster.Address;
-import io.murmur.protocol.roster.Member;
-import io.murmur.protocol.wire.Capability;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -46,19 +44,9 @@ final class RelayServer {
         return slot;
     }
 
-    /** A member of an earlier release could exchange nothing with a relayed agent. */
     private boolean accepts(long id) {
         return size() < CLIENTS_MAX
-                && clients.values().stream().filter(client -> client.id == id).count() < SLOTS_PER_AGENT_MAX
-                && (isRelayed(id)
-                        || !local.roster()
-                                .any(member -> member.status().live()
-                                        && local.host().lacks(member.address(), Capability.PATHS)));
-    }
-
-    private boolean isRelayed(long id) {
-        Member member = local.roster().find(id);
-        return member != null && member.address().isRelayed();
+                && clients.values().stream().filter(client -> client.id == id).count() < SLOTS_PER_AGENT_MAX;
     }
 
     @Nullable

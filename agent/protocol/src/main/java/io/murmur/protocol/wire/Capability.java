@@ -1,6 +1,6 @@
 package io.murmur.protocol.wire;
 
-/** What an agent understands beyond release 0.4. Every envelope announces its sender's capabilities, one bit each. */
+/** An optional part of the protocol. Every envelope announces its sender's capabilities, one bit each. */
 public enum Capability {
     /** It handles {@link Family#PATH} and relayed datagrams, and skips the families that it does not know. */
     PATHS(1);

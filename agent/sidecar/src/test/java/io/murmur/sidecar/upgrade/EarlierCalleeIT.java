@@ -23,6 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 @Tag("slow")
 class EarlierCalleeIT {
+    /**
+     * Members learn of a split at different times, whatever their release. Meanwhile they get late messages, and those of
+     * groups and members that they do not know.
+     */
+    private static final String REFUSED_IN_A_SPLIT = "(?s).*(election|unasked|stranger|foreign).*";
 
     @Test
     void inAFlatSwarm(@TempDir Path folder) throws Exception {
@@ -48,32 +53,21 @@ class EarlierCalleeIT {
         }
     }
 
-    private static void assertStreams(Requests old, Requests current) throws Exception {
-        try (Events worker = current.events("/v1/calls/parts", null)) {
+    private static void assertStreams(Requests caller, Requests callee, String service) throws Exception {
+        try (Events worker = callee.events("/v1/calls/" + service, null)) {
             worker.next("ready", WorkerDocument.class);
-            awaitInstances(old, "parts", 1);
-            var joined = inBackground(() -> old.post("/v1/calls?service=parts", ""));
+            var events = inBackground(() -> caller.post("/v1/call-streams?wait=true&service=" + service, ""));
             String response = "/v1/call-responses/"
                     + worker.next("call", IncomingCallDocument.class).id();
-            String first = "a".repeat(50_000);
-            current.post(response + "?part=0", first);
-            current.post(response + "?part=1", "b");
-            current.post(response, "c");
-            assertEquals(first + "bc", joined.get().body());
-        }
-        try (Events worker = old.events("/v1/calls/whole", null)) {
-            worker.next("ready", WorkerDocument.class);
-            var events = inBackground(() -> current.post("/v1/call-streams?service=whole&wait=true", ""));
-            old.post(
-                    "/v1/call-responses/"
-                            + worker.next("call", IncomingCallDocument.class).id(),
-                    "all");
+            callee.post(response + "?part=0", "a");
+            callee.post(response + "?part=1", "b");
+            callee.post(response, "");
             assertEquals(
-                    List.of("event: part", "data: {\"body\":\"all\"}", "event: end"),
+                    List.of("data: {\"body\":\"a\"}", "data: {\"body\":\"b\"}", "event: end"),
                     events.get()
                             .body()
                             .lines()
-                            .filter(line -> line.startsWith("event") || line.contains("body"))
+                            .filter(line -> line.equals("event: end") || line.contains("body"))
                             .toList());
         }
     }
@@ -101,7 +95,8 @@ class EarlierCalleeIT {
                 assertCalls(agents.api(agent), agents.api(0), "old" + agent);
                 assertCalls(agents.api(0), agents.api(agent), "new" + agent);
             }
-            assertStreams(agents.api(0), agents.api(size - 1));
+            assertStreams(agents.api(0), agents.api(size - 1), "new-parts");
+            assertStreams(agents.api(size - 1), agents.api(0), "old-parts");
             receiver.await(
                     "an export",
                     () -> !receiver.sum(MurmurMetrics.WIRE_REFUSALS.name()).isEmpty());
@@ -113,9 +108,9 @@ class EarlierCalleeIT {
                                     MurmurMetrics.TRUST_REFUSALS,
                                     MurmurMetrics.HIERARCHY_REFUSALS)
                             .flatMap(metric -> receiver.sum(metric.name()).stream())
-                            // a forming tree has late messages, and senders that it does not know yet
-                            .filter(point -> point.getAsInt() > 0
-                                    && !point.toString().matches("(?s).*(election|unasked|stranger|foreign).*"))
+                            .filter(point -> point.getAsInt() > 0)
+                            .filter(point -> topology.equals(MixedAgents.FLAT)
+                                    || !point.toString().matches(REFUSED_IN_A_SPLIT))
                             .toList());
         }
     }

@@ -164,7 +164,7 @@ public final class Rollup {
         receipts.send(new RollupMessage.Verdict(report.id(), exported), List.of(report.from()));
     }
 
-    /** Says that this agent has taken a report, in a way that agents of 0.4 understand too. */
+    /** Says that this agent has taken a report, as if it had forwarded it to itself. */
     private Message held(long report) {
         return new RollupMessage.Forwarded(
                         report, report, new Contact(local.id(), local.self().address()))

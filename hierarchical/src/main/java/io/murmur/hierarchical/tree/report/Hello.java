@@ -17,9 +17,6 @@ record Hello(boolean asks, boolean isResponse) {
     private static final int ASKS = 2;
     private static final int RESPONSE = 4;
 
-    /** Always set: a leader of release 0.4 requests no long lease after a Hello without it. */
-    private static final int LONG_LEASES = 8;
-
     /** Returns null if the body is malformed. */
     static @Nullable Hello read(DatagramReader datagram, int index) {
         if (datagram.bodyLength(index) < BYTES) {
@@ -31,7 +28,7 @@ record Hello(boolean asks, boolean isResponse) {
 
     /** Fills a body of {@value #BYTES} bytes, unless the datagram had no room for one. */
     void write(@Nullable ByteBuffer body) {
-        int flags = (asks ? ASKS : 0) | (isResponse ? RESPONSE : 0) | LONG_LEASES;
+        int flags = (asks ? ASKS : 0) | (isResponse ? RESPONSE : 0);
         if (body != null) {
             body.put((byte) Family.HELLO).put((byte) flags);
         }

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 class HelloFormatTest {
     @Test
     void aHelloKeepsItsBytes() {
-        assertEndsWith("080a", datagram -> new Hello(true, false).write(datagram.extension(Hello.BYTES)));
-        assertEndsWith("080c", datagram -> new Hello(false, true).write(datagram.extension(Hello.BYTES)));
+        assertEndsWith("0802", datagram -> new Hello(true, false).write(datagram.extension(Hello.BYTES)));
+        assertEndsWith("0804", datagram -> new Hello(false, true).write(datagram.extension(Hello.BYTES)));
     }
 
     @Test

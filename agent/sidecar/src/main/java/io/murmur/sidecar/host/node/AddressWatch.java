@@ -112,7 +112,7 @@ public final class AddressWatch implements Observer {
             return "Or correct agent.advertise; without it, the agent finds an address or a relay itself";
         }
         return config.security().envelopeMin() == Envelope.PAIRED
-                ? "No member offers to relay, which needs release 0.5 at all members of its group"
+                ? "No member offers to relay"
                 : "A member could relay for it if the swarm had pair keys (security.envelopeMin: 3)";
     }
 }

@@ -20,7 +20,6 @@ import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.protocol.wire.Capability;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.sidecar.host.store.ContentStore;
 import io.murmur.sidecar.host.store.RestoredState;
@@ -459,11 +458,6 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
     @Override
     public boolean needsGreeting(Address peer) {
         return channel.needsGreeting(peer);
-    }
-
-    @Override
-    public boolean lacks(Address peer, Capability capability) {
-        return channel.lacks(peer, capability);
     }
 
     @Override

@@ -191,11 +191,6 @@ public final class SecureChannel {
         return required && table.at(peer) == null;
     }
 
-    boolean lacks(Address peer, Capability capability) {
-        PairTable.Pair pair = table.at(peer);
-        return pair != null && !capability.isIn(pair.capabilities);
-    }
-
     void dialBack(Socket through, Address to, long nonce) {
         if (admission.sends()) {
             transmitter.sendHostMessage(
