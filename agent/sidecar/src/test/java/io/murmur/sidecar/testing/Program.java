@@ -2,6 +2,7 @@ package io.murmur.sidecar.testing;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.murmur.protocol.testing.Starvation;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -58,6 +59,7 @@ public final class Program implements AutoCloseable {
     public static Program start(String name, Path folder, List<String> command, Map<String, String> environment)
             throws IOException {
         Path log = folder.resolve(name + ".log");
+        Starvation.watch(log);
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
