@@ -62,6 +62,7 @@ final class AggregateJudge {
     private boolean isPossible(BigInteger sum, int number, long asked, Judgement of) {
         long least = 0;
         long most = 0;
+        // a replaced agent counts beside its successor until it is declared dead, like any that has crashed
         IntStream current = IntStream.range(0, truth.capacity()).filter(agent -> truth.isPossible(agent, asked));
         for (int agent :
                 IntStream.concat(current, IntStream.of(truth.replaced(asked))).toArray()) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Refused;
+import io.murmur.protocol.state.Entry;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.EventSink;
 import io.murmur.sim.engine.Swarm;
@@ -47,6 +48,9 @@ class LiarsScenarioTest {
     private static final class Observed implements RunObserver {
         final Set<Long> liars = new HashSet<>();
         final List<Event> events = new ArrayList<>();
+        /** How often an honest agent applied an entry again, which it must have dropped in between. */
+        long reapplied;
+
         private final Map<Integer, List<Event>> byAgent = new HashMap<>();
 
         @Override
@@ -60,10 +64,18 @@ class LiarsScenarioTest {
             for (int index = 0; index < swarm.capacity(); index++) {
                 if (swarm.honest(index)) {
                     events.addAll(byAgent.getOrDefault(index, List.of()));
+                    reapplied += countReapplied(byAgent.getOrDefault(index, List.of()));
                 } else {
                     liars.add(swarm.population().id(index));
                 }
             }
+        }
+
+        private static long countReapplied(List<Event> ofAgent) {
+            Set<Entry> seen = new HashSet<>();
+            return ofAgent.stream()
+                    .filter(event -> event instanceof Event.EntryApplied applied && !seen.add(applied.entry()))
+                    .count();
         }
 
         <T> Stream<T> all(Class<T> type) {
@@ -140,18 +152,30 @@ class LiarsScenarioTest {
     }
 
     /** The watermark rule tolerates a third. This shows that the same attack is strong enough to succeed beyond it. */
+    @ParameterizedTest
+    @CsvSource({"3, false", "6, true"})
+    void onlyMoreThanAThirdMakesHonestAgentsDropEntries(int liars, boolean dropped) throws IOException {
+        boolean lost = broken(collude(liars)).contains("only the deleted vanishes");
+        assertEquals(dropped, lost || observed.reapplied > 0);
+    }
+
+    /** The checker excuses an entry that comes back, so the victim must have no honest peer. */
     @Test
     void aColludingMajorityDestroysEntries() throws IOException {
-        Result result = run("""
+        Result result = collude(8);
+        assertTrue(broken(result).contains("only the deleted vanishes"), result.violations()::toString);
+    }
+
+    private Result collude(int liars) throws IOException {
+        return run("""
                 agents: 9
                 roundsMax: 250
                 settings: {tombstoneMillis: 31000}
                 faults:
                   - {kind: leave, at: 40, count: 9, inTurn: true} # authors would put their entries back
                   - {kind: join, from: 10, perRound: 9}
-                  - {kind: lie, from: 130, to: 250, count: 8, behaviour: colluding} # so would honest peers
-                """);
-        assertTrue(broken(result).contains("only the deleted vanishes"), result.violations()::toString);
+                  - {kind: lie, from: 130, to: 250, count: %d, behaviour: colluding}
+                """.formatted(liars));
     }
 
     @Test

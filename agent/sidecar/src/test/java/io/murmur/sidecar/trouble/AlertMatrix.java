@@ -106,8 +106,9 @@ final class AlertMatrix {
                                     HALF, machine -> machine.agent().kill()),
                             deployment -> deployment.restart(HALF))
                     .fires("MurmurMembersDead", SOON, "dan", "eve", "south", "orchard")
+                    .mayFire("MurmurNoLeader", "MurmurNoSwarmLeader")
                     // the survivors replace their group, which outlasts only the shortened pending periods
-                    .mayFire("MurmurNoLeader", "MurmurNoSwarmLeader", "MurmurGroupLost"),
+                    .mayFireIfShortened("MurmurGroupLost"),
             Row.of("lost group", groups(), deployment -> deployment.isolateGroupOf("fay"), Deployment::heal)
                     .fires("MurmurGroupLost", Duration.ofMinutes(3), "orchard")
                     // the side without the top has none until it forms its own

@@ -14,6 +14,7 @@ import java.util.Set;
  * @param recover ends the failure
  * @param expectedAlerts the alerts that must fire
  * @param allowedAlerts further alerts that may fire, because they are also true
+ * @param allowedIfShortened further alerts that may fire only with shortened pending periods
  * @param needsDisk whether the row needs a small disk
  * @param ends the time for alerts to resolve, at the shipped intervals
  */
@@ -24,6 +25,7 @@ record Row(
         Step recover,
         List<ExpectedAlert> expectedAlerts,
         Set<String> allowedAlerts,
+        Set<String> allowedIfShortened,
         boolean needsDisk,
         Duration ends) {
     private static final Duration ENDS = Duration.ofMinutes(2);
@@ -46,25 +48,31 @@ record Row(
 
     /** Creates a row in which no alert may fire. */
     static Row of(String name, Layout layout, Step provoke, Step relieve) {
-        return new Row(name, layout, provoke, relieve, List.of(), Set.of(), false, ENDS);
+        return new Row(name, layout, provoke, relieve, List.of(), Set.of(), Set.of(), false, ENDS);
     }
 
     Row fires(String alert, Duration within, String... words) {
         List<ExpectedAlert> more = new ArrayList<>(expectedAlerts);
         more.add(new ExpectedAlert(alert, within, List.of(words)));
-        return new Row(name, layout, inject, recover, more, allowedAlerts, needsDisk, ends);
+        return new Row(name, layout, inject, recover, more, allowedAlerts, allowedIfShortened, needsDisk, ends);
     }
 
     Row mayFire(String... alerts) {
-        return new Row(name, layout, inject, recover, expectedAlerts, Set.of(alerts), needsDisk, ends);
+        return new Row(
+                name, layout, inject, recover, expectedAlerts, Set.of(alerts), allowedIfShortened, needsDisk, ends);
+    }
+
+    Row mayFireIfShortened(String... alerts) {
+        return new Row(name, layout, inject, recover, expectedAlerts, allowedAlerts, Set.of(alerts), needsDisk, ends);
     }
 
     Row onSmallDisk() {
-        return new Row(name, layout, inject, recover, expectedAlerts, allowedAlerts, true, ends);
+        return new Row(name, layout, inject, recover, expectedAlerts, allowedAlerts, allowedIfShortened, true, ends);
     }
 
-    boolean expects(String alert) {
+    boolean expects(String alert, Speedup speedup) {
         return allowedAlerts.contains(alert)
+                || (!speedup.equals(Speedup.NONE) && allowedIfShortened.contains(alert))
                 || expectedAlerts.stream().anyMatch(expected -> expected.alert().equals(alert));
     }
 

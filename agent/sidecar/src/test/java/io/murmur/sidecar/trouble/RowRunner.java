@@ -57,7 +57,7 @@ final class RowRunner {
             compare(expected, during);
         }
         for (String alert : during.fired()) {
-            if (!row.expects(alert)) {
+            if (!row.expects(alert, speedup)) {
                 faults.add(alert + " must stay quiet, and fired after " + seconds(during.after(alert)) + ": "
                         + during.text(alert));
             }

@@ -9,19 +9,27 @@ import io.murmur.telemetry.EventSamples;
 import io.murmur.telemetry.Telemetry;
 import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.trace.SpanPolicy;
+import io.opentelemetry.sdk.common.CompletableResultCode;
+import io.opentelemetry.sdk.testing.exporter.InMemoryMetricReader;
+import io.opentelemetry.sdk.trace.data.SpanData;
+import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
+import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Tests the pipeline against a real HTTP server that accepts every export. */
 class PipelineIT {
@@ -78,6 +86,39 @@ class PipelineIT {
             EventSamples.all().forEach(event -> telemetry.record(7, 1_000, event));
 
             assertEquals(EventSamples.all().size(), telemetry.counts().operations());
+        }
+    }
+
+    @Test
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void closingAbandonsAnExporterThatHangs() throws InterruptedException {
+        HungExporter exporter = new HungExporter();
+        Pipeline.local(AGENT, SimpleSpanProcessor.create(exporter), _ -> List.of(), InMemoryMetricReader.create())
+                .close();
+
+        exporter.entered.acquire();
+        exporter.released.release();
+    }
+
+    private static final class HungExporter implements SpanExporter {
+        final Semaphore entered = new Semaphore(0);
+        final Semaphore released = new Semaphore(0);
+
+        @Override
+        public CompletableResultCode export(Collection<SpanData> spans) {
+            return CompletableResultCode.ofSuccess();
+        }
+
+        @Override
+        public CompletableResultCode flush() {
+            return CompletableResultCode.ofSuccess();
+        }
+
+        @Override
+        public CompletableResultCode shutdown() {
+            entered.release();
+            released.acquireUninterruptibly();
+            return CompletableResultCode.ofSuccess();
         }
     }
 

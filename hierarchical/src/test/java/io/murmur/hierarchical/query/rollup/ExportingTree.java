@@ -98,7 +98,13 @@ final class ExportingTree {
 
     /** Stops counting, and returns the total once late counts have arrived. */
     long drain() {
-        for (int interval = 0; interval < 120 && (interval < 6 || total() < counted); interval++) {
+        return drainAfterOutage(0);
+    }
+
+    long drainAfterOutage(int outageIntervals) {
+        // a backlog shrinks by a quarter of an interval's counts in each interval
+        int limit = 40 + 4 * outageIntervals;
+        for (int interval = 0; interval < limit && (interval < 6 || total() < counted); interval++) {
             run(1, false);
         }
         return total();

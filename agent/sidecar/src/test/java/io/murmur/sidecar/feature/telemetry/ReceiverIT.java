@@ -85,7 +85,7 @@ class ReceiverIT {
             long stopNanos = System.nanoTime();
             ada.stop();
             Duration took = Duration.ofNanos(System.nanoTime() - stopNanos);
-            // only an agent that knows of the outage skips its final export
+            // An agent that is unaware of the outage waits for its final export. PipelineIT checks that this wait ends.
             assertTrue(!again || took.compareTo(SOON) < 0, "it took " + took);
         }
     }
