@@ -74,17 +74,35 @@ class QuotaIT {
             for (Map.Entry<EmbeddedAgent, Quota> each : swarm.entrySet()) {
                 each.getKey().run(context -> each.getValue().demand(context, 300));
             }
-            Eventually.read(() -> allowances(swarm), List.of(150L, 150L, 150L, 150L)::equals);
+            awaitAllowances(swarm, List.of(150L, 150L, 150L, 150L));
 
             EmbeddedAgent leader = Eventually.read(() -> leaders(swarm), found -> found.size() == 1)
                     .getFirst();
             leader.close();
             swarm.remove(leader);
-            Eventually.read(() -> allowances(swarm), List.of(200L, 200L, 200L)::equals);
+            awaitAllowances(swarm, List.of(200L, 200L, 200L));
 
             Map.Entry<EmbeddedAgent, Quota> first = swarm.entrySet().iterator().next();
             first.getKey().run(context -> first.getValue().demand(context, 1_800));
-            Eventually.read(() -> allowances(swarm), List.of(450L, 75L, 75L)::equals);
+            awaitAllowances(swarm, List.of(450L, 75L, 75L));
+        }
+    }
+
+    private static void awaitAllowances(Map<EmbeddedAgent, Quota> swarm, List<Long> wanted)
+            throws InterruptedException {
+        try {
+            Eventually.read(() -> allowances(swarm), wanted::equals);
+        } catch (AssertionError e) {
+            List<String> views = new ArrayList<>();
+            for (EmbeddedAgent agent : swarm.keySet()) {
+                views.add(agent.call(context -> "%s: leads %s, %d members, share %s"
+                        .formatted(
+                                context.name(),
+                                context.leads(Scope.SWARM),
+                                context.members(),
+                                context.get("quota/share"))));
+            }
+            throw new AssertionError(e.getMessage() + "; " + views, e);
         }
     }
 

@@ -190,6 +190,11 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
         return groups.led(nowNanos);
     }
 
+    /** Returns whether the agent is the leader of a group or unit, even if its lease has lapsed. */
+    public boolean isElected() {
+        return groups.leadsAny();
+    }
+
     /** Lets the agent share its swarm with flat agents that have these settings. Must precede the start. */
     public Hierarchy bridging(Settings flat) {
         flatSettings = flat;

@@ -2,6 +2,7 @@ package io.murmur.program.driver;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.query.gather.GatherEvent;
 import io.murmur.hierarchical.tree.election.ElectionEvent;
 import io.murmur.hierarchical.tree.group.TreeEvent;
@@ -47,7 +48,7 @@ public final class Driver {
     private static final int PASSES_MAX = 16;
 
     private static final long YIELD_NANOS = 10_000_000L;
-    /** The leader of the swarm can change without an election, so leaders check this often. */
+    /** A lease can lapse and resume, and the swarm's leader change, without an event. So leaders check this often. */
     private static final long LEADER_CHECK_NANOS = 1_000_000_000L;
 
     private final Program program;
@@ -60,6 +61,9 @@ public final class Driver {
     private long startMillis;
     private boolean running;
     private boolean leadershipStale;
+    /** Whether the agent is a leader at any level, with or without a lease. */
+    private boolean elected;
+
     private boolean leadsGroup;
     private boolean leadsSwarm;
 
@@ -184,7 +188,7 @@ public final class Driver {
     /** Handles a timer that this driver scheduled. */
     public void fire(long nowNanos, long token) {
         if (running && context.timers != null) {
-            leadershipStale |= leadsGroup || leadsSwarm;
+            leadershipStale |= elected;
             run(nowNanos, context.timers.wake(nowNanos, token), null);
         }
     }
@@ -268,7 +272,7 @@ public final class Driver {
     private void arm(long nowNanos) {
         if (hasWork()) {
             context.timers().arm(context.host, nowNanos, nowNanos + YIELD_NANOS);
-        } else if (leadsGroup || leadsSwarm) {
+        } else if (elected) {
             context.timers().arm(context.host, nowNanos, nowNanos + LEADER_CHECK_NANOS);
         } else if (context.timers != null) {
             context.timers.arm(context.host, nowNanos, Long.MAX_VALUE);
@@ -316,6 +320,7 @@ public final class Driver {
 
     private void deliverLeadership() {
         leadershipStale = false;
+        elected = context.agent.extension() instanceof Hierarchy tree && tree.isElected();
         callback = "onLeadership";
         if (leadsGroup != context.leads(Scope.GROUP)) {
             leadsGroup = !leadsGroup;

@@ -22,16 +22,18 @@ import io.murmur.protocol.state.Version;
 import io.murmur.protocol.state.Writer;
 import io.murmur.protocol.wire.DatagramWriter;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Hosts one agent without peers, and its program, in virtual time. */
+/** Hosts one agent and its program in virtual time. Its datagrams go nowhere unless a test delivers them. */
 final class LoneAgent implements Host, ProgramHost {
-    private static final long ID = 7;
-
     final Agent agent;
     final Driver driver;
     long nowNanos = 1_800_000_000_000_000_000L;
@@ -40,13 +42,19 @@ final class LoneAgent implements Host, ProgramHost {
 
     int overflows;
 
+    private final Member self;
+    private final Map<Address, List<byte[]>> sent = new HashMap<>();
     private final PriorityQueue<Due> timers = new PriorityQueue<>(Comparator.comparingLong(Due::nanos));
 
     private record Due(long nanos, long token) {}
 
     LoneAgent(Program program) {
+        this(program, 7, Extension.Factory.NONE);
+    }
+
+    LoneAgent(Program program, int id, Extension.Factory extension, LoneAgent... seeds) {
         Settings settings = Settings.lan();
-        Member self = new Member(ID, new Address(0, 1, 1), 0, Status.ALIVE, "ada");
+        self = new Member(id, new Address(0, id, 1), 0, Status.ALIVE, "agent-" + id);
         State empty = State.empty(settings.limits());
         agent = new Agent(
                 new Identity(self, _ -> new byte[0], 1, Version.NEVER),
@@ -56,9 +64,12 @@ final class LoneAgent implements Host, ProgramHost {
                 Roster.of(List.of(self)),
                 empty,
                 empty,
-                Extension.Factory.NONE);
+                extension);
         driver = new Driver(program, agent, this, 1);
-        agent.start(nowNanos, SeedList.of(List.of()));
+        agent.start(
+                nowNanos,
+                SeedList.of(
+                        Arrays.stream(seeds).map(seed -> seed.self.address()).toList()));
     }
 
     LoneAgent start() {
@@ -87,18 +98,38 @@ final class LoneAgent implements Host, ProgramHost {
         nowNanos = endNanos;
     }
 
+    /** Fires the driver's overdue timers ahead of the kernel's, as a program's own thread can. */
+    void fireDriver() {
+        List<Due> overdue = timers.stream()
+                .filter(due -> Driver.owns(due.token()) && due.nanos() <= nowNanos)
+                .toList();
+        timers.removeAll(overdue);
+        overdue.forEach(due -> driver.fire(nowNanos, due.token()));
+    }
+
+    void deliverTo(LoneAgent peer) {
+        for (byte[] datagram : sent.getOrDefault(peer.self.address(), List.of())) {
+            peer.input(kernel -> kernel.receive(peer.nowNanos, self.address(), datagram, 0, datagram.length));
+        }
+        sent.remove(peer.self.address());
+    }
+
     long driverTimers() {
         return timers.stream().filter(due -> Driver.owns(due.token())).count();
     }
 
     @Override
     public DatagramWriter borrowBuffer(Endpoint to) {
-        throw new AssertionError("the agent has no peers");
+        byte[] buffer = new byte[1_200];
+        DatagramWriter writer = new DatagramWriter();
+        writer.wrap(buffer, 0, buffer.length);
+        return writer;
     }
 
     @Override
     public void send(Endpoint to, DatagramWriter datagram) {
-        throw new AssertionError("the agent has no peers");
+        sent.computeIfAbsent(to.address(), _ -> new ArrayList<>())
+                .add(Arrays.copyOfRange(datagram.bytes(), datagram.offset(), datagram.offset() + datagram.length()));
     }
 
     @Override
@@ -113,7 +144,7 @@ final class LoneAgent implements Host, ProgramHost {
 
     @Override
     public Writer writer() {
-        return new Writer(ID, 0);
+        return new Writer(self.id(), 0);
     }
 
     @Override

@@ -205,6 +205,11 @@ public final class LocalGroups extends TreeKnowledge {
         return memberships.length - 1;
     }
 
+    /** Returns whether this agent leads at any level, with or without a lease. */
+    public boolean leadsAny() {
+        return Arrays.stream(memberships).anyMatch(LocalGroup::leads);
+    }
+
     /** Returns the groups in which this agent holds the leader lease at {@code nowNanos}. */
     public List<Long> led(long nowNanos) {
         List<Long> led = List.of();
