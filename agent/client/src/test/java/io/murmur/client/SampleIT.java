@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Builds the sample application with the client as it is published, and runs it against real agents:
  *
  * <pre>
- * mvn -Pdist,campaign verify -pl agent/client -am -Dit.test=SampleIT -Dtest=None
+ * mvn -T1 -Pdist,campaign verify -pl agent/client -am -Dit.test=SampleIT -Dtest=None
  *     -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false
  * </pre>
  */

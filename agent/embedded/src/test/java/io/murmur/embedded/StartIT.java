@@ -47,6 +47,7 @@ class StartIT {
     }
 
     @Test
+    @Tag("thorough")
     void agentsLeaveNoTraceInTheJvmAndLoadNoUnusedLibrary() throws Exception {
         Path output = directory.resolve("output");
         Path classes = directory.resolve("classes");

@@ -79,6 +79,7 @@ class OneAgentIT {
     }
 
     @Test
+    @Tag("thorough")
     void aProofWithAnyChangedByteOrFigureIsRefused() throws Exception {
         Sidecar agent = start();
         run(agent, "aggregate define disk --with histogram");

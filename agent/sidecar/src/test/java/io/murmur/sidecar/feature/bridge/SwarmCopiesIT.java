@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** A tree with evidence of a flat agent. The test writes that evidence, and reads what a flat agent would. */
 @Timeout(90)
-@Tag("slow")
 class SwarmCopiesIT {
     private static final byte[] MARKER = "murmur/flat".getBytes(US_ASCII);
     private static final String WEB = FactNames.service("web", "web");
@@ -104,6 +103,7 @@ class SwarmCopiesIT {
     }
 
     @Test
+    @Tag("slow")
     void copiesFollowTheFactsAndEndWithTheEvidence() {
         witness();
         owner.registrations().updateTags(tags -> tags.with("rack", "7")).join();
@@ -123,6 +123,7 @@ class SwarmCopiesIT {
     }
 
     @Test
+    @Tag("slow")
     void theCopiesOfAnAgentThatIsReplacedStopCounting() {
         String same =
                 "{agent: {name: %s, bind: '%s'}}".formatted(owner.node().self().name(), TestSwarm.address(owner));

@@ -31,6 +31,7 @@ class DiskCrashTest {
     }
 
     @Test
+    @Tag("thorough")
     void acknowledgedSavesSurviveACrashAtAnyWrite() throws StoreException {
         crash(40, 1);
     }

@@ -38,6 +38,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.h2.mvstore.MVStore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -285,6 +286,7 @@ class DiskStoreTest {
     }
 
     @Test
+    @Tag("thorough")
     void theFileShrinksAfterABurstOfWrites() throws StoreException, IOException {
         List<State> states = List.of(SavedStates.state(5_000, 1), SavedStates.state(5_000, 2));
         try (DiskStore store = open()) {

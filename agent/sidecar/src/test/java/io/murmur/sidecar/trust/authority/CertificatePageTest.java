@@ -92,6 +92,7 @@ class CertificatePageTest {
     }
 
     @Test
+    @Tag("thorough")
     void bothCheckersAgreeOnAnyWeightsLinksAndSigners() {
         int accepted = 0;
         int seeds = 100;

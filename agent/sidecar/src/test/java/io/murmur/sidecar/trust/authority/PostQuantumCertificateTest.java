@@ -167,6 +167,7 @@ class PostQuantumCertificateTest {
     }
 
     @Test
+    @Tag("thorough")
     void aChangedByteIsRefused() {
         assertRefusesChanges(101);
     }

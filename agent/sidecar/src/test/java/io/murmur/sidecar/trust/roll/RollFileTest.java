@@ -29,6 +29,7 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.zip.CRC32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +52,7 @@ class RollFileTest {
     }
 
     @Test
+    @Tag("thorough")
     void aRollWithAChangedMissingOrAddedByteIsRefused() throws IOException {
         Path file = folder.resolve("roll");
         TestRoll.write(file, AUTHORITY, 1, 2, 3);
