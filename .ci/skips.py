@@ -1,4 +1,7 @@
-"""Lists the Java tests that the last build skipped, and fails if one lacked a program that CI installs."""
+"""Lists the Java tests that the last build skipped, and fails if one lacked a program that CI installs.
+
+Usage: skips.py [DIRECTORY...]   the directories of the reports; by default those of all modules
+"""
 
 import re
 import sys
@@ -11,7 +14,8 @@ NOT_INSTALLABLE = re.compile(r"weaver|SEMANTIC_CONVENTIONS|\.\./shared", re.IGNO
 
 def main() -> int:
     ran = missing = 0
-    for report in sorted(Path().glob("**/target/*-reports/TEST-*.xml")):
+    directories = {Path(name) for name in sys.argv[1:]} or set(Path().glob("**/target/*-reports"))
+    for report in sorted(report for directory in directories for report in directory.glob("TEST-*.xml")):
         for case in ElementTree.parse(report).iter("testcase"):
             skipped = case.find("skipped")
             if skipped is None:
