@@ -11,3 +11,5 @@ concurrency:
 jobs:
   check:
     uses: ./.github/workflows/run.yml
+    with:
+      stages: all

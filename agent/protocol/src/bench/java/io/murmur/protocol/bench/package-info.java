@@ -1,4 +1,4 @@
-/** JMH benchmarks of the kernel: {@code mvn -Pbench -pl agent/protocol -am -Dbench=regex}. */
+/** JMH benchmarks of the kernel: {@code mvn -T1 -Pbench -pl agent/protocol -am -Dbench=regex}. */
 @NullMarked
 package io.murmur.protocol.bench;
 
