@@ -16,17 +16,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An agent's data directory. It contains the store's file, and a version file with the store's last synced version. A
- * truncated store opens as an older version of itself, which only the version file reveals.
+ * An agent's data directory. It contains the store's file, and a version file with the store's last synced version,
+ * which reveals an older copy of the store.
  *
  * @param scheme the prefix of file names passed to H2, which selects its file system
  */
 record DataDirectory(Path path, String scheme) {
     private static final String FILE = "agent.mv";
     private static final String VERSION_FILE = "agent.version";
-    private static final int HEADER_BYTES = 4_096;
-    private static final Pattern CLEAN_HEADER =
-            Pattern.compile("\\A[^\n]*\\bclean:1,[^\n]*\\bversion:([0-9a-f]{1,15})\\b");
 
     Path file() {
         return path.resolve(FILE);
@@ -89,17 +86,6 @@ record DataDirectory(Path path, String scheme) {
             return Long.parseLong(
                     Files.readString(versionFile(), StandardCharsets.US_ASCII).strip());
         } catch (IOException | NumberFormatException none) {
-            return headerVersion();
-        }
-    }
-
-    /** Reads the version from the header of a cleanly closed file. */
-    private long headerVersion() {
-        try (InputStream file = Files.newInputStream(file())) {
-            Matcher header =
-                    CLEAN_HEADER.matcher(new String(file.readNBytes(HEADER_BYTES), StandardCharsets.ISO_8859_1));
-            return header.find() ? Long.parseLong(header.group(1), 16) : 0;
-        } catch (IOException | NumberFormatException unreadable) {
             return 0;
         }
     }

@@ -190,10 +190,7 @@ public final class DiskStore implements Store, Saver.Source {
         StoreFile file = new StoreFile(dataDir.name(path));
         if (file.version() < versionMin) {
             file.abandon();
-            String copy = Files.exists(dataDir.versionFile())
-                    ? ", or it is an older copy (to use that, delete agent.version)"
-                    : "";
-            throw new CorruptException("it is truncated" + copy);
+            throw new CorruptException("it is truncated, or it is an older copy (to use that, delete agent.version)");
         }
         return file;
     }

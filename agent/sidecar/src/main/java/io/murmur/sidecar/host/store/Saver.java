@@ -27,14 +27,11 @@ final class Saver {
     private static final long BACKOFF_NANOS_MAX = 3_000 * MILLI;
     private static final int DOUBLINGS_MAX = 5;
 
-    /**
-     * The interval between syncs when no caller requests one. Shorter than the time after which the file reuses freed
-     * space.
-     */
+    /** The interval between syncs when no caller requests one. */
     private static final long SYNC_NANOS = 1_000 * MILLI;
 
-    /** How long after a change rounds still have work: the sync, and compaction once freed space can be reused. */
-    private static final long UPKEEP_NANOS = StoreFile.RETENTION_MILLIS * MILLI + 2 * SYNC_NANOS;
+    /** How long after a change rounds still have work: the sync, and compaction. */
+    private static final long UPKEEP_NANOS = 2 * SYNC_NANOS;
 
     /** A round that takes longer raises a trouble. */
     private static final long SLOW_NANOS = 3_000 * MILLI;

@@ -50,6 +50,7 @@ public final class StoreException extends Exception {
             case DataUtils.ERROR_FILE_LOCKED -> inUse(directory, e);
             case DataUtils.ERROR_READING_FAILED, DataUtils.ERROR_WRITING_FAILED ->
                 inaccessible(directory, "cannot be used: " + describe(e), e);
+            case DataUtils.ERROR_CHUNK_NOT_FOUND -> corrupt(directory, "it is truncated or partly overwritten", e);
             default -> corrupt(directory, "it cannot be read", e);
         };
     }

@@ -32,9 +32,6 @@ final class StoreFile {
 
     private static final int COMMIT_KILOBYTES = 4_096;
 
-    /** The delay before freed space is reused. The file has been synced by then. */
-    static final int RETENTION_MILLIS = 5_000;
-
     /** Chunks with a lower fill rate are compacted. */
     private static final int FILL_PERCENT = 50;
 
@@ -73,13 +70,12 @@ final class StoreFile {
     /** Opens a file, which may be empty. */
     StoreFile(String name) {
         file = new MVStore.Builder()
-                .fileName(name)
+                .adoptFileStore(new OrderedFileStore(name, CACHE_MEGABYTES, PAGE_BYTES))
                 .autoCommitDisabled()
                 .autoCommitBufferSize(COMMIT_KILOBYTES)
-                .cacheSize(CACHE_MEGABYTES)
-                .pageSplitSize(PAGE_BYTES)
                 .open();
-        file.setRetentionTime(RETENTION_MILLIS);
+        file.setVersionsToKeep(OrderedFileStore.VERSIONS_KEPT);
+        file.setRetentionTime(0); // versions protect freed space, whatever the clock says
         openedBytes = file.getFileStore().size();
         facts = file.openMap("facts");
         entries = file.openMap("entries");
@@ -225,7 +221,7 @@ final class StoreFile {
         }
     }
 
-    /** Writes the changes to the operating system, without syncing. Returns whether there were any. */
+    /** Writes the changes, which are durable after the next commit or sync. Returns whether there were any. */
     boolean commit() {
         boolean changed = file.hasUnsavedChanges();
         if (changed) {

@@ -288,11 +288,16 @@ class DiskStoreTest {
     @Test
     @Tag("thorough")
     void theFileShrinksAfterABurstOfWrites() throws StoreException, IOException {
-        List<State> states = List.of(SavedStates.state(5_000, 1), SavedStates.state(5_000, 2));
+        List<State> states = List.of(SavedStates.state(12_000, 1), SavedStates.state(12_000, 2));
+        State last = SavedStates.state(1_000, 3);
         try (DiskStore store = open()) {
-            for (int i = 0; i < 30; i++) {
+            long peakBytes = 0;
+            for (int i = 0; i < 12; i++) {
                 save(store, states.get(i % 2), 2);
+                peakBytes = Math.max(peakBytes, Files.size(file()));
             }
+            assertTrue(peakBytes > 8 << 20, peakBytes + " bytes");
+            save(store, last, 3);
             long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
             while (Files.size(file()) > 8 << 20) {
                 assertTrue(System.nanoTime() < deadline, Files.size(file()) + " bytes");
@@ -300,8 +305,7 @@ class DiskStoreTest {
             }
         }
         try (DiskStore store = open()) {
-            assertEquals(
-                    states.getLast(), SavedStates.EMPTY.apply(store.restored().entries()));
+            assertEquals(last, SavedStates.EMPTY.apply(store.restored().entries()));
         }
     }
 

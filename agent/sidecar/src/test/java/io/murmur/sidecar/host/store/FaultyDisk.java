@@ -20,7 +20,7 @@ public final class FaultyDisk extends FilePathWrapper {
     /** H2 creates one instance per path. */
     public FaultyDisk() {}
 
-    /** Runs before every write and sync. */
+    /** Runs before every write, and without bytes before every sync. */
     public interface Fault {
         Fault NONE = (file, bytes, position) -> {};
 
@@ -40,13 +40,14 @@ public final class FaultyDisk extends FilePathWrapper {
 
     /** Opens a store on this file system. */
     public static DiskStore store(Path directory, Troubles troubles) throws StoreException {
-        return DiskStore.open(folder(directory), 1 << 20, Duration.ofDays(1), troubles);
+        return DiskStore.open(new DataDirectory(directory, prefix()), 1 << 20, Duration.ofDays(1), troubles);
     }
 
-    private static DataDirectory folder(Path directory) {
+    /** Returns the prefix of the names on this file system, and removes any fault. */
+    static String prefix() {
         FilePath.register(new FaultyDisk());
         fault = Fault.NONE;
-        return new DataDirectory(directory, SCHEME + ":");
+        return SCHEME + ":";
     }
 
     public static void inject(Fault next) {
