@@ -12,7 +12,6 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.roster.Address;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -183,10 +182,12 @@ public final class Absences {
         }
     }
 
+    /** An agent that knows only a group's id records nothing: to clear its record would clear those of others too. */
     private void markSeparated(Descriptor group, long sinceMillis) {
-        // some agent must be able to resolve the record
-        Contact last = Objects.requireNonNullElse(group.node(0), groups.self());
-        losses().record(new Loss(group.group(), Loss.State.SEPARATED, sinceMillis, last));
+        Contact last = group.node(0);
+        if (last != null) {
+            losses().record(new Loss(group.group(), Loss.State.SEPARATED, sinceMillis, last));
+        }
     }
 
     /** Records a directory's absent groups as lost, unless they are known. */
