@@ -48,6 +48,11 @@ final class RumourBatch {
         DatagramWriter datagram = open;
         Rumour rumour = rumours.head();
         for (int i = 0; i < count && rumour != null; i++, rumour = rumour.next) {
+            Rumour next = i + 1 < count ? rumour.next : null;
+            if (next != null
+                    && rumour.entry.equals(next.pushedRecord(datagram, hopsInline, local.context(next.entry)))) {
+                continue; // it travels with its entry
+            }
             CreationContext context = local.context(rumour.entry);
             if (rumour.appendTo(datagram, hopsInline, context)) {
                 continue;

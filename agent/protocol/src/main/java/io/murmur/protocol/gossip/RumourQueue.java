@@ -32,8 +32,8 @@ final class RumourQueue {
         return head;
     }
 
-    void add(Entry entry, int hops) {
-        Rumour rumour = new Rumour(entry, hops);
+    void add(Entry entry, @Nullable Entry expiryRecord, int hops) {
+        Rumour rumour = new Rumour(entry, expiryRecord, hops);
         if (tail == null) {
             head = rumour;
         } else {

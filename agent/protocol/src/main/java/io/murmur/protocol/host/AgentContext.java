@@ -14,6 +14,7 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -470,6 +471,15 @@ public final class AgentContext {
     /** Sends the open datagram without charging the send budget. The caller must have a budget of its own. */
     public boolean sendUnlessSilent(Endpoint to, DatagramWriter datagram) {
         return lifecycle != Lifecycle.SILENT && transmit(to, datagram);
+    }
+
+    /** Returns the expiry record to send with an entry, or null. Without it, a peer takes the entry as permanent. */
+    public @Nullable Entry expiryRecord(Entry entry) {
+        return extras == null || extras.expiryRecords == null ? null : extras.expiryRecords.apply(entry);
+    }
+
+    public void expiryRecords(Function<Entry, @Nullable Entry> lookup) {
+        extras().expiryRecords = lookup;
     }
 
     /** Appends this entry to every further datagram that has room, so that whoever learns of the leave has it. */

@@ -3,6 +3,7 @@ package io.murmur.protocol.host;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.CreationContext;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of an {@link AgentContext} that few of a million simulated agents need. It creates them on demand. */
@@ -30,6 +31,10 @@ final class Extras {
     /** Null unless the agent is leaving with its state. */
     @Nullable
     Entry leaveMarker;
+
+    /** Null until the state contains an expiry record. */
+    @Nullable
+    Function<Entry, @Nullable Entry> expiryRecords;
 
     Connectivity connectivity = Connectivity.ASSUMED;
 

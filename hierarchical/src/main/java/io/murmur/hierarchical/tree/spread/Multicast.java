@@ -223,9 +223,12 @@ final class Multicast {
 
     /** Queues an entry that a peer requested while the budget was exhausted. */
     void postpone(Entry entry, long requester, Address at, @Nullable CreationContext context) {
-        queue().add(
-                        new OutgoingBatch.Target(new Contact(requester, at), null, null),
-                        new Load(entry, HOPS_UNKNOWN, context));
+        OutgoingBatch.Target target = new OutgoingBatch.Target(new Contact(requester, at), null, null);
+        Entry record = local.expiryRecord(entry);
+        if (record != null) { // even if it needs a datagram of its own
+            queue().add(target, new Load(record, null, HOPS_UNKNOWN, null));
+        }
+        queue().add(target, new Load(entry, record, HOPS_UNKNOWN, context));
         schedule();
     }
 
@@ -286,14 +289,14 @@ final class Multicast {
     }
 
     private Load load(Entry entry, int hops) {
-        return new Load(entry, hops, local.context(entry));
+        return new Load(entry, local.expiryRecord(entry), hops, local.context(entry));
     }
 
     /** A job is traced only if its own copy of the entry is. An earlier copy may have come on another path. */
     private Load load(Entry held, Message.Push push) {
         CreationContext sent = push.context();
         CreationContext own = sent == null ? null : local.context(held);
-        return new Load(held, push.hops(), sent == null || own != null ? own : sent.next());
+        return new Load(held, local.expiryRecord(held), push.hops(), sent == null || own != null ? own : sent.next());
     }
 
     private TracedPaths paths(CreationContext context) {

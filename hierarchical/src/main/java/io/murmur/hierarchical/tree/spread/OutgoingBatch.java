@@ -71,11 +71,15 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
         }
     }
 
-    /** An entry with its hop count and trace context. */
-    record Load(Entry entry, int hops, @Nullable CreationContext context) {
+    /** An entry with its expiry record, hop count and trace context. */
+    record Load(
+            Entry entry,
+            @Nullable Entry expiryRecord,
+            int hops,
+            @Nullable CreationContext context) {
         /** Returns this load without its context. */
         Load untraced() {
-            return context == null ? this : new Load(entry, hops, null);
+            return context == null ? this : new Load(entry, expiryRecord, hops, null);
         }
     }
 
@@ -131,15 +135,28 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
                 .entry();
     }
 
-    /** Adds an entry if it fits. The first one always does. */
+    /** Adds an entry if it fits, with its expiry record unless no batch holds both. The first one always fits. */
     boolean add(Load load) {
         int needed = Math.min(DatagramWriter.pushBytes(load.entry(), load.context()), CAPACITY_BYTES);
+        Entry record = missingRecord(load, CAPACITY_BYTES - needed);
+        needed += record == null ? 0 : DatagramWriter.pushBytes(record);
         if (!loads.isEmpty() && bytes + needed > CAPACITY_BYTES) {
             return false;
+        }
+        if (record != null) {
+            loads.add(new Load(record, null, load.hops(), null));
         }
         loads.add(load);
         bytes += needed;
         return true;
+    }
+
+    private @Nullable Entry missingRecord(Load load, int bytesMax) {
+        Entry record = load.expiryRecord();
+        boolean missing = record != null
+                && DatagramWriter.pushBytes(record) <= bytesMax
+                && loads.stream().noneMatch(other -> other.entry().equals(record));
+        return missing ? record : null;
     }
 
     /** Returns whether another entry of the average size would not fit. */
