@@ -38,7 +38,7 @@ final class KeyExpiry implements Trie.Leaf {
         this.hash = Hash.of(
                 recordEntry.hash().prefix(),
                 recordEntry.version(),
-                expired ? 1 : 0,
+                (expired ? 1 : 0) | (earlier != null && earlier.expired ? 2 : 0),
                 earlier == null ? 0 : earlier.hash.prefix() ^ earlier.fields.version());
     }
 
@@ -58,14 +58,14 @@ final class KeyExpiry implements Trie.Leaf {
      */
     KeyExpiry succeeding(KeyExpiry known, @Nullable Entry stored) {
         if (fields.version() == known.fields.version()) {
-            return withExpired(known.expired);
+            return withExpired(known.expired).withEarlier(known.earlier);
         }
         KeyExpiry kept = stored == null || applyingTo(stored) != null ? null : known.applyingTo(stored);
-        return new KeyExpiry(recordEntry, position, fields, expired, kept == null ? null : kept.withoutEarlier());
+        return withEarlier(kept == null ? null : kept.withEarlier(null));
     }
 
-    private KeyExpiry withoutEarlier() {
-        return new KeyExpiry(recordEntry, position, fields, expired, null);
+    KeyExpiry withEarlier(@Nullable KeyExpiry next) {
+        return new KeyExpiry(recordEntry, position, fields, expired, next);
     }
 
     /** Returns whichever of this expiry and the earlier one applies to an entry, or null. */
