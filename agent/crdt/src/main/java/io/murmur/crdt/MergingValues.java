@@ -3,6 +3,7 @@ package io.murmur.crdt;
 import io.murmur.crdt.counter.AddOutcome;
 import io.murmur.crdt.counter.CounterFolder;
 import io.murmur.crdt.counter.CounterWriter;
+import io.murmur.crdt.counter.Fences;
 import io.murmur.crdt.part.Part;
 import io.murmur.crdt.part.Parts;
 import io.murmur.crdt.part.ValueKind;
@@ -15,8 +16,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The counters, sets, maps, maxima and minima at one agent. Created when the agent first meets one. */
 public final class MergingValues {
+    /** The longest wait for another agent to delete a fenced base. All may have it, and few should write. */
+    private static final long FENCE_WAIT_NANOS_MAX = 10_000_000_000L;
+
+    private static final long FENCE_TURN = 1;
+
     private final AgentContext local;
     private Parts parts = Parts.NONE;
+    private boolean fenceTimerSet;
 
     /** Null until this agent adds to a counter. */
     private @Nullable CounterWriter counters;
@@ -100,8 +107,14 @@ public final class MergingValues {
         if (counters != null) {
             counters.onPart(entry);
         }
-        Part part = entry.isTombstone() ? null : Part.readKey(entry);
-        if (part != null && part.kind() != ValueKind.COUNTER) {
+        Part part = Part.readKey(entry);
+        if (part != null && part.kind() == ValueKind.COUNTER) {
+            if (Fences.isFenceOrBase(part) && Fences.enforce(local, parts(), part.name(), true) && !fenceTimerSet) {
+                fenceTimerSet = true;
+                long waitNanos = local.random().staggered(FENCE_WAIT_NANOS_MAX);
+                local.schedule(waitNanos, Timer.token(TimerKinds.COUNTERS, FENCE_TURN));
+            }
+        } else if (part != null && !entry.isTombstone()) {
             if (sweeper == null) {
                 sweeper = new Sweeper(local);
             }
@@ -111,7 +124,12 @@ public final class MergingValues {
 
     /** Handles a timer of kind {@link TimerKinds#MERGING} or {@link TimerKinds#COUNTERS}. */
     public void fire(long token) {
-        if (Timer.kind(token) == TimerKinds.COUNTERS && counters != null) {
+        if (token == Timer.token(TimerKinds.COUNTERS, FENCE_TURN)) {
+            fenceTimerSet = false;
+            for (String name : parts().names(ValueKind.COUNTER, null, Integer.MAX_VALUE)) {
+                Fences.enforce(local, parts(), name, false);
+            }
+        } else if (Timer.kind(token) == TimerKinds.COUNTERS && counters != null) {
             counters.fire();
         } else if (Timer.kind(token) == TimerKinds.MERGING && sweeper != null) {
             sweeper.fire(Timer.turn(token), parts());

@@ -1,6 +1,7 @@
 package io.murmur.crdt;
 
 import io.murmur.crdt.counter.Counter;
+import io.murmur.crdt.counter.Fences;
 import io.murmur.crdt.part.Part;
 import io.murmur.crdt.part.Parts;
 import io.murmur.crdt.part.ValueKind;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Turns one change into entries, and writes them atomically.
@@ -55,12 +57,22 @@ public final class ValueWriter {
     }
 
     private ChangeOutcome deleteCounter(String name) {
-        List<EntryDraft> drafts = Counter.read(parts, name)
+        List<Part> batch = Counter.read(parts, name)
                 .inOrderOfDeletion()
                 .limit(DELETIONS_MAX)
-                .map(part -> new EntryDraft(Bytes.of(part.entry().keyBytes()), new EntryDraft.Deletion(), Scope.SWARM))
                 .toList();
-        return drafts.isEmpty() ? new ChangeOutcome.Absent() : write(drafts);
+        if (batch.isEmpty()) {
+            return new ChangeOutcome.Absent();
+        }
+        List<EntryDraft> drafts = Stream.concat(
+                        batch.stream().map(part -> Bytes.of(part.entry().keyBytes())),
+                        Fences.keys(name, batch, local.nowMillis()).stream())
+                .map(key -> new EntryDraft(key, new EntryDraft.Deletion(), Scope.SWARM))
+                .toList();
+        ChangeOutcome outcome = write(drafts);
+        // A fence takes room, and a full agent must be able to delete.
+        boolean isFull = outcome.equals(new ChangeOutcome.Rejected(WriteRejection.FULL));
+        return isFull ? write(drafts.subList(0, batch.size())) : outcome;
     }
 
     private ChangeOutcome put(ValueChange.Put put) {

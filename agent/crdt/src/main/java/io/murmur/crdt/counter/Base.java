@@ -24,7 +24,7 @@ record Base(long horizonMillis, Total total) implements Comparable<Base> {
     /** The base of a counter that has never been folded. */
     static final Base NONE = new Base(0, Total.ZERO);
 
-    private static final int TYPE = 2;
+    static final int TYPE = 2;
 
     /** Decodes a part of a counter. Returns null unless it is a well-formed base. */
     static @Nullable Base read(Part part) {

@@ -47,17 +47,22 @@ public final class CounterFolder {
     public void fold(Parts parts, long settledMillis, long retentionMillis) {
         int writes = 0;
         for (String name : parts.names(ValueKind.COUNTER, null, Integer.MAX_VALUE)) {
-            Counter counter = Counter.read(parts, name);
-            // A reader that saw a deletion before the base would miss those additions.
-            if (counter.foldedMillis() + retentionMillis / STEPS <= local.nowMillis()) {
-                writes += delete(counter.obsolete(), BATCH_MAX - writes);
-            }
-            writes += writeBase(name, counter, settledMillis) ? 1 : 0;
+            writes += fold(name, Counter.read(parts, name), settledMillis, retentionMillis, BATCH_MAX - writes);
             if (writes >= BATCH_MAX) {
                 break;
             }
         }
         dueNanos = writes == 0 ? NOT_WAITING : dueNanos;
+    }
+
+    private int fold(String name, Counter counter, long settledMillis, long retentionMillis, int max) {
+        if (!counter.base().equals(Base.NONE) && Fences.find(local, name, counter.base()) != null) {
+            return 0; // it is about to be deleted
+        }
+        // A reader that saw a deletion before the base would miss those additions.
+        boolean hasSpread = counter.foldedMillis() + retentionMillis / STEPS <= local.nowMillis();
+        int deletions = hasSpread ? delete(counter.obsolete(), max) : 0;
+        return deletions + (writeBase(name, counter, settledMillis) ? 1 : 0);
     }
 
     private int delete(List<Part> obsolete, int max) {
@@ -71,7 +76,7 @@ public final class CounterFolder {
         for (Share share : counter.shares()) {
             next = share.endMillis() <= settledMillis ? next.plus(share) : next;
         }
-        boolean grown = !next.equals(counter.base());
+        boolean grown = !next.equals(counter.base()) && Fences.find(local, name, next) == null;
         if (grown) {
             local.write(Bytes.of(next.key(name)), Bytes.NONE);
         }

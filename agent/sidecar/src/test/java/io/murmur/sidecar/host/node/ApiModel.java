@@ -19,7 +19,6 @@ import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
-import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.host.store.StoreException;
 import java.util.HashMap;
@@ -146,7 +145,7 @@ final class ApiModel {
 
     private void change(ValueChange change) {
         String name = change.name();
-        ChangeOutcome outcome = change instanceof ValueChange.DeleteCounter ? deleteCounter(change) : apply(change);
+        ChangeOutcome outcome = apply(change);
         ValueKind kind = kinds.computeIfAbsent(name, _ -> change.kind());
         if (kind != change.kind()) {
             assertEquals(new ChangeOutcome.WrongKind(kind), outcome);
@@ -157,29 +156,6 @@ final class ApiModel {
         if (!numbers.containsKey(name) && !collections.containsKey(name)) {
             kinds.remove(name);
         }
-    }
-
-    /** Another agent may be folding an old share. As the manual says, its base survives until a second deletion. */
-    private ChangeOutcome deleteCounter(ValueChange deletion) {
-        long foldableMillis = swarm.nowMillis() - ModelledSwarm.RETENTION_MILLIS;
-        boolean mayFold = swarm.running().size() > 1
-                && shares(deletion.name()).stream()
-                        .anyMatch(share -> Version.millis(share.version()) <= foldableMillis);
-        ChangeOutcome outcome = apply(deletion);
-        if (mayFold) {
-            swarm.converge();
-            assertEquals(List.of(), shares(deletion.name()));
-            var _ = apply(deletion);
-        }
-        return outcome;
-    }
-
-    private List<Entry> shares(String counter) {
-        Parts parts = swarm.call(used, (agent, _) -> MergingValues.of(agent).parts());
-        return parts.all(ValueKind.COUNTER, counter).stream()
-                .map(Part::entry)
-                .filter(entry -> entry.valueLength() > 0)
-                .toList();
     }
 
     private ChangeOutcome apply(ValueChange change) {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -38,6 +39,21 @@ class ApiModelProperties {
             }
             model.take(new ApiModel.Pass(6 * RETENTION_MILLIS)); // for folding and collection
             model.take(new ApiModel.Use(0));
+        }
+    }
+
+    @Example
+    void aCounterThatIsDeletedDuringAFoldStartsAtZero() throws IOException, StoreException {
+        for (int client = 0; client < AGENTS_MAX; client++) {
+            try (ModelledSwarm swarm = new ModelledSwarm(AGENTS_MAX, 1)) {
+                ApiModel model = new ApiModel(swarm);
+                model.take(new ApiModel.Add("counter", -146));
+                model.take(new ApiModel.Use(client));
+                swarm.passUntilDisagreement();
+                model.take(new ApiModel.Change(new ValueChange.DeleteCounter("counter")));
+                model.take(new ApiModel.Add("counter", -56));
+                model.take(new ApiModel.Restart(true, 0));
+            }
         }
     }
 

@@ -61,6 +61,11 @@ final class ModelledSwarm implements AutoCloseable {
         swarm.run(millis * Swarm.MILLI);
     }
 
+    /** Passes time until the first agent writes something by itself. */
+    void passUntilDisagreement() {
+        assertTrue(swarm.until(() -> !swarm.agrees(), 6 * RETENTION_MILLIS * Swarm.MILLI), "an agent writes");
+    }
+
     /** Gives an agent a command with the time, as {@link Node#write} does. */
     <T> T call(int index, BiFunction<Agent, Long, T> command) {
         List<T> result = new ArrayList<>();

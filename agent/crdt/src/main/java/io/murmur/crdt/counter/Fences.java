@@ -1,0 +1,82 @@
+package io.murmur.crdt.counter;
+
+import io.murmur.crdt.part.Part;
+import io.murmur.crdt.part.PartKey;
+import io.murmur.crdt.part.Parts;
+import io.murmur.crdt.part.ValueKind;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.RecordWriter;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a deletion win over a concurrent fold, whose key it cannot know. It does know the horizon: the end of a deleted
+ * share. A <em>fence</em> is a tombstone that forbids bases with one horizon.
+ *
+ * <pre>
+ * rest of the key  3, horizon (u64)
+ * </pre>
+ * Only periods that have ended are fenced, so a fenced base has no addition from after the deletion.
+ */
+public final class Fences {
+    private static final int TYPE = 3;
+
+    private Fences() {}
+
+    /** Returns the keys of the fences that accompany the deletion of some parts. */
+    public static List<Bytes> keys(String name, List<Part> deleted, long nowMillis) {
+        return deleted.stream()
+                .flatMap(part -> Stream.ofNullable(Share.read(part)))
+                .map(Share::endMillis)
+                .filter(end -> end <= nowMillis)
+                .distinct()
+                .map(end -> Bytes.of(key(name, end)))
+                .toList();
+    }
+
+    static byte[] key(String name, long horizonMillis) {
+        byte[] rest = new RecordWriter().u8(TYPE).u64(horizonMillis).toArray();
+        return PartKey.of(ValueKind.COUNTER, name, rest);
+    }
+
+    /** Returns the fence that forbids a base, or null. */
+    static @Nullable Entry find(AgentContext local, String name, Base base) {
+        byte[] key = key(name, base.horizonMillis());
+        Entry entry = local.state().get(Scope.SWARM, key, local.tools().hasher());
+        return entry != null && entry.isTombstone() ? entry : null;
+    }
+
+    /** Returns whether an entry of a counter is a fence or a live base. */
+    public static boolean isFenceOrBase(Part part) {
+        return new RecordReader(part.element()).u8() == (part.entry().isTombstone() ? TYPE : Base.TYPE);
+    }
+
+    /**
+     * Deletes the fenced bases of a counter, and returns whether any is left.
+     *
+     * @param ownOnly whether to leave those for which this agent wrote neither the base nor the fence
+     */
+    public static boolean enforce(AgentContext local, Parts parts, String name, boolean ownOnly) {
+        boolean left = false;
+        Bytes afterShares = new RecordWriter().u8(Base.TYPE).toBytes();
+        for (List<Part> element : parts.page(ValueKind.COUNTER, name, afterShares, Integer.MAX_VALUE)) {
+            Part part = element.getFirst();
+            Base base = Base.read(part);
+            Entry fence = base == null ? null : find(local, name, base);
+            if (fence == null) {
+                continue;
+            }
+            if (ownOnly && fence.owner() != local.id() && part.entry().owner() != local.id()) {
+                left = true;
+            } else {
+                local.writeAcknowledged(Bytes.of(part.entry().keyBytes()), null, Scope.SWARM);
+            }
+        }
+        return left;
+    }
+}
