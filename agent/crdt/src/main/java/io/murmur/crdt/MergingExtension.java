@@ -50,6 +50,20 @@ public abstract class MergingExtension implements Extension {
     }
 
     @Override
+    public final boolean isRanked(Entry entry) {
+        return merging != null && PartKey.isPart(entry);
+    }
+
+    @Override
+    public final boolean outranks(Entry one, Entry other) {
+        if (one.isTombstone()) { // a tag is written once, so its deletion came later
+            Part part = Part.read(other);
+            return part != null && part.kind().isTagged();
+        }
+        return Counter.isLaterShare(one, other);
+    }
+
+    @Override
     public void leave() {
         if (merging != null) {
             merging.leave();

@@ -3,6 +3,7 @@ package io.murmur.crdt.counter;
 import io.murmur.crdt.part.Part;
 import io.murmur.crdt.part.Parts;
 import io.murmur.crdt.part.ValueKind;
+import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Bytes;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A counter in one state: its greatest base, plus the shares that this base does not cover. */
 public final class Counter {
@@ -42,6 +44,20 @@ public final class Counter {
         Map<Bytes, Part> distinct = new LinkedHashMap<>();
         parts.forEach(part -> distinct.putIfAbsent(part.element(), part));
         return new Counter(List.copyOf(distinct.values()));
+    }
+
+    /** Returns whether two entries of one key are shares, and the first has more additions. */
+    public static boolean isLaterShare(Entry one, Entry other) {
+        Share first = share(one);
+        Share second = first == null ? null : share(other);
+        return first != null
+                && second != null
+                && first.total().additions() > second.total().additions();
+    }
+
+    private static @Nullable Share share(Entry entry) {
+        Part part = Part.read(entry);
+        return part != null && part.kind() == ValueKind.COUNTER ? Share.read(part) : null;
     }
 
     private void include(Part part) {

@@ -40,7 +40,7 @@ final class EntryWriter {
     private long highestOffsetNanos;
     /** Null until the first batch or expiring write. */
     private @Nullable BatchWriter batchWriter;
-    /** Null until a version repair drops an entry that this agent may write. */
+    /** Null until a version repair drops or displaces an entry that this agent may write. */
     private @Nullable AwaitedCorrections awaited;
 
     EntryWriter(AgentContext local, Settings settings, Signer signer, Gossip gossip, Extension extension, State home) {
@@ -260,14 +260,22 @@ final class EntryWriter {
         if (!copy.isAuthorised()) {
             extension.dropped(entry);
         } else if (!repair.expires(entry)) {
-            if (awaited == null) {
-                awaited = new AwaitedCorrections(local, signer);
-            }
-            awaited.add(entry.owner(), copy);
+            awaited().add(entry.owner(), copy);
         }
     }
 
-    /** Rewrites the dropped entries of members that failed or left before correcting them. */
+    void reinstate(Entry displaced) {
+        awaited().reinstate(displaced, this);
+    }
+
+    private AwaitedCorrections awaited() {
+        if (awaited == null) {
+            awaited = new AwaitedCorrections(local, signer, extension);
+        }
+        return awaited;
+    }
+
+    /** Rewrites the dropped or displaced entries that their owners have not corrected. */
     void adoptAbandoned() {
         if (awaited != null) {
             awaited.adoptAbandoned(this);

@@ -60,7 +60,7 @@ final class VersionRepair {
         List<Entry> rewritten = new ArrayList<>();
         long last = state.watermark();
         for (Entry entry : ahead) {
-            Entry own = copy(entry, Math.max(last + 1, corrected(entry)));
+            Entry own = copy(local, entry, Math.max(last + 1, corrected(entry)));
             if (!own.isAuthorised()
                     || (entry.owner() != local.id() && (local.roster().isLive(entry.owner()) || expires(entry)))) {
                 dropped.add(entry);
@@ -84,14 +84,15 @@ final class VersionRepair {
 
     /** Returns an unsealed copy with this agent as its owner and a corrected version. */
     Entry copy(Entry entry) {
-        return copy(entry, corrected(entry));
+        return copy(local, entry, corrected(entry));
     }
 
     private long corrected(Entry entry) {
         return Version.of(Math.clamp(Version.millis(entry.version()) - aheadMillis, 0, nowMillis), 0);
     }
 
-    private Entry copy(Entry entry, long version) {
+    /** Returns an unsealed copy with this agent as its owner. */
+    static Entry copy(AgentContext local, Entry entry, long version) {
         Hasher hasher = local.tools().hasher();
         Origin origin = new Origin(version, local.id(), entry.scope());
         return switch (entry.kind()) {

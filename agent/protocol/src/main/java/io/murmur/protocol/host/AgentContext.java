@@ -235,6 +235,11 @@ public final class AgentContext {
         pending().entries().add(new PendingActions.Write(key, value, scope, true));
     }
 
+    /** Queues the return of an entry that {@linkplain Extension#outranks outranks} the one that replaces it. */
+    public void reinstate(Entry displaced) {
+        pending().displaced().add(displaced);
+    }
+
     public boolean hasPending() {
         return pending != null;
     }

@@ -115,6 +115,19 @@ public interface Extension {
         return 0;
     }
 
+    /**
+     * Returns whether the contents of two entries of one key show that the first was written later, whatever their
+     * versions say. This must be a strict partial order.
+     */
+    default boolean outranks(Entry one, Entry other) {
+        return false;
+    }
+
+    /** Returns whether {@link #outranks} may apply to an entry. It saves a lookup for all others. */
+    default boolean isRanked(Entry entry) {
+        return false;
+    }
+
     /** Returns whether an entry that the swarm never had would have no effect any more. */
     default boolean isObsolete(Entry entry) {
         return false;

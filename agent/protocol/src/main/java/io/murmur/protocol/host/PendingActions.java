@@ -1,6 +1,7 @@
 package io.murmur.protocol.host;
 
 import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ public final class PendingActions {
     private final List<Member> claims = new ArrayList<>(1);
     private final List<Write> entries = new ArrayList<>(1);
     private final List<Long> probes = new ArrayList<>(0);
+    private final List<Entry> displaced = new ArrayList<>(0);
 
     /**
      * A write by this agent.
@@ -27,6 +29,11 @@ public final class PendingActions {
 
     public List<Write> entries() {
         return entries;
+    }
+
+    /** Returns the entries to reinstate. */
+    public List<Entry> displaced() {
+        return displaced;
     }
 
     /** Returns the ids of the members to probe. */
