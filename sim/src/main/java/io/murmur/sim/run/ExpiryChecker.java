@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +71,16 @@ final class ExpiryChecker {
     /** Checks the expired keys after a round. */
     void check() {
         open.removeIf(ending -> swarm.rounds() > ending.expiryRound && !isHeld(ending));
+        newest.values().removeIf(this::isRepaired);
+    }
+
+    /** Returns whether the writer has taken back a version from the future, which then orders nothing. */
+    private boolean isRepaired(Entry entry) {
+        return Version.millis(entry.version()) > swarm.nowNanos() / 1_000_000
+                && IntStream.range(0, swarm.capacity())
+                        .anyMatch(index -> swarm.agent(index) instanceof Agent agent
+                                && agent.id() == entry.owner()
+                                && agent.lastVersion() < entry.version());
     }
 
     /**
