@@ -3,7 +3,6 @@ package io.murmur.sidecar.host.store;
 import io.murmur.disk.DurableFiles;
 import io.murmur.disk.Readers;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -12,8 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * An agent's data directory. It contains the store's file, and a version file with the store's last synced version,

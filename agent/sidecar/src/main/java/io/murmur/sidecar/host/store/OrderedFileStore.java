@@ -51,9 +51,11 @@ final class OrderedFileStore extends SingleFileStore {
         }
         sync();
         storeHeader.putIfAbsent(CLEAN, 0);
-        String attributes = DataUtils.appendMap(new StringBuilder(), storeHeader).toString();
+        String attributes =
+                DataUtils.appendMap(new StringBuilder(), storeHeader).toString();
         byte[] line = withChecksum(attributes).getBytes(ISO_8859_1);
-        super.writeFully(null, 0, ByteBuffer.allocate(2 * BLOCK_BYTES).put(0, line).put(BLOCK_BYTES, line));
+        super.writeFully(
+                null, 0, ByteBuffer.allocate(2 * BLOCK_BYTES).put(0, line).put(BLOCK_BYTES, line));
     }
 
     @Override
@@ -94,7 +96,9 @@ final class OrderedFileStore extends SingleFileStore {
 
     /** Returns the attributes of one copy of the header, or none if it is damaged. */
     private Map<String, String> header(long position) {
-        String block = ISO_8859_1.decode(readFully((SFChunk) null, position, BLOCK_BYTES)).toString();
+        String block = ISO_8859_1
+                .decode(readFully((SFChunk) null, position, BLOCK_BYTES))
+                .toString();
         String attributes = block.substring(0, Math.max(0, block.indexOf(CHECKSUM)));
         return block.startsWith(withChecksum(attributes)) ? DataUtils.parseMap(attributes) : Map.of();
     }

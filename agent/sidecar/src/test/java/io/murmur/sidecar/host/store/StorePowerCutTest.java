@@ -55,7 +55,8 @@ class StorePowerCutTest {
         String name = directory.resolve("agent.mv").toString();
         Map<String, ByteBuffer> expected = new HashMap<>();
         for (int round = 0; round < 10; round++) {
-            MVStore earlier = new MVStore.Builder().fileName(name).autoCommitDisabled().open();
+            MVStore earlier =
+                    new MVStore.Builder().fileName(name).autoCommitDisabled().open();
             assertEquals(expected, contents(earlier.openMap("decisions")));
             for (int i = 0; i < 3; i++) {
                 change(earlier.openMap("decisions"), expected);
