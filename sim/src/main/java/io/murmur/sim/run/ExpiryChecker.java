@@ -78,9 +78,9 @@ final class ExpiryChecker {
     private boolean isRepaired(Entry entry) {
         return Version.millis(entry.version()) > swarm.nowNanos() / 1_000_000
                 && IntStream.range(0, swarm.capacity())
-                        .anyMatch(index -> swarm.agent(index) instanceof Agent agent
-                                && agent.id() == entry.owner()
-                                && agent.lastVersion() < entry.version());
+                        .mapToObj(swarm::agent)
+                        .anyMatch(agent ->
+                                agent != null && agent.id() == entry.owner() && agent.lastVersion() < entry.version());
     }
 
     /**
