@@ -79,7 +79,9 @@ final class OrderedFileStore extends SingleFileStore {
             markUsed(chunk.block * BLOCK_BYTES, chunk.len * BLOCK_BYTES);
         }
         Map<String, String> attributes = DataUtils.parseMap(chunk.asString());
-        if (DataUtils.readHexLong(attributes, "livePages", number(attributes, "pages")) == 0) {
+        boolean dead = DataUtils.readHexLong(attributes, "livePages", number(attributes, "pages")) == 0;
+        // A later commit may have overwritten a dead chunk, but the file shrinks only after a synced header.
+        if (dead && (chunk.block + chunk.len) * BLOCK_BYTES <= size()) {
             registerDeadChunk(chunk);
         } else {
             existingChunk(chunk.block, chunk.id);
