@@ -35,7 +35,7 @@ final class EnrolmentLog {
     private static final int PAGE_BYTES_MAX = 900;
 
     /** Outlasts the longest {@code security.returnWithin}. */
-    private static final Lifetime RETENTION = new Lifetime(JoinTokens.DELETED_RETENTION_MILLIS, false);
+    private static final Lifetime RETENTION = new Lifetime(JoinTokens.RETENTION_MILLIS, false);
 
     private final Node node;
     private final IssuerEntries entries;

@@ -110,7 +110,8 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
                 throw new ApiException(
                         ProblemKind.FULL,
                         "an issuer keeps at most " + JoinTokens.TOKENS_MAX + " join tokens, with " + JoinTokens.USES_MAX
-                                + " uses in all; delete one");
+                                + " uses in all; delete one. It also remembers at most " + JoinTokens.RECORDS_MAX
+                                + " unexpired tokens, including deleted ones; replacing the authority ends those");
             }
             own.share();
             return ApiResponse.json(200, JoinTokenDocument.of(added, token.text()))

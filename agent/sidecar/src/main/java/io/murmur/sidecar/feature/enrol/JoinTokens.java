@@ -10,7 +10,6 @@ import java.lang.System.Logger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The join tokens that an issuer redeems: its own, and those that other issuers report. Every change is on disk before
  * its method returns. Thread-safe.
+ *
+ * <p>Any old report can return, so a deletion is kept and reported for as long as its token would be valid.
  */
 public final class JoinTokens {
     /** The directory of the tokens within the data directory. */
@@ -43,8 +44,8 @@ public final class JoinTokens {
     /** For this long, an applicant is told that its token has expired, and a clock that is ahead loses no token. */
     static final long EXPIRED_RETENTION_MILLIS = TimeUnit.DAYS.toMillis(30);
 
-    /** Outlasts the delegation of an issuer that stopped before the deletion, and whose report still counts. */
-    static final long DELETED_RETENTION_MILLIS = TimeUnit.DAYS.toMillis(Delegation.DAYS_MAX + 35);
+    /** The life of an issuer's entries, and of a deletion that {@link #isUntrusted}. Outlasts any delegation. */
+    static final long RETENTION_MILLIS = TimeUnit.DAYS.toMillis(Delegation.DAYS_MAX + 35);
 
     /** The end of a token that was valid for longer is announced. */
     static final long LONG_LIFE_MILLIS = TimeUnit.DAYS.toMillis(14);
@@ -61,6 +62,9 @@ public final class JoinTokens {
 
     /** By token, the agents that issuers report as recent. */
     private Map<Long, Set<Long>> reported = Map.of();
+
+    /** Whether the authority has revoked the agent with an id. */
+    private LongPredicate revoked = _ -> false;
 
     /**
      * What the issuer knows of a token.
@@ -158,16 +162,22 @@ public final class JoinTokens {
         return token.sources().isEmpty() ? self : token.sources().getLast();
     }
 
-    /** Only an expired token makes room: a deleted one could return. */
+    /** Only an expired or untrusted token makes room: a deleted one could return. */
     private boolean insert(TokenRecord token, long nowMillis) throws IOException {
         if (!token.isDeleted() && validFrom(source(token), nowMillis).count() >= TOKENS_MAX) {
             return false;
         }
         if (tokens.size() >= RECORDS_MAX) {
-            StoredToken first = Collections.min(
-                    tokens.values(),
-                    Comparator.comparingLong(each -> each.record().terms().untilMillis()));
-            if (nowMillis < first.record().terms().untilMillis()) {
+            long current = authorityId();
+            if (isUntrusted(token, current)) {
+                return false; // or two such tokens would displace each other at every merge
+            }
+            StoredToken first = tokens.values().stream()
+                    .filter(each ->
+                            nowMillis >= each.record().terms().untilMillis() || isUntrusted(each.record(), current))
+                    .min(Comparator.comparingLong(each -> each.record().terms().untilMillis()))
+                    .orElse(null);
+            if (first == null) {
                 return false;
             }
             erase(first);
@@ -214,7 +224,9 @@ public final class JoinTokens {
         if (token == null || token.record().isDeleted()) {
             return null;
         }
-        token.update(token.record().deleted(nowMillis));
+        // Without sources, the deletion outlasts the revocation of any other issuer.
+        token.update(
+                TokenRecord.of(token.record().terms()).merge(token.record()).deleted(nowMillis));
         unconfirmed.remove(id);
         return find(id);
     }
@@ -268,6 +280,7 @@ public final class JoinTokens {
      * @param revoked whether the authority has revoked the agent with an id
      */
     synchronized void merge(List<TokenReport> reports, LongPredicate revoked, long nowMillis) throws IOException {
+        this.revoked = revoked;
         long current = authorityId();
         List<TokenReport> accepted = reports.stream()
                 .filter(report -> report.token().terms().authority() == current)
@@ -277,14 +290,14 @@ public final class JoinTokens {
                 .toList();
         Map<Long, Set<Long>> recent = new HashMap<>();
         for (TokenReport report : accepted) {
-            merge(report, revoked, nowMillis);
+            merge(report, current, nowMillis);
             recent.computeIfAbsent(report.token().terms().id(), _ -> new HashSet<>())
                     .addAll(report.recent());
         }
         reported = recent;
         for (StoredToken token : new ArrayList<>(tokens.values())) {
             TokenRecord record = token.record();
-            if (!isKept(record, revoked, nowMillis)) {
+            if (!isKept(record, current, nowMillis)) {
                 erase(token);
             } else if (record.terms().authority() != current) {
                 token.update(record.deleted(nowMillis));
@@ -294,7 +307,7 @@ public final class JoinTokens {
         }
     }
 
-    private void merge(TokenReport report, LongPredicate revoked, long nowMillis) throws IOException {
+    private void merge(TokenReport report, long current, long nowMillis) throws IOException {
         TokenRecord heard =
                 report.issuer() == self ? report.token() : report.token().via(report.issuer());
         // A deletion that is dated ahead would be kept for too long.
@@ -303,11 +316,13 @@ public final class JoinTokens {
         if (known == null) {
             if (nowMillis < heard.terms().untilMillis()
                     && heard.sources().size() <= TokenRecord.SOURCES_MAX
-                    && isKept(heard, revoked, nowMillis)) {
+                    && isKept(heard, current, nowMillis)) {
                 var _ = insert(heard, nowMillis);
             }
         } else if (known.record().terms().key().equals(heard.terms().key())) {
-            known.update(known.record().merge(heard));
+            TokenRecord merged = known.record().merge(heard);
+            // An earlier end would make the issuer forget the deletion sooner.
+            known.update(merged.isDeleted() ? known.record().deleted(merged.deletedMillis()) : merged);
             // Of two issuers that have counted one agent, the one with the higher id returns the use.
             if (report.issuer() < self) {
                 for (long agent : report.recent()) {
@@ -317,11 +332,23 @@ public final class JoinTokens {
         }
     }
 
+    private boolean isKept(TokenRecord token, long current, long nowMillis) {
+        if (nowMillis - token.terms().untilMillis() >= EXPIRED_RETENTION_MILLIS) {
+            return false;
+        }
+        return token.isDeleted()
+                ? !isUntrusted(token, current) || nowMillis - token.deletedMillis() < RETENTION_MILLIS
+                : !hasRevokedSource(token);
+    }
+
+    /** Returns whether a token is a former authority's, or came through a revoked issuer. */
+    private boolean isUntrusted(TokenRecord token, long current) {
+        return token.terms().authority() != current || hasRevokedSource(token);
+    }
+
     /** A stolen issuer may have made up a token, so its revocation ends all that came through it. */
-    private static boolean isKept(TokenRecord token, LongPredicate revoked, long nowMillis) {
-        return nowMillis - token.terms().untilMillis() < EXPIRED_RETENTION_MILLIS
-                && nowMillis - token.deletedMillis() < DELETED_RETENTION_MILLIS
-                && token.sources().stream().noneMatch(revoked::test);
+    private boolean hasRevokedSource(TokenRecord token) {
+        return token.sources().stream().anyMatch(revoked::test);
     }
 
     /** Returns the long-lived tokens that are neither deleted nor spent. */

@@ -76,13 +76,20 @@ final class TokenSharing {
         Map<String, Entry> published = new HashMap<>();
         entries.find(view, IssuerEntries.TOKEN, this::isSelf)
                 .forEach(entry -> published.put(PublishedIndex.name(entry.keyBytes()), entry));
-        Stream<Entry> others = directory.of(own.principal()).stream()
-                .filter(issuer -> !isSelf(issuer.id()))
-                .flatMap(issuer -> entries.find(view, IssuerEntries.TOKEN, owner -> owner == issuer.id())
+        List<Long> valid = directory.of(own.principal()).stream()
+                .map(IssuerDirectory.Listing::id)
+                .toList();
+        Stream<Entry> others = directory.unrevoked(own.principal()).stream()
+                .filter(issuer -> !isSelf(issuer))
+                .flatMap(issuer -> entries.find(view, IssuerEntries.TOKEN, owner -> owner == issuer)
                         .limit(JoinTokens.RECORDS_MAX));
         tokens.merge(
                 Stream.concat(published.values().stream(), others)
                         .flatMap(entry -> Stream.ofNullable(TokenReport.read(entry.owner(), Bytes.of(entry.value()))))
+                        // A partition can outlast the delegation of the issuer that deleted a token.
+                        .filter(report -> report.token().isDeleted()
+                                || isSelf(report.issuer())
+                                || valid.contains(report.issuer()))
                         .toList(),
                 revoked,
                 nowMillis);
@@ -118,8 +125,8 @@ final class TokenSharing {
             Bytes value = report.encode();
             if (writes.size() < WRITES_MAX && (merged == null || !value.equals(Bytes.of(merged.value())))) {
                 // The entries of an issuer that is gone expire. One that runs writes them again.
-                long millis = Math.clamp(
-                        terms.untilMillis() - nowMillis, Lifetime.MILLIS_MIN, JoinTokens.DELETED_RETENTION_MILLIS);
+                long millis =
+                        Math.clamp(terms.untilMillis() - nowMillis, Lifetime.MILLIS_MIN, JoinTokens.RETENTION_MILLIS);
                 write(name, new EntryDraft.Value(value), new Lifetime(millis, false), merged);
             }
         }

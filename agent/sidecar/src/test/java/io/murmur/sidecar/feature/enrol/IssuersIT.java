@@ -8,23 +8,37 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.HostPort;
+import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.testing.Eventually;
+import io.murmur.protocol.testing.Ports;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokenDocument;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokensDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.VoterDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.VotersDocument;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.publish.Publisher;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.TestAuthority;
 import io.murmur.sidecar.testing.TestSwarm;
+import io.murmur.sidecar.trust.authority.Authority;
+import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.authority.DelegationFile;
+import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.security.OwnerKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -42,7 +56,7 @@ class IssuersIT {
     private final Path folder;
     private final TestAuthority authority;
     private final String key;
-    private String topology = "{}";
+    private String settings = "{}";
 
     IssuersIT(@TempDir Path folder) {
         this.folder = folder;
@@ -54,7 +68,8 @@ class IssuersIT {
         String security =
                 "security: {envelopeMin: 3, admission: passport, passport: '%s', joinToken: '%s', deliverKey: true}"
                         .formatted(folder.resolve(name + "/agent.passport"), token);
-        return swarm.start(swarm.config(topology, authority.settings(name), security));
+        String bind = "agent: {bind: '127.0.0.1:%d'}".formatted(Ports.free());
+        return swarm.start(swarm.config(settings, authority.settings(name), security, bind));
     }
 
     private Sidecar startFirst() {
@@ -133,7 +148,7 @@ class IssuersIT {
     @Test
     @Tag("campaign")
     void issuersAndVotersAreAppointedAcrossTheGroupsOfATree() throws Exception {
-        topology = TestSwarm.TREE;
+        settings = TestSwarm.TREE;
         Sidecar first = startFirst();
         JoinTokenDocument token = invite(first, "6");
         for (int agent = 0; agent < 5; agent++) {
@@ -176,6 +191,74 @@ class IssuersIT {
         awaitTrouble(mal, Trouble.ENROLMENT, "was deleted");
         assertFalse(Files.exists(folder.resolve("eve").resolve("agent.passport")));
         assertFalse(Files.exists(folder.resolve("mal").resolve("agent.passport")));
+    }
+
+    @Test
+    @Tag("thorough")
+    void aDeletionAndARevocationPrevailWhenTheirOnlyHolderReturnsFromBeyondTheHorizon() throws Exception {
+        settings = """
+                gossip: {driftMax: 1s, tombstone: 8s, interval: 50ms, quietIntervalMax: 500ms}
+                membership: {probeInterval: 100ms, probeTimeout: 50ms, awarenessMax: 1, suspicionFactorMax: 2, forget: 8s}
+                """;
+        Sidecar first = startFirst();
+        JoinTokenDocument token = invite(first, "unlimited");
+        start("second", only(first, token));
+        String eve = id(start("eve", only(first, token)));
+        swarm.awaitMembers();
+        at(first, "delegate", "--member=second", key).assertSuccess();
+        Eventually.until(() -> used(swarm.agent("second"), token) == 0);
+        swarm.stop(swarm.agent("second"));
+        swarm.stop(swarm.agent("eve"));
+        at(first, "invite", "delete", token.id()).assertSuccess();
+        at(first, "revoke", "--member=" + eve, key).assertSuccess();
+        swarm.stop(first);
+
+        Sidecar second = swarm.restart("second");
+        swarm.restart("eve");
+        Eventually.until(() -> at(second, "put", "marker", "1").code() == 0);
+        at(second, "delete", "marker").assertSuccess();
+        long cut = first.node().view().lastVersion();
+        Eventually.until(() -> second.node().view().state().watermark() > cut);
+        assertEquals(0, used(second, token));
+
+        Sidecar returned = swarm.restart("first");
+        Eventually.until(() -> used(second, token) == -1
+                && Requests.to(second).get("/v1/revocations").body().contains(eve));
+        awaitTrouble(swarm.agent("eve"), Trouble.ADMISSION, "revoked");
+        assertEquals(-1, used(returned, token));
+    }
+
+    @Test
+    @Tag("slow")
+    void onlyTheDeletionsOfAnIssuerCountAfterItsDelegation() throws Exception {
+        Sidecar first = swarm.start(authority.settings("first"));
+        at(first, "delegate", "--member=self", "--principal=ops", key).assertSuccess();
+        JoinTokenDocument deleted = invite(first, "1");
+        JoinTokenDocument kept = invite(first, "1");
+
+        // A plain member publishes what a stopped issuer leaves behind.
+        Node former = swarm.start().node();
+        OwnerKey signer = SwarmFile.AUTHORITY_KEY.read(folder.resolve("authority.key"));
+        Delegation ended = new Authority(signer, InstantSource.fixed(Instant.EPOCH), new SecureRandom())
+                .delegate(former.publicKey(), "ops", Duration.ofDays(365), Duration.ofDays(30));
+        Publisher publisher = new Publisher(former);
+        for (JoinTokenDocument token : List.of(kept, deleted)) {
+            Bytes tokenKey =
+                    JoinToken.parse(String.valueOf(token.token())).key().publicKey();
+            TokenRecord spent = TokenRecord.of(new TokenTerms(tokenKey, signer.id(), TokenTerms.NEVER, 1, false))
+                    .counted(former.self().id(), 1, 0);
+            TokenReport report =
+                    new TokenReport(former.self().id(), token.equals(kept) ? spent : spent.deleted(1), List.of());
+            publisher
+                    .writeOnce(IssuerEntries.TOKEN + token.id(), report.encode(), Lifetime.FOREVER)
+                    .join();
+        }
+        swarm.awaitConvergence();
+        Bytes listing = new IssuerDirectory.Listing(ended, former.self().address()).encode();
+        publisher.writeOnce(IssuerEntries.LISTING, listing, Lifetime.FOREVER).join();
+
+        Eventually.until(() -> used(first, deleted) == -1);
+        assertEquals(0, used(first, kept));
     }
 
     /** A new token makes the issuer publish all changes. */

@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -201,15 +202,15 @@ class JoinTokensTest {
         JoinTokens one = issuer(1);
         JoinTokens two = issuer(2);
         long expired = invite(one, now + DAY, 1);
-        long deleted = invite(one, TokenTerms.NEVER, 1);
+        long deleted = invite(one, now + 370 * DAY, 1);
         one.delete(deleted, now);
         now += 30 * DAY;
         hear(one, two);
         assertEquals(Denial.EXPIRED_TOKEN, one.use(expired, 101, now));
-        now += 369 * DAY;
+        now += 339 * DAY;
         hear(two, one);
         assertEquals(Denial.DELETED_TOKEN, two.use(deleted, 101, now));
-        now += DAY;
+        now += 31 * DAY;
         hear(one, two);
         hear(two, one);
         for (long issuer : List.of(1L, 2L)) {
@@ -217,6 +218,94 @@ class JoinTokensTest {
                 assertEquals(List.of(), files.toList());
             }
         }
+    }
+
+    @Test
+    void noOldReportRevivesADeletedOrSpentTokenAtAnyAge() throws IOException {
+        JoinTokens one = issuer(1);
+        JoinTokens cutOff = issuer(2);
+        long deleted = invite(one, TokenTerms.NEVER, TokenTerms.UNLIMITED);
+        long spent = invite(one, TokenTerms.NEVER, 1);
+        List<TokenReport> replayed = one.reports(now);
+        hear(cutOff, one);
+        one.delete(deleted, now);
+        assertNull(one.use(spent, 101, now));
+
+        now += 10_000 * DAY;
+        hear(one);
+        JoinTokens successor = issuer(3);
+        hear(successor, one);
+        for (JoinTokens each : List.of(issuer(1), successor, cutOff)) {
+            hear(each, cutOff, successor);
+            each.merge(replayed, revoked::contains, now);
+            assertEquals(Denial.DELETED_TOKEN, each.use(deleted, 102, now));
+            assertEquals(Denial.EXHAUSTED_TOKEN, each.use(spent, 102, now));
+        }
+    }
+
+    @Test
+    void noIssuerShortensADeletion() throws IOException {
+        JoinTokens one = issuer(1);
+        long token = invite(one, TokenTerms.NEVER, 1);
+        List<TokenReport> replayed = one.reports(now);
+        TokenTerms ended = new TokenTerms(status(one, token).key(), OwnerKey.idOf(authority), 1, 1, false);
+        one.merge(List.of(new TokenReport(2, TokenRecord.of(ended).deleted(1), List.of())), revoked::contains, now);
+        one.merge(replayed, revoked::contains, now);
+        assertEquals(Denial.DELETED_TOKEN, one.use(token, 101, now));
+    }
+
+    @Test
+    void aDeletionOutlastsTheRevocationOfTheIssuerThatPassedItsTokenOn() throws IOException {
+        JoinTokens cutOff = issuer(1);
+        JoinTokens stolen = issuer(2);
+        JoinTokens three = issuer(3);
+        long deletedHere = invite(cutOff, TokenTerms.NEVER, 1);
+        long deletedThere = invite(cutOff, TokenTerms.NEVER, 1);
+        hear(stolen, cutOff);
+        stolen.delete(deletedThere, now);
+        hear(three, stolen);
+        three.delete(deletedHere, now);
+        revoked.add(2L);
+
+        now += 399 * DAY;
+        hear(three);
+        hear(three, cutOff);
+        assertEquals(Denial.DELETED_TOKEN, three.use(deletedThere, 101, now));
+        now += 10_000 * DAY;
+        hear(three);
+        hear(three, cutOff);
+        assertEquals(Denial.DELETED_TOKEN, three.use(deletedHere, 101, now));
+    }
+
+    @Test
+    @Tag("slow")
+    void deletionsMakeRoomOnlyOnceTheirSourceIsRevokedOrTheirAuthorityReplaced() throws IOException {
+        JoinTokens one = issuer(1);
+        long own = invite(one, now + 1_000 * DAY, 1);
+        one.delete(own, now);
+        List<TokenReport> flood = Stream.generate(() -> newKey().publicKey())
+                .limit(JoinTokens.RECORDS_MAX)
+                .map(key -> new TokenTerms(key, OwnerKey.idOf(authority), TokenTerms.NEVER, 1, false))
+                .map(terms -> new TokenReport(2, TokenRecord.of(terms).deleted(now), List.of()))
+                .toList();
+        one.merge(flood, revoked::contains, now);
+        assertNull(one.add(newKey().publicKey(), TokenTerms.NEVER, 1, now + 500 * DAY));
+
+        revoked.add(2L);
+        invite(one, TokenTerms.NEVER, 1);
+        hear(one);
+        Set<TokenReport> kept = Set.copyOf(one.reports(now));
+        one.merge(flood, revoked::contains, now);
+        assertTrue(kept.containsAll(one.reports(now)), "the displaced deletion displaces no other");
+        assertEquals(Denial.DELETED_TOKEN, one.use(own, 101, now));
+
+        revoked.clear();
+        authority = newKey().publicKey();
+        invite(one, TokenTerms.NEVER, 1);
+        assertEquals(JoinTokens.RECORDS_MAX, one.reports(now).size());
+        now += 400 * DAY;
+        hear(one);
+        assertEquals(2, one.reports(now).size());
     }
 
     @Test
