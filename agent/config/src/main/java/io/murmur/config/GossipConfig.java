@@ -67,6 +67,7 @@ public record GossipConfig(
                 repairsPerInterval,
                 driftMax.nanos(),
                 tombstone.nanos(),
+                0,
                 contentMax.bytes(),
                 convergenceSamples);
     }

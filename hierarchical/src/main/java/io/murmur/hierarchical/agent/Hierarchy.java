@@ -317,11 +317,6 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
         return bridge != null && bridge.receive(datagram, from.address());
     }
 
-    @Override
-    public boolean followsWatermarkOf(long group) {
-        return bridge != null && startup != null && bridge.followsWatermarkOf(group);
-    }
-
     private void bridged(Consumer<FlatBridge> action) {
         if (bridge != null) {
             action.accept(bridge);

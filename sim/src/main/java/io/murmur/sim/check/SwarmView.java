@@ -105,7 +105,7 @@ public sealed class SwarmView implements ObservedSwarm {
     @Override
     public @Nullable State state(int agent) {
         Agent seen = swarm.agent(agent);
-        return seen == null || !swarm.honest(agent) ? null : seen.stateToSave();
+        return seen == null || !swarm.honest(agent) ? null : seen.state();
     }
 
     @Override

@@ -59,7 +59,7 @@ final class Disks {
         static Saved of(Agent agent) {
             Hierarchy hierarchy = agent.extension() instanceof Hierarchy tree ? tree : null;
             return new Saved(
-                    agent.stateToSave(),
+                    agent.state(),
                     agent.sync().history(),
                     Objects.requireNonNull(agent.roster().find(agent.id())).incarnation(),
                     agent.lastVersion(),

@@ -24,15 +24,15 @@ final class SharedTransitions implements Transitions {
 
     private final Cache<Key, Transition> cache;
 
-    /** The cache key: the previous root, a digest of the new entries, and the watermark. */
-    private record Key(Hash before, Hash fresh, long watermark) {}
+    /** The cache key: the previous root, and a digest of the new entries. */
+    private record Key(Hash before, Hash fresh) {}
 
     private record Transition(State before, State after) {}
 
     private final SharedRosters rosters;
 
     /** A shard's last transition by one entry, which its next agent most likely repeats. */
-    private record Last(State before, Entry entry, long watermark, State after) {}
+    private record Last(State before, Entry entry, State after) {}
 
     private @Nullable Last last;
 
@@ -53,23 +53,23 @@ final class SharedTransitions implements Transitions {
 
     @Override
     @SuppressWarnings("ReferenceEquality") // equal states may have different histories
-    public State apply(State before, List<Entry> fresh, long theirWatermark, Hasher hasher) {
+    public State apply(State before, List<Entry> fresh, Hasher hasher) {
         if (fresh.size() != 1) {
-            return find(before, fresh, theirWatermark, hasher);
+            return find(before, fresh, hasher);
         }
         Entry entry = fresh.getFirst();
-        if (last == null || last.before != before || last.entry != entry || last.watermark != theirWatermark) {
-            last = new Last(before, entry, theirWatermark, find(before, fresh, theirWatermark, hasher));
+        if (last == null || last.before != before || last.entry != entry) {
+            last = new Last(before, entry, find(before, fresh, hasher));
         }
         return last.after;
     }
 
     @SuppressWarnings("ReferenceEquality") // equal states may have different histories
-    private State find(State before, List<Entry> fresh, long theirWatermark, Hasher hasher) {
-        Key key = new Key(before.root(hasher), digest(fresh), theirWatermark);
+    private State find(State before, List<Entry> fresh, Hasher hasher) {
+        Key key = new Key(before.root(hasher), digest(fresh));
         Transition cached = cache.getIfPresent(key);
         if (cached == null) {
-            State computed = before.apply(fresh, theirWatermark);
+            State computed = before.apply(fresh);
             Transition mine = new Transition(before, computed);
             cached = cache.asMap().putIfAbsent(key, mine);
             if (cached == null || cached.before == before) {

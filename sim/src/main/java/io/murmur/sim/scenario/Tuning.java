@@ -158,6 +158,7 @@ public record Tuning(
                 gossip.repairsPerInterval(),
                 gossip.driftNanosMax(),
                 tombstoneMillis == 0 ? gossip.tombstoneNanos() : tombstoneMillis * MILLI,
+                tombstoneMillis == 0 && forgetMillis == 0 ? gossip.horizonNanos() : 0,
                 gossip.contentBytesMax(),
                 gossip.convergenceSamples());
     }

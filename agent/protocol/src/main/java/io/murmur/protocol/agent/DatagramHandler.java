@@ -32,6 +32,7 @@ final class DatagramHandler {
         }
         boolean own = isOfOwnGroup(agent, datagram);
         Reply reply = agent.local().tools().reply().reset(agent.local(), from, own ? datagram.reach() : Scope.SWARM);
+        agent.deletions().onDatagram(datagram, reply);
         if (!own) {
             agent.extension().receivedFromOtherGroup(datagram, reply);
         }
@@ -70,9 +71,6 @@ final class DatagramHandler {
         AgentContext local = agent.local();
         if (!agent.extension().entersGroup(group)) {
             local.changeGroup(group, local.roster());
-        }
-        if (group != 0) { // in a flat swarm the agent rejoins the same members, so its watermark stays valid
-            local.state(local.state().carried());
         }
         local.claim(local.self());
     }
@@ -121,7 +119,7 @@ final class DatagramHandler {
             case Message.Want want -> agent.gossip().repair().onWant(want, reply, datagram);
             case Message.Fragment fragment -> agent.gossip().onFragment(fragment, reply, datagram);
             case Message.Nodes nodes -> agent.gossip().repair().nodes(nodes, reply, datagram);
-            case Message.Leaves leaves -> agent.gossip().repair().leaves(leaves, reply, datagram);
+            case Message.Leaves leaves -> agent.gossip().repair().leaves(leaves, reply);
             case Message.Fetch fetch
             when Calls.owns(fetch.content()) -> agent.calls().receive(datagram.sender(), reply.to(), fetch);
             case Message.Chunk chunk

@@ -1,5 +1,6 @@
 package io.murmur.protocol.agent;
 
+import io.murmur.protocol.deletion.Deletions;
 import io.murmur.protocol.expiry.ExpiryIndex;
 import io.murmur.protocol.expiry.ExpiryWrite;
 import io.murmur.protocol.expiry.KeyExpirer;
@@ -34,6 +35,7 @@ final class EntryWriter {
     private final Settings settings;
     private final Signer signer;
     private final Gossip gossip;
+    private final Deletions deletions;
     private final Extension extension;
     private State home;
     /** The furthest that the time in use, its own or its peers', has been ahead of input time since it was last confirmed. */
@@ -43,12 +45,13 @@ final class EntryWriter {
     /** Null until a version repair drops or displaces an entry that this agent may write. */
     private @Nullable AwaitedCorrections awaited;
 
-    EntryWriter(AgentContext local, Settings settings, Signer signer, Gossip gossip, Extension extension, State home) {
+    EntryWriter(AgentContext local, Settings settings, Signer signer, Gossip gossip, Deletions deletions, State home) {
         this.local = local;
         this.settings = settings;
         this.signer = signer;
         this.gossip = gossip;
-        this.extension = extension;
+        this.deletions = deletions;
+        this.extension = gossip.extension();
         this.home = home;
     }
 
@@ -208,13 +211,13 @@ final class EntryWriter {
     boolean onClockChange(long sleptNanos, long wallAheadNanos) {
         if (sleptNanos > 0) {
             local.observe(new Event.ClockChanged(Event.ClockChange.SLEPT, sleptNanos));
-            gossip.slept(sleptNanos);
+            deletions.slept(sleptNanos);
         }
         long setNanos = wallAheadNanos - local.wallAheadNanos();
         if (setNanos != 0) {
             local.observe(new Event.ClockChanged(Event.ClockChange.SET, setNanos));
             local.clockSkew().onStep(wallAheadNanos);
-            gossip.checkWatermark();
+            deletions.checkWatermark();
             return repairVersions();
         }
         return false;
@@ -236,7 +239,7 @@ final class EntryWriter {
         if (local.clock().accepts(local.clock().last(), local.wallNanos())) {
             return false;
         }
-        gossip.checkWatermark();
+        deletions.checkWatermark();
         // peers that shared the wrong time have corrected these entries already, and may have overwritten them since
         boolean shared = !local.clock().accepts(Version.of(gossip.sync().sharedMillis(), 0), local.wallNanos());
         long ageNanos = shared ? gossip.settings().tombstoneNanos() / 2 : 0;

@@ -78,12 +78,12 @@ final class CatchUp {
 
     /** Handles timeouts, and fills the window. Returns false once the copy has ended. */
     boolean advance() {
-        // a peer with a lower watermark would take an empty listing to mean that its entries were deleted
-        if (peerWatermark < local.state().watermark() || isSlow()) {
+        // the old entries of a peer with a lower watermark would be refused
+        if (peerWatermark < local.replica().watermark() || isSlow()) {
             return false;
         }
-        if (local.state().size() != activeSize) { // a response is late, not lost, while entries arrive
-            activeSize = local.state().size();
+        if (local.replica().size() != activeSize) { // a response is late, not lost, while entries arrive
+            activeSize = local.replica().size();
             activeNanos = local.nowNanos();
         } else if (local.nowNanos() - activeNanos >= local.timeoutNanos(2 * intervalNanos)) {
             closeAllBut(0);
@@ -100,7 +100,7 @@ final class CatchUp {
     }
 
     private boolean isSlow() {
-        if (local.state().size() - periodSize >= PROGRESS_MIN) {
+        if (local.replica().size() - periodSize >= PROGRESS_MIN) {
             startPeriod();
         }
         return local.nowNanos() - periodNanos >= local.timeoutNanos(PERIOD_INTERVALS * intervalNanos);
@@ -108,7 +108,7 @@ final class CatchUp {
 
     private void startPeriod() {
         periodNanos = local.nowNanos();
-        periodSize = local.state().size();
+        periodSize = local.replica().size();
     }
 
     private void request(Subtree subtree) {
@@ -152,6 +152,6 @@ final class CatchUp {
     }
 
     private int size(Subtree subtree) {
-        return local.state().trie().sizeAt(subtree.depth, subtree.path);
+        return local.replica().trie().sizeAt(subtree.depth, subtree.path);
     }
 }

@@ -17,6 +17,7 @@ import io.murmur.protocol.host.Spread;
  * @param repairsPerInterval the maximum number of trie comparisons started per interval
  * @param driftNanosMax how far a version may be ahead of this agent's clock
  * @param tombstoneNanos the retention period: how long a tombstone is kept before it may be collected
+ * @param horizonNanos how long a tombstone is kept unless room is short; with 0, only until every member has it
  * @param contentBytesMax large values up to this size are fetched eagerly, larger ones on demand
  * @param convergenceSamples the sample size of the convergence estimate; 0 disables it
  */
@@ -33,6 +34,7 @@ public record GossipSettings(
         int repairsPerInterval,
         long driftNanosMax,
         long tombstoneNanos,
+        long horizonNanos,
         long contentBytesMax,
         int convergenceSamples) {
     /** The maximum fanout. */
@@ -67,26 +69,36 @@ public record GossipSettings(
                 8,
                 10_000 * MILLI,
                 3_600_000 * MILLI,
+                30 * 86_400_000L * MILLI,
                 1 << 20,
                 64);
     }
 
     public GossipSettings withFanout(int newFanout) {
-        return with(newFanout, quietRounds, quietIntervalNanosMax, convergenceSamples);
+        return with(newFanout, quietRounds, quietIntervalNanosMax, horizonNanos, convergenceSamples);
     }
 
     /**
      * Returns a copy with another back-off, for agents that get updates by multicast and gossip only for anti-entropy.
      */
     public GossipSettings withQuiet(int rounds, long intervalNanosMax) {
-        return with(fanout, rounds, intervalNanosMax, convergenceSamples);
+        return with(fanout, rounds, intervalNanosMax, horizonNanos, convergenceSamples);
     }
 
     public GossipSettings withConvergenceSamples(int samples) {
-        return with(fanout, quietRounds, quietIntervalNanosMax, samples);
+        return with(fanout, quietRounds, quietIntervalNanosMax, horizonNanos, samples);
     }
 
-    private GossipSettings with(int newFanout, int rounds, long intervalNanosMax, int samples) {
+    public GossipSettings withHorizon(long nanos) {
+        return with(fanout, quietRounds, quietIntervalNanosMax, nanos, convergenceSamples);
+    }
+
+    /** Returns the age below which even an agent that is nearly full keeps a tombstone. */
+    public long tombstoneNanosMin() {
+        return horizonNanos == 0 ? tombstoneNanos : Math.min(tombstoneNanos, driftNanosMax + 50_000 * MILLI);
+    }
+
+    private GossipSettings with(int newFanout, int rounds, long intervalNanosMax, long horizon, int samples) {
         return new GossipSettings(
                 newFanout,
                 intervalNanos,
@@ -100,6 +112,7 @@ public record GossipSettings(
                 repairsPerInterval,
                 driftNanosMax,
                 tombstoneNanos,
+                horizon,
                 contentBytesMax,
                 samples);
     }

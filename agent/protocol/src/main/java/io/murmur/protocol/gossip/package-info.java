@@ -1,7 +1,6 @@
 /**
  * Push-pull gossip: rumour mongering and anti-entropy (Demers et al. 1987; Karp et al. 2000). Start with
- * {@link Gossip}, which runs the rounds. {@code EntryMerger} merges what arrives, and {@code Watermarks} explains
- * deletions.
+ * {@link Gossip}, which runs the rounds. {@code EntryMerger} merges what arrives.
  *
  * <p><b>States.</b> An entry in the {@code RumourQueue} is <i>fresh</i> until it is first sent, and leaves after a
  * bounded number of rounds or when it is superseded. An agent is <i>returning</i> after a start or a long time without

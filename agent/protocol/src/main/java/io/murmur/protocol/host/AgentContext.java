@@ -15,6 +15,7 @@ import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,8 +87,7 @@ public final class AgentContext {
     }
 
     /**
-     * Moves this agent to another group. The state is left unchanged, which is correct when bootstrapping or splitting
-     * a group. An agent that joins an existing group must reduce its state with {@link State#carried}.
+     * Moves this agent to another group. The state is left unchanged.
      *
      * @param members the members of the new group, including this agent
      */
@@ -253,13 +253,26 @@ public final class AgentContext {
         state = next;
     }
 
+    /** Returns what gossip shows of the state: all of it, unless the agent is rejoining. */
+    public State replica() {
+        return extras == null || extras.replica == null ? state : extras.replica.get();
+    }
+
+    public void replica(@Nullable Supplier<State> part) {
+        extras().replica = part;
+    }
+
+    public boolean isRejoining() {
+        return extras != null && extras.replica != null;
+    }
+
     public Hash root() {
         return root(Scope.GROUP);
     }
 
     /** Returns the root hash of the entries whose scope is at least {@code reach}. */
     public Hash root(Scope reach) {
-        return state.root(reach, tools.hasher());
+        return replica().root(reach, tools.hasher());
     }
 
     /** Retains an entry's creation context, if it has one, for forwarding. */
@@ -425,7 +438,8 @@ public final class AgentContext {
 
     /** Opens a datagram to a group member. It accepts no entries if this interval's payload budget is exhausted. */
     public DatagramWriter open(Endpoint to) {
-        DatagramWriter datagram = borrowBuffer(to).header(id, group, roster.digest(), state.watermark(), Hash.ZERO);
+        DatagramWriter datagram =
+                borrowBuffer(to).header(id, group, roster.digest(), replica().watermark(), Hash.ZERO);
         return limiter.acceptsEntries() ? datagram : datagram.withoutEntries();
     }
 
@@ -501,7 +515,7 @@ public final class AgentContext {
             limiter.countEntries(datagram.length());
         }
         if (datagram.needsRoot()) {
-            datagram.state(state.watermark(), root(datagram.reach()));
+            datagram.state(replica().watermark(), root(datagram.reach()));
         }
         host.send(to, datagram);
         return true;

@@ -6,10 +6,10 @@ import java.util.List;
 /** An exception to the ordinary collection of tombstones. */
 public sealed interface CollectionEvent extends Event.Extended {
     /**
-     * The agent has followed a higher watermark, whose holders lacked some of its values.
+     * A stale agent has rejoined the swarm, which lacked some of its values.
      *
-     * @param rescued how many it has kept, because the swarm never had them
-     * @param discarded the others, which count as deleted
+     * @param rescued how many it has published, because the swarm never had them
+     * @param discarded the others, which have left the state. The host saves them before it saves the state
      */
     record Reconciled(int rescued, List<Entry> discarded) implements CollectionEvent {}
 

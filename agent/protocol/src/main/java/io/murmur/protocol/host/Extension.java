@@ -128,23 +128,18 @@ public interface Extension {
         return false;
     }
 
-    /** Returns whether an entry that the swarm never had would have no effect any more. */
+    /** Returns whether an entry has no effect any more. */
     default boolean isObsolete(Entry entry) {
         return false;
     }
 
     /**
-     * Called in every gossip round in which the agent may collect tombstones, and so has every write up to some time.
+     * Called in every gossip round in which the agent has every write up to some time.
      *
      * @param settledMillis that time, in Unix milliseconds; it advances in steps of an eighth of the retention
      * @param retentionMillis the tombstone retention period
      */
     default void onSettled(long settledMillis, long retentionMillis) {}
-
-    /** Returns whether the agent follows another group's higher watermark as it would that of its own. */
-    default boolean followsWatermarkOf(long group) {
-        return false;
-    }
 
     /** Returns whether this protocol forms groups, so that most agents share only the swarm-scoped entries. */
     default boolean formsGroups() {

@@ -2,8 +2,10 @@ package io.murmur.protocol.host;
 
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.CreationContext;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of an {@link AgentContext} that few of a million simulated agents need. It creates them on demand. */
@@ -35,6 +37,10 @@ final class Extras {
     /** Null until the state contains an expiry record. */
     @Nullable
     Function<Entry, @Nullable Entry> expiryRecords;
+
+    /** Null unless the agent is rejoining. */
+    @Nullable
+    Supplier<State> replica;
 
     Connectivity connectivity = Connectivity.ASSUMED;
 

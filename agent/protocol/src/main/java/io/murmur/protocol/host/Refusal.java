@@ -14,7 +14,7 @@ public enum Refusal {
     ADDRESS(false),
     /** An agent with this agent's id did not prove its key. */
     DUPLICATE(false),
-    /** Too few members confirm a watermark. */
+    /** A watermark is more recent than a correct clock allows. */
     WATERMARK(false),
     /** A term is higher than elections can have raised it. */
     TERM(false),

@@ -15,7 +15,7 @@ public final class Timer {
     public static final int DUPLICATE = 8;
     public static final int EXPIRY = 9;
     public static final int CONTENT = 10;
-    public static final int WATERMARK = 13;
+    public static final int REJOIN = 13;
     public static final int REGISTRATION = 14;
     public static final int ARRIVALS = 15;
     public static final int CALLS = 16;

@@ -18,11 +18,10 @@ public interface Transitions {
     /**
      * Returns {@code before} with these entries applied. It must have judged each of them fresh.
      *
-     * @param theirWatermark the watermark of the state that they came from
      * @param hasher for hosts that memoise by root hash
      */
-    default State apply(State before, List<Entry> fresh, long theirWatermark, Hasher hasher) {
-        return before.apply(fresh, theirWatermark);
+    default State apply(State before, List<Entry> fresh, Hasher hasher) {
+        return before.apply(fresh);
     }
 
     /** Returns {@code before} with this claim replacing any claim about the same member. */

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which entries from one peer a state accepts.
+ * Decides which entries a state accepts.
  *
  * <p>It accounts for the capacity that accepted entries use, so that a batch stops at the limits just as single entries
  * do.
@@ -22,13 +22,11 @@ final class Merge {
     };
 
     private final State state;
-    private final long theirWatermark;
     private int size;
     private long bytes;
 
-    Merge(State state, long theirWatermark) {
+    Merge(State state) {
         this.state = state;
-        this.theirWatermark = theirWatermark;
         this.size = state.size();
         this.bytes = state.bytes();
     }
@@ -61,10 +59,10 @@ final class Merge {
         if (own != null && own.equals(entry)) {
             return Verdict.DUPLICATE;
         }
-        if (own != null && own.supersedes(entry) && !overruled(own)) {
+        if (own != null && own.supersedes(entry)) {
             return Verdict.STALE;
         }
-        if (entry.version() <= collectedUpTo(entry)) {
+        if (entry.isTombstone() && entry.version() <= state.watermark()) {
             return Verdict.BEHIND_WATERMARK;
         }
         if (!state.limits().admit(entry)) {
@@ -76,19 +74,6 @@ final class Merge {
     /** Returns how many bytes the state grows by if {@code entry} replaces {@code own}. */
     static int growth(Entry entry, @Nullable Entry own) {
         return entry.accountedLength() - (own == null ? 0 : own.accountedLength());
-    }
-
-    /** Returns whether the peer's higher watermark covers a local entry, in which case the peer is authoritative. */
-    private boolean overruled(Entry own) {
-        return theirWatermark > state.watermark() && own.version() <= theirWatermark;
-    }
-
-    /** Returns the watermark that an entry's version must exceed. */
-    private long collectedUpTo(Entry entry) {
-        if (entry.isTombstone()) {
-            return Math.max(state.watermark(), theirWatermark);
-        }
-        return theirWatermark < state.watermark() ? state.watermark() : Version.NEVER;
     }
 
     private boolean fits(Entry entry, @Nullable Entry own) {

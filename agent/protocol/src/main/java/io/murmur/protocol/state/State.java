@@ -6,23 +6,21 @@ import io.murmur.protocol.merkle.Proof;
 import io.murmur.protocol.merkle.Trie;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An agent's replica of the key-value map: an immutable, state-based CRDT with a Merkle root.
  *
- * <p>States form a join-semilattice: {@link #join} is commutative, associative and idempotent. Agents that have
+ * <p>States with the same watermark form a join-semilattice under {@link #join}. Agents that have
  * received the same entries therefore have the same state, regardless of order and duplication. For each key and scope
  * the last writer wins, as {@link Entry#supersedes} defines.
  *
  * <p><b>Scopes.</b> One half of the trie stores swarm-scoped entries, the other group-scoped ones ({@link Scope#position}).
  * Members of one group compare the full root. Agents of different groups compare the root of the swarm half.
  *
- * <p><b>Garbage collection.</b> A deletion leaves a tombstone, which must eventually be dropped without resurrecting the
- * key. Each state therefore has a watermark: an entry at or below it that the state lacks has been deleted. If two
- * watermarks differ, the state with the higher one is authoritative for everything up to it.
+ * <p><b>Garbage collection.</b> A deletion leaves a tombstone, which is dropped when the watermark passes it. The
+ * watermark has no effect on values.
  *
  * <p>Every tombstone is newer than the watermark. Equal roots imply equal states.
  */
@@ -149,65 +147,31 @@ public final class State {
 
     /** Returns what {@link #apply(List)} would do with an entry. */
     public Verdict judge(Entry entry) {
-        return judge(entry, Version.NEVER);
+        return new Merge(this).judge(entry, trie.get(entry.key()));
     }
 
-    /** Returns what {@link #apply(List, long)} would do with an entry. */
-    public Verdict judge(Entry entry, long theirWatermark) {
-        return new Merge(this, theirWatermark).judge(entry, trie.get(entry.key()));
-    }
-
-    /** Returns this state with the fresh entries applied, for a source whose watermark is unknown. */
+    /** Returns this state with the fresh entries applied. */
     public State apply(List<Entry> entries) {
-        return apply(entries, Version.NEVER);
+        return with(new Merge(this).fresh(entries));
     }
 
     /**
-     * Returns this state with a peer's fresh entries applied; one step of a {@link #join} with that peer. Entries below
-     * the local watermark are accepted only if the peer's watermark is at least as high. If it is higher, the peer's
-     * entries below it replace the local ones.
-     *
-     * @param theirWatermark the peer's watermark
-     */
-    public State apply(List<Entry> entries, long theirWatermark) {
-        return with(new Merge(this, theirWatermark).fresh(entries));
-    }
-
-    /**
-     * Returns the least upper bound of two states. If their watermarks differ, the state with the lower one contributes
-     * only the entries above the higher one.
-     *
-     * <p>Ignores the limits, because a bounded join would not be associative. The result is at most as large as both
-     * states together.
+     * Returns the winning entries of two states, after both have collected up to the higher watermark. Ignores the
+     * limits, because a bounded join would not be associative.
      */
     public State join(State other) {
-        if (equals(other)) {
-            return this;
-        }
-        boolean behind = watermark < other.watermark;
-        boolean level = watermark == other.watermark;
-        State high = behind ? other : this;
-        State low = behind ? this : other;
+        State mine = collect(other.watermark);
         List<Entry> fresh = new ArrayList<>();
-        high.trie.forEachMissing(low.trie, entry -> {
-            if (level || entry.version() > high.watermark) {
-                Entry own = high.trie.get(entry.key());
-                if (own == null || entry.supersedes(own)) {
-                    fresh.add(entry);
-                }
+        mine.trie.forEachMissing(other.collect(watermark).trie, entry -> {
+            Entry own = mine.get(entry.key());
+            if (own == null || entry.supersedes(own)) {
+                fresh.add(entry);
             }
         });
-        return high.with(fresh);
+        return mine.with(fresh);
     }
 
-    /**
-     * Raises the watermark and drops the tombstones up to it. Does nothing unless it exceeds the current one.
-     *
-     * <p>Every agent must already have seen those deletions. Two states that independently collect to the same
-     * watermark retain everything that either of them stores.
-     *
-     * @param watermark a version
-     */
+    /** Raises the watermark to a version, and drops the tombstones up to it. A lower version has no effect. */
     public State collect(long watermark) {
         if (watermark <= this.watermark) {
             return this;
@@ -221,32 +185,6 @@ public final class State {
             });
         }
         return without(dead, watermark);
-    }
-
-    /**
-     * Drops entries that a peer with a higher watermark lacks, if they are at or below that watermark. Must precede
-     * {@link #adopt}, or other agents would accept the leftovers.
-     *
-     * @param keys trie positions; unknown ones are ignored
-     * @param theirWatermark the peer's watermark; ignored unless it exceeds the local one
-     */
-    public State discard(List<Hash> keys, long theirWatermark) {
-        if (theirWatermark <= watermark) {
-            return this;
-        }
-        List<Hash> dead = new ArrayList<>();
-        for (Hash key : new TreeSet<>(keys)) {
-            Entry own = trie.get(key);
-            if (own != null && own.version() <= theirWatermark) {
-                dead.add(key);
-            }
-        }
-        return dead.isEmpty() ? this : without(dead, watermark);
-    }
-
-    /** Adopts a peer's higher watermark. This is the last step, after applying its entries and discarding the rest. */
-    public State adopt(long theirWatermark) {
-        return collect(theirWatermark);
     }
 
     /**
@@ -265,20 +203,11 @@ public final class State {
         return delta;
     }
 
-    /**
-     * Returns the state that an agent brings to another group: its entries, and no watermark. A watermark covers all of
-     * a group's entries, so an agent that has never seen them must not cause others to discard them.
-     */
-    public State carried() {
+    public State withoutWatermark() {
         return watermark == Version.NEVER ? this : without(List.of(), Version.NEVER);
     }
 
-    /** Returns this state with another's entries where they are newer, whatever the watermarks and the limits. */
-    public State including(State other) {
-        return join(other.without(List.of(), watermark));
-    }
-
-    /** Removes entries without leaving tombstones. Safe only for entries that no other agent can have accepted. */
+    /** Removes entries without leaving tombstones. A peer that has them sends them again. */
     public State without(List<Hash> keys) {
         return without(keys, watermark);
     }

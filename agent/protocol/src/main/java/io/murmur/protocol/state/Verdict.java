@@ -8,7 +8,7 @@ public enum Verdict {
     DUPLICATE,
     /** A stored entry supersedes it. */
     STALE,
-    /** The entry is at or below the watermark and is not stored, so it has been deleted. */
+    /** The entry is a tombstone at or below the watermark. */
     BEHIND_WATERMARK,
     /** The key or the value exceeds the limits. */
     TOO_LARGE,

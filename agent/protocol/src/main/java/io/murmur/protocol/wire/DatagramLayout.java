@@ -40,7 +40,7 @@ public final class DatagramLayout {
     public static final int OFFER = 5;
     static final int WANT = 6;
     static final int FRAGMENT = 7;
-    static final int NODES = 8;
+    public static final int NODES = 8;
     static final int LEAVES = 9;
     static final int FETCH = 10;
     static final int CHUNK = 11;

@@ -110,11 +110,11 @@ class ScopeProperties {
     }
 
     @Property
-    void allEntriesAndNoWatermarkAreCarriedToAnotherGroup(@ForAll("states") State state) {
-        State carried = state.carried();
-        assertEquals(Samples.entriesOf(state), Samples.entriesOf(carried));
-        assertEquals(Version.NEVER, carried.watermark());
-        assertEquals(state.root(Scope.SWARM, hasher), carried.root(Scope.SWARM, hasher));
+    void droppingTheWatermarkKeepsAllEntries(@ForAll("states") State state) {
+        State reset = state.withoutWatermark();
+        assertEquals(Samples.entriesOf(state), Samples.entriesOf(reset));
+        assertEquals(Version.NEVER, reset.watermark());
+        assertEquals(state.root(Scope.SWARM, hasher), reset.root(Scope.SWARM, hasher));
     }
 
     @Property

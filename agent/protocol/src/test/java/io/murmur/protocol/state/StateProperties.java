@@ -47,8 +47,11 @@ class StateProperties {
     }
 
     @Property
-    void joinIsAssociative(@ForAll("states") State a, @ForAll("states") State b, @ForAll("states") State c) {
-        assertEquals(a.join(b).join(c), a.join(b.join(c)));
+    void joinIsAssociativeAtOneWatermark(
+            @ForAll("states") State a, @ForAll("states") State b, @ForAll("states") State c) {
+        long watermark = a.join(b).join(c).watermark();
+        State level = b.collect(watermark);
+        assertEquals(a.join(level).join(c), a.join(level.join(c)));
     }
 
     @Property
@@ -71,7 +74,7 @@ class StateProperties {
             Entry best = high.get(hash);
             Entry other = low.get(hash);
             if (other != null
-                    && (low.watermark() == high.watermark() || other.version() > high.watermark())
+                    && (!other.isTombstone() || other.version() > high.watermark())
                     && (best == null || other.supersedes(best))) {
                 best = other;
             }
@@ -107,7 +110,7 @@ class StateProperties {
     }
 
     @Property
-    void versionsNeverGoBackAndTheCollectedNeverReturns(@ForAll("steps") List<Step> steps) {
+    void versionsNeverGoBackAndOnlyTombstonesAreCollected(@ForAll("steps") List<Step> steps) {
         List<State> history = Samples.history(steps, hasher);
         for (int i = 1; i < history.size(); i++) {
             State before = history.get(i - 1);
@@ -122,13 +125,10 @@ class StateProperties {
                     assertTrue(now.equals(entry) || now.supersedes(entry));
                 }
             }
-            for (Entry entry : after.trie()) {
-                assertTrue(entry.equals(before.get(entry.key())) || entry.version() > before.watermark());
-            }
         }
     }
 
-    /** Agents only judge, apply, discard and adopt. The result must equal the join. */
+    /** Agents only collect and apply. The result must equal the join. */
     @Property
     void exchangingEntriesIsJoining(@ForAll("states") State a, @ForAll("states") State b) {
         State joined = a.join(b);
@@ -139,14 +139,7 @@ class StateProperties {
     }
 
     private State followed(State mine, State theirs) {
-        List<Hash> unknownToThem = new ArrayList<>();
-        for (Entry entry : mine.trie()) {
-            if (theirs.get(entry.key()) == null) {
-                unknownToThem.add(entry.key());
-            }
-        }
-        State applied = mine.apply(Samples.entriesOf(theirs), theirs.watermark());
-        State result = applied.discard(unknownToThem, theirs.watermark()).adopt(theirs.watermark());
+        State result = mine.collect(theirs.watermark()).apply(Samples.entriesOf(theirs));
         assertSound(result);
         return result;
     }
@@ -161,7 +154,7 @@ class StateProperties {
             List<Entry> delta = last.since(state.root(hasher), Scope.GROUP, hasher);
             assertEquals(remembered, delta != null);
             if (delta != null) {
-                assertEquals(last, state.apply(delta, last.watermark()));
+                assertEquals(last, state.apply(delta));
                 delta.forEach(entry -> assertFalse(entry.equals(state.get(entry.key()))));
                 delta.forEach(entry -> assertSame(entry, last.get(entry.key())));
             }
@@ -188,7 +181,7 @@ class StateProperties {
             }
             case BEHIND_WATERMARK -> {
                 assertSame(state, after);
-                assertTrue(entry.version() <= state.watermark());
+                assertTrue(entry.isTombstone() && entry.version() <= state.watermark());
             }
             case TOO_LARGE, FULL -> throw new AssertionError("these states are within their limits");
         }

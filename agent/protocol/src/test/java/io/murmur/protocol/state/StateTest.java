@@ -46,21 +46,6 @@ class StateTest {
     }
 
     @Test
-    void aCollectedDeletionDoesNotReturn() {
-        Entry written = put(3, "a", hasher);
-        Entry deleted = tombstone(4, "a", hasher);
-        State collected = empty.apply(List.of(written)).apply(List.of(deleted)).collect(5);
-        assertEquals(0, collected.size());
-        assertEquals(0, collected.tombstones());
-        assertEquals(Verdict.BEHIND_WATERMARK, collected.judge(written));
-        assertEquals(Verdict.BEHIND_WATERMARK, collected.judge(deleted));
-        assertSame(collected, collected.apply(List.of(written, deleted)));
-        State slept = empty.apply(List.of(written));
-        assertEquals(collected, slept.join(collected));
-        assertEquals(collected, slept.discard(List.of(written.key()), 5).adopt(5));
-    }
-
-    @Test
     void collectsOnlyTombstonesAndOnlyUpToTheWatermark() {
         State state = empty.apply(List.of(put(1, "a", hasher), tombstone(2, "b", hasher), tombstone(6, "c", hasher)));
         State collected = state.collect(5);
@@ -71,34 +56,11 @@ class StateTest {
     }
 
     @Test
-    void acceptsAnOldEntryFromAPeerWithAtLeastTheSameWatermark() {
+    void aWatermarkRefusesOnlyTombstones() {
         State state = empty.collect(5);
-        Entry old = put(3, "a", hasher);
-        assertEquals(Verdict.BEHIND_WATERMARK, state.judge(old, 4));
-        assertEquals(Verdict.FRESH, state.judge(old, 5));
-        assertEquals(Verdict.FRESH, state.judge(old, 6));
-        assertEquals(Verdict.BEHIND_WATERMARK, state.judge(tombstone(3, "a", hasher), 5));
-        assertEquals(Verdict.BEHIND_WATERMARK, state.judge(tombstone(6, "a", hasher), 6));
-    }
-
-    @Test
-    void considersOnlyTheWinnerOfSeveralEntriesForOneKey() {
-        Entry older = put(2, "a", hasher);
-        Entry newer = put(3, "a", hasher);
-        State state = empty.apply(List.of(newer));
-        assertEquals(Verdict.FRESH, state.judge(older, 5));
-        assertSame(state, state.apply(List.of(older, newer), 5));
-    }
-
-    @Test
-    void discardsOnlyWhatIsBehindTheirHigherWatermark() {
-        Entry old = put(3, "a", hasher);
-        Entry recent = put(7, "b", hasher);
-        State state = empty.apply(List.of(old, recent));
-        State less = state.discard(List.of(recent.key(), old.key(), old.key()), 5);
-        assertEquals(List.of(recent), Samples.entriesOf(less));
-        assertSame(state, state.discard(List.of(old.key()), Version.NEVER));
-        assertSame(less, less.discard(List.of(old.key()), 5));
+        assertEquals(Verdict.FRESH, state.judge(put(3, "a", hasher)));
+        assertEquals(Verdict.BEHIND_WATERMARK, state.judge(tombstone(5, "a", hasher)));
+        assertEquals(Verdict.FRESH, state.judge(tombstone(6, "a", hasher)));
     }
 
     @Test

@@ -224,12 +224,7 @@ public final class Swarm {
     /** Restarts a stopped agent as a host does: with all that it has saved, or as a new agent under the same id. */
     public void reboot(int index, boolean withDisk, int... seeds) {
         Agent before = agent(index);
-        reboot(
-                index,
-                withDisk ? before.stateToSave() : emptyState(),
-                withDisk ? before.lastVersion() : 0,
-                withDisk,
-                seeds);
+        reboot(index, withDisk ? before.state() : emptyState(), withDisk ? before.lastVersion() : 0, withDisk, seeds);
     }
 
     /** Restarts a stopped agent with all that it has saved, but with the state and last version from a store. */

@@ -25,6 +25,7 @@ public final class TestSettings {
                 g.repairsPerInterval(),
                 g.driftNanosMax(),
                 tombstoneNanos,
+                0,
                 g.contentBytesMax(),
                 g.convergenceSamples()));
     }

@@ -97,14 +97,6 @@ public final class FlatBridge {
         return flat != null || state.isOpen();
     }
 
-    /**
-     * Returns whether this agent follows the watermark of a group. It follows the flat swarm's until it has a group,
-     * so that a tree is not founded with entries that were deleted while the agent was down.
-     */
-    public boolean followsWatermarkOf(long group) {
-        return group == FLAT && local.group() == FLAT && flat != null;
-    }
-
     /** Requests the flat roster from an agent that may have one. Any other agent ignores the request. */
     public void probe(Address to) {
         if (flat == null) {

@@ -359,7 +359,6 @@ public final class GroupMoves {
         succession = null;
         groups.leave();
         groups.join(datagram.group(), Configuration.NONE);
-        local.state(local.state().carried());
         local.claim(local.self());
         return true;
     }

@@ -181,7 +181,7 @@ final class Announcements {
     }
 
     private boolean isCurrent(Entry entry) {
-        return entry.equals(local.state().get(entry.key()));
+        return entry.equals(local.replica().get(entry.key()));
     }
 
     private void schedule() {

@@ -246,7 +246,7 @@ final class Multicast {
 
     private @Nullable Entry held(long keyPrefix) {
         Entry[] found = new Entry[1];
-        local.state().trie().forEachAt(DatagramLayout.DEPTH_MAX, keyPrefix, entry -> {
+        local.replica().trie().forEachAt(DatagramLayout.DEPTH_MAX, keyPrefix, entry -> {
             if (entry.key().prefix() == keyPrefix) {
                 found[0] = entry;
             }

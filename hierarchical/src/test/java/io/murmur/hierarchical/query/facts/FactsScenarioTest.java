@@ -55,6 +55,7 @@ class FactsScenarioTest {
                 lan.repairsPerInterval(),
                 lan.driftNanosMax(),
                 retentionNanos,
+                0,
                 lan.contentBytesMax(),
                 lan.convergenceSamples());
         HierarchySettings tree = HierarchySettings.lan().with(formation.withGroups(6, 2));

@@ -85,7 +85,7 @@ final class MulticastFixture {
 
     /** Puts an entry into the agent's state. */
     Entry hold(Entry entry) {
-        local.state(tools.transitions().apply(local.state(), List.of(entry), Version.NEVER, tools.hasher()));
+        local.state(tools.transitions().apply(local.state(), List.of(entry), tools.hasher()));
         return entry;
     }
 

@@ -138,10 +138,7 @@ public final class Entries {
     }
 
     public Entry delete(byte[] key, Scope scope, Condition condition) throws ApiException {
-        View view = node.view();
-        if (!view.isSetAside(keyHash(key, scope))) {
-            get(view, key, scope);
-        }
+        get(node.view(), key, scope);
         AgentCalls.requireAdmitted(node);
         return awaitEntry(node.writes().delete(key, scope, condition));
     }

@@ -7,8 +7,7 @@ import io.murmur.hierarchical.agent.TreeView;
 import io.murmur.hierarchical.tree.bridge.FlatEvidence;
 import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.MissingGroup;
-import io.murmur.protocol.gossip.LeaveMarker;
-import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.deletion.LeaveMarker;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
@@ -111,7 +110,7 @@ public final class MemberDocuments {
             CoverageDocument coverage,
             @Nullable Long leftMillis) {
         static SwarmDocument of(MembersDocument dead, View view) {
-            long leftMillis = LeaveMarker.millis(view.state(), new Hasher());
+            long leftMillis = LeaveMarker.millis(view.state());
             FlatEvidence flat = view.flatAgents();
             TreeView tree = view.tree();
             return new SwarmDocument(

@@ -52,8 +52,7 @@ final class SealWorker {
 
     private static void collect(DatagramReader datagram, State state, SealVerifier verifier, List<SignedHash> into) {
         for (int i = 0; i < datagram.size(); i++) {
-            if (datagram.message(i) instanceof Message.Push push
-                    && state.judge(push.entry(), state.watermark()) == Verdict.FRESH) {
+            if (datagram.message(i) instanceof Message.Push push && state.judge(push.entry()) == Verdict.FRESH) {
                 SignedHash signature = verifier.expect(push.entry());
                 if (signature != null) {
                     into.add(signature);

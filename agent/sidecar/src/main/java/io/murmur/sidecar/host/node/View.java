@@ -43,7 +43,6 @@ import org.jspecify.annotations.Nullable;
  * @param flatAgents the evidence that the swarm has both flat agents and a tree, or null
  * @param indexed null if the agent has never had a part of a value that merges
  * @param synchronised whether the agent has had its peers' state at least once since it started
- * @param setAside the entries that are missing from {@code state} while the agent follows a watermark, or null
  */
 public record View(
         State state,
@@ -59,8 +58,7 @@ public record View(
         @Nullable FlatEvidence flatAgents,
         @Nullable Parts indexed,
         boolean synchronised,
-        History history,
-        @Nullable State setAside) {
+        History history) {
     private static final int CONTACTS_MAX = 3;
 
     static View of(Agent agent, @Nullable TreeView tree) {
@@ -78,8 +76,7 @@ public record View(
                 flatAgentsOf(agent),
                 agent.extension() instanceof MergingExtension merging ? merging.parts() : null,
                 agent.sync().isSynchronised(),
-                agent.sync().history(),
-                agent.setAside());
+                agent.sync().history());
     }
 
     /** Returns the parts of the values that merge in {@link #state}. */
@@ -105,17 +102,7 @@ public record View(
         // members that leave at the same time may be restarting too, and the seeds may be gone
         boolean keepsPeers = lifecycle.leaving();
         return new SavedState(
-                stateToSave(), home, roster, contacts(), keepsPeers, dead, awaited, savedTree, lastVersion, history);
-    }
-
-    /** Returns whether a value is hidden until a poll ends, which may put it back. */
-    public boolean isSetAside(Hash key) {
-        Entry entry = setAside == null || state.get(key) != null ? null : setAside.get(key);
-        return entry != null && !entry.isTombstone();
-    }
-
-    private State stateToSave() {
-        return setAside == null ? state : state.including(setAside);
+                state, home, roster, contacts(), keepsPeers, dead, awaited, savedTree, lastVersion, history);
     }
 
     /** Returns the lifecycle, except that the agent counts as joining until it has the swarm's entries. */
@@ -136,7 +123,6 @@ public record View(
                 && roster == other.roster
                 && lifecycle == other.lifecycle
                 && lastVersion == other.lastVersion
-                && setAside == other.setAside
                 && history.equals(other.history)
                 && dead.equals(other.dead)
                 && awaited == other.awaited
@@ -163,7 +149,7 @@ public record View(
     /** Returns the state from which the agent {@code self} can restart within this process. */
     RestoredState restored(Member self) {
         List<Entry> entries = new ArrayList<>();
-        stateToSave().trie().forEach(entries::add);
+        state.trie().forEach(entries::add);
         home.trie().forEach(entries::add);
         Member known = roster.find(self.id());
         long incarnation = (known == null ? self : known).incarnation();
@@ -210,7 +196,6 @@ public record View(
                 && lifecycle == agent.lifecycle()
                 && synchronised == agent.sync().isSynchronised()
                 && history.endMillis() == agent.sync().sharedMillis()
-                && setAside == agent.setAside()
                 && Objects.equals(flatAgents, flatAgentsOf(agent));
     }
 }

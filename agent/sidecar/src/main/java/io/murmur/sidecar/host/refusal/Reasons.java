@@ -15,7 +15,7 @@ final class Reasons {
             case ACCUSATION -> "a report that a live member is dead or has left";
             case ADDRESS -> "an address at which its member does not respond";
             case DUPLICATE -> "a claim to this agent's identity without proof of its key";
-            case WATERMARK -> "a watermark that too few members confirm";
+            case WATERMARK -> "a watermark that is too recent";
             case TERM -> "a term that no election can have reached";
             case GROUP -> "a group that too few of its nodes confirm";
             case UNAUTHORISED -> "a message that the sender has no authority to send";

@@ -42,8 +42,7 @@ class CutOffWatchTest {
                 null,
                 null,
                 true,
-                History.NONE,
-                null);
+                History.NONE);
     }
 
     @Test

@@ -88,7 +88,7 @@ final class ModelledSwarm implements AutoCloseable {
 
     void stop(int index) throws StoreException {
         Agent agent = flushed(index);
-        SavedState saved = SavedStates.of(agent.stateToSave(), agent.lastVersion());
+        SavedState saved = SavedStates.of(agent.state(), agent.lastVersion());
         try (DiskStore store = open(index)) {
             store.track(() -> saved);
         }

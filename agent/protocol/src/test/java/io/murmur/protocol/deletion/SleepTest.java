@@ -1,4 +1,4 @@
-package io.murmur.protocol.gossip;
+package io.murmur.protocol.deletion;
 
 import static io.murmur.protocol.testing.Swarm.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;

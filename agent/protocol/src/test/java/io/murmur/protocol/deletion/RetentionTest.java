@@ -1,4 +1,4 @@
-package io.murmur.protocol.gossip;
+package io.murmur.protocol.deletion;
 
 import static io.murmur.protocol.testing.Swarm.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -15,6 +15,7 @@ import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.testing.TestSettings;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that tombstones stay bounded although somebody is always dead. */
 class RetentionTest {
-    private static Settings limited(Settings settings, int entries, long memoryBytes) {
+    static Settings limited(Settings settings, int entries, long memoryBytes) {
         Limits limits = new Limits(512, 16_384, entries, Long.MAX_VALUE, memoryBytes);
         return new Settings(
                 settings.gossip(), settings.membership(), limits, settings.allowance(), settings.leaveNanos());
@@ -52,7 +53,7 @@ class RetentionTest {
     @Test
     @Tag("thorough")
     void aSeriesOfDeathsHoldsTombstonesBackNoLongerThanOne() {
-        Swarm swarm = Swarm.of(2, RescueTest.BRIEF, 51);
+        Swarm swarm = Swarm.of(2, RejoinTest.BRIEF, 51);
 
         int peak = churn(swarm, 600, 20);
 
@@ -102,8 +103,48 @@ class RetentionTest {
     }
 
     @Test
+    void byDefaultATombstoneStaysFor30Days() {
+        Swarm swarm = Swarm.of(2, Settings.lan(), 58);
+        swarm.delete(0, "key");
+        for (int days : new int[] {29, 1}) {
+            swarm.run(SECOND);
+            assertEquals(1, swarm.agent(0).state().tombstones());
+            IntStream.range(0, 2).forEach(swarm::crash);
+            swarm.run(days * 86_400L * SECOND);
+            IntStream.range(0, 2).forEach(index -> swarm.reboot(index, true, 0));
+            swarm.run(3_700 * SECOND);
+        }
+
+        assertEquals(0, swarm.agent(1).state().tombstones());
+        assertEquals(30 * 86_400L * SECOND, swarm.agent(1).horizonNanos());
+    }
+
+    @Test
+    void byDefaultOnlyTheOldestTombstonesMakeRoom() {
+        Swarm swarm = Swarm.of(2, limited(Settings.lan(), 64, Long.MAX_VALUE), 59);
+
+        for (int i = 0; i < 16; i++) {
+            swarm.delete(0, "task/" + i);
+            swarm.run(450 * SECOND);
+        }
+
+        assertEquals(13, swarm.agent(1).state().tombstones());
+        assertEquals(13, swarm.agent(1).horizonNanos() / (450 * SECOND));
+    }
+
+    /** An hour of these tombstones would not fit. */
+    @Test
+    void byDefaultTombstonesNeverFillAnAgent() {
+        Swarm swarm = Swarm.of(2, limited(Settings.lan(), 120, Long.MAX_VALUE), 60);
+
+        assertTrue(churn(swarm, 300, 50) < 120 * 15 / 16);
+
+        assertTrue(swarm.agent(1).horizonNanos() < 120 * SECOND);
+    }
+
+    @Test
     void anAgentThatIsAloneCollectsBeforeItIsFull() {
-        Swarm swarm = Swarm.of(1, limited(RescueTest.BRIEF, 200, Long.MAX_VALUE), 53);
+        Swarm swarm = Swarm.of(1, limited(RejoinTest.BRIEF, 200, Long.MAX_VALUE), 53);
 
         for (int second = 0; second < 600; second++) {
             assertInstanceOf(Outcome.Written.class, swarm.delete(0, "task/" + second), "second " + second);

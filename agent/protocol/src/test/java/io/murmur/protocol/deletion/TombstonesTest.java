@@ -1,4 +1,4 @@
-package io.murmur.protocol.gossip;
+package io.murmur.protocol.deletion;
 
 import static io.murmur.protocol.testing.Swarm.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -181,7 +181,7 @@ class TombstonesTest {
         swarm.restart(4, 1, held);
         swarm.put(4, "late", "value");
         swarm.run(SECOND);
-        swarm.restart(4, 2, swarm.agent(4).state(), 0);
+        swarm.reboot(4, true, 0);
         assertTrue(swarm.until(() -> swarm.agrees() && holds(swarm, 0, "late"), 60 * SECOND));
         assertTrue(!holds(swarm, 4, "key1"));
         assertEquals(50, swarm.agent(0).state().size());

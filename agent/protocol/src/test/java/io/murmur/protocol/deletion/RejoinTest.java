@@ -1,7 +1,8 @@
-package io.murmur.protocol.gossip;
+package io.murmur.protocol.deletion;
 
 import static io.murmur.protocol.testing.Swarm.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,12 +18,15 @@ import io.murmur.protocol.testing.TestSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that a watermark removes only what was deleted, whoever was absent when it rose. */
-class RescueTest {
+/** Checks that an agent that returns from beyond the horizon neither undoes a deletion nor loses a write. */
+class RejoinTest {
     static final Settings BRIEF =
             TestSettings.withForget(TestSettings.withRetention(Settings.lan(), 32 * SECOND), 60 * SECOND);
 
@@ -33,6 +37,13 @@ class RescueTest {
                 .state()
                 .get(Scope.SWARM, Swarm.bytes(key), swarm.tools().hasher());
         return entry == null || entry.isTombstone() ? null : new String(entry.value(), StandardCharsets.UTF_8);
+    }
+
+    static List<Entry> discarded(Swarm swarm) {
+        return swarm.history()
+                .events(CollectionEvent.Reconciled.class)
+                .flatMap(report -> report.discarded().stream())
+                .toList();
     }
 
     private static void stop(Swarm swarm, int index, boolean gracefully) {
@@ -118,35 +129,112 @@ class RescueTest {
                 .events(CollectionEvent.Reconciled.class)
                 .findFirst()
                 .orElseThrow();
-        assertEquals(2, report.rescued());
+        assertEquals(3, report.rescued());
         assertEquals(
                 List.of("deleted here"),
                 report.discarded().stream().map(Entry::keyText).toList());
     }
 
-    /** Its history covers the deletion, but the swarm's older value shows that nobody received it. */
+    /** Returns a swarm of six that has deleted and collected the key "gone" since its last agents stopped. */
+    private static Swarm collectedWithout(int stopped) {
+        Swarm swarm = Swarm.of(6, BRIEF, 48);
+        swarm.put(5, "gone", "value");
+        IntStream.range(0, 100).forEach(i -> swarm.put(0, "key" + i, "value"));
+        swarm.run(10 * SECOND);
+        IntStream.range(6 - stopped, 6).forEach(swarm::crash);
+        swarm.delete(0, "gone");
+        collect(swarm, 0);
+        return swarm;
+    }
+
+    private static void assertOnlyTheDeletedIsGone(Swarm swarm) {
+        assertTrue(swarm.until(swarm::agrees, 60 * SECOND));
+        assertNull(read(swarm, 0, "gone"));
+        assertEquals(
+                List.of("gone"),
+                discarded(swarm).stream().map(Entry::keyText).distinct().toList());
+    }
+
     @Test
-    void aDeletionThatWasLostJustBeforeAnAbsenceIsRescued() {
-        Swarm swarm = Swarm.of(4, BRIEF, 46);
-        swarm.put(0, "key", "value");
-        swarm.run(10 * SECOND);
-        swarm.network().only((from, _) -> from != 3);
-        swarm.delete(3, "key");
-        swarm.agent(3).sync().onSame(Swarm.member(0).id()); // the response to an earlier digest
-        swarm.crash(3);
+    void aMajorityThatReturnsUndoesNoDeletion() {
+        Swarm swarm = collectedWithout(4);
+        swarm.network().loss(0.05);
+
+        IntStream.range(2, 6).forEach(index -> swarm.reboot(index, true, 0, 5));
+
+        assertOnlyTheDeletedIsGone(swarm);
+    }
+
+    @Test
+    void agentsThatFindEachOtherLongBeforeTheSwarmAreStillStale() {
+        Swarm swarm = collectedWithout(2);
+        swarm.network().only((from, to) -> from < 4 == to < 4);
+        IntStream.range(4, 6).forEach(index -> swarm.reboot(index, true, 0, 5));
+        assertTrue(swarm.until(
+                () -> !swarm.agent(4).sync().isReturning()
+                        && !swarm.agent(5).sync().isReturning(),
+                60 * SECOND));
+
         swarm.network().heal();
+
+        assertOnlyTheDeletedIsGone(swarm);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void readersMissNothingAndAnInterruptionOnlyRepeatsTheRejoin(boolean crashes) {
+        Swarm swarm = collectedWithout(1);
+        swarm.reboot(5, true, 0);
+        assertTrue(swarm.until(() -> swarm.agent(5).replica().size() == 0, 10 * SECOND));
+        swarm.network().only((from, to) -> from != 5 && to != 5);
+        if (crashes) {
+            swarm.reboot(5, true, 0);
+        }
+        assertFalse(swarm.until(() -> swarm.agent(5).state().size() != 101, 30 * SECOND));
+
+        swarm.network().heal();
+
+        assertOnlyTheDeletedIsGone(swarm);
+    }
+
+    @Test
+    void aMinorityThatStoppedInAPartitionPublishesItsWrites() {
+        Swarm swarm = Swarm.of(6, BRIEF, 49);
         swarm.run(10 * SECOND);
+        swarm.network().only((from, to) -> from < 4 == to < 4);
+        IntStream.range(4, 6).forEach(index -> swarm.put(index, "key" + index, "value"));
+        swarm.run(30 * SECOND);
+        IntStream.range(4, 6).forEach(swarm::crash);
+        swarm.network().heal();
         collect(swarm, 0);
 
-        swarm.reboot(3, true, 0);
-        swarm.run(30 * SECOND);
+        IntStream.range(4, 6).forEach(index -> swarm.reboot(index, true, 0));
 
-        assertNull(read(swarm, 0, "key"));
+        assertTrue(swarm.until(swarm::agrees, 60 * SECOND));
+        assertEquals(2, swarm.agent(0).state().size());
+    }
+
+    @Test
+    void deletedValuesMakeRoomForThoseOfTheSwarm() {
+        Swarm swarm = Swarm.of(3, RetentionTest.limited(BRIEF, 100, Long.MAX_VALUE), 50);
+        IntStream.range(0, 70).forEach(i -> swarm.put(0, "old" + i, "value"));
+        swarm.run(10 * SECOND);
+        swarm.crash(2);
+        IntStream.range(0, 70).forEach(i -> swarm.delete(0, "old" + i));
+        collect(swarm, 0);
+        IntStream.range(0, 70).forEach(i -> swarm.put(0, "new" + i, "value"));
+        State current = swarm.agent(0).state();
+
+        swarm.reboot(2, true, 0);
+
+        assertTrue(swarm.until(swarm::agrees, 30 * SECOND));
+        assertEquals(current, swarm.agent(2).state());
+        assertEquals(70, discarded(swarm).size());
     }
 
     /** The store of agent 3 has entries that are newer than its history, as after an import that overloaded it. */
     @Test
-    void anAgentThatStoppedOutOfSyncUndoesNoDeletionOfAnAuthorThatStayed() {
+    void anAgentThatStoppedOutOfSyncUndoesNoDeletion() {
         Swarm swarm = Swarm.of(4, BRIEF, 47);
         swarm.run(10 * SECOND);
         swarm.crash(3);
@@ -168,7 +256,7 @@ class RescueTest {
     }
 
     @Test
-    void anAbsentAgentDoesNotRescueWhatAnotherOneGaveIt() {
+    void anAbsentAgentDoesNotPublishWhatAnotherOneGaveIt() {
         Swarm swarm = Swarm.of(5, TestSettings.withForget(BRIEF, 10 * SECOND), 45);
         swarm.run(10 * SECOND);
         swarm.network().only((from, to) -> from != 3 && to != 3);

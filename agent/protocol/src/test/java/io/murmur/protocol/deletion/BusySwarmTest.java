@@ -1,4 +1,4 @@
-package io.murmur.protocol.gossip;
+package io.murmur.protocol.deletion;
 
 import static io.murmur.protocol.testing.Swarm.MILLI;
 import static io.murmur.protocol.testing.Swarm.SECOND;
@@ -6,21 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.protocol.state.Entry;
-import io.murmur.protocol.state.Scope;
-import io.murmur.protocol.state.State;
 import io.murmur.protocol.testing.Swarm;
-import io.murmur.protocol.wire.Bytes;
-import java.nio.ByteBuffer;
-import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that agents catch up and follow a watermark although writes never pause, so that roots never match. */
-class ChecksumsTest {
-    private final Swarm swarm = Swarm.of(5, RescueTest.BRIEF, 1);
+class BusySwarmTest {
+    private final Swarm swarm = Swarm.of(5, RejoinTest.BRIEF, 1);
     private int writes;
     private long watermark;
 
@@ -88,25 +81,7 @@ class ChecksumsTest {
         writeFor(30);
         assertEquals(watermark, swarm.agent(4).state().watermark());
         assertTrue(swarm.until(swarm::agrees, 30 * SECOND));
-        assertNull(RescueTest.read(swarm, 0, "gone"));
-        assertEquals("x", RescueTest.read(swarm, 0, "unseen"));
-    }
-
-    @Test
-    void theFormatIsTheWatermarkAndASumForEachRange() {
-        Entry entry = Objects.requireNonNull(swarm.agent(0)
-                .state()
-                .get(Scope.SWARM, Swarm.bytes("key0"), swarm.tools().hasher()));
-        int range = (int) (entry.key().prefix() >>> 58);
-        Bytes encoded = Bytes.of(ByteBuffer.allocate(520)
-                .putLong(watermark)
-                .putLong(8 + 8 * range, entry.hash().prefix())
-                .array());
-        Checksums none = new Checksums(swarm.emptyState(), watermark);
-
-        assertEquals(encoded, new Checksums(State.of(List.of(entry)), watermark).encode(Scope.SWARM));
-        assertEquals(~(1L << range), none.equalRanges(encoded, Scope.SWARM));
-        assertEquals(0, none.equalRanges(Bytes.NONE, Scope.SWARM), "the response of 0.4");
-        assertEquals(0, new Checksums(swarm.emptyState(), watermark + 1).equalRanges(encoded, Scope.SWARM));
+        assertNull(RejoinTest.read(swarm, 0, "gone"));
+        assertEquals("x", RejoinTest.read(swarm, 0, "unseen"));
     }
 }

@@ -1,0 +1,23 @@
+/**
+ * Collects tombstones, and handles the return of an agent that has missed some. Start with {@link Deletions}.
+ *
+ * <p><b>States.</b> A state has no tombstones up to its <i>watermark</i>. An agent is <i>stale</i> if a peer's watermark
+ * has passed the time at which it was last in sync. It then <i>rejoins</i> instead of merging.
+ *
+ * <p><b>Invariants.</b>
+ * <ol>
+ * <li>A watermark removes only tombstones, so a false one needs no defence ({@code FalseWatermarkTest}).
+ * <li>A stale agent spreads no value that the swarm may have deleted. Peers refuse its old values while its watermark
+ *     is lower, and it withholds them from the moment that it shows theirs ({@code SequencesTest}).
+ * <li>This package removes values only at the end of a {@link Rejoin}. In the same input it passes them to the host,
+ *     unless they have expired or have no effect ({@code RejoinTest}).
+ * <li>Tombstones are bounded by age and by capacity, whoever is absent ({@code RetentionTest}).
+ * </ol>
+ *
+ * <p><b>Assumptions.</b> Clocks are within the drift limit. Agents that stay in sync with each other are not stale, so
+ * the sides of a partition always merge, and revive the keys whose tombstones only one side had and has collected.
+ */
+@NullMarked
+package io.murmur.protocol.deletion;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.protocol.deletion;
+
+import org.jspecify.annotations.NullMarked;
