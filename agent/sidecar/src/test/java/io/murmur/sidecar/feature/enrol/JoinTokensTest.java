@@ -278,7 +278,7 @@ class JoinTokensTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("thorough")
     void deletionsMakeRoomOnlyOnceTheirSourceIsRevokedOrTheirAuthorityReplaced() throws IOException {
         JoinTokens one = issuer(1);
         long own = invite(one, now + 1_000 * DAY, 1);
