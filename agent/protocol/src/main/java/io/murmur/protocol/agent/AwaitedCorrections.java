@@ -15,7 +15,7 @@ import java.util.Map;
  * An owner may have crashed undetected. Every other agent has dropped its entries too, so they would be lost without
  * these copies.
  *
- * <p>A copy is retained until the correction or a newer write arrives, or until the watermark passes it.
+ * <p>A copy is retained until the correction or a newer write arrives.
  *
  * <p>Agents correct versions by different amounts, so an earlier write can displace a later one. Where the contents
  * {@linkplain Extension#outranks show that}, the later one is kept here too, and written again.

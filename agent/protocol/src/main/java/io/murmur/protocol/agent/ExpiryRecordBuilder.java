@@ -19,7 +19,7 @@ import java.util.List;
  * Builds expiring entries and their expiry records.
  *
  * <p>The tombstone of a short-lived entry reuses the entry's version and wins on content hash alone, so it can never
- * supersede a newer write. The watermark passes that version after one retention period. A longer-lived entry therefore
+ * supersede a newer write. The watermark may pass that version after one retention period. A longer-lived entry therefore
  * gets a tombstone versioned at its expiry time, which is applied only once all earlier writes are known.
  */
 final class ExpiryRecordBuilder {

@@ -140,7 +140,7 @@ public sealed interface Event {
         DUPLICATE,
         /** A newer entry is stored. */
         STALE,
-        /** The version is below the watermark, so the entry counts as deleted. */
+        /** The entry is below the watermark, and is a tombstone or from a sender that may have missed one. */
         BEHIND_WATERMARK,
         /** The version is in the future by more than the drift limit. */
         AHEAD_OF_TIME,
@@ -157,7 +157,7 @@ public sealed interface Event {
     /** An entry expired. It is still stored, but must be hidden from readers. */
     record EntryExpired(Entry entry) implements Event {}
 
-    /** An entry is visible again: its owner was only partitioned, or it was rescued from a higher watermark. */
+    /** An entry is visible again: its owner was only partitioned, or it was restored. */
     record EntryRevived(Entry entry) implements Event {}
 
     /** A local write was rejected. */

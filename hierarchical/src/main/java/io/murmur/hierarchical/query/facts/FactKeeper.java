@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>An agent stores only the facts of members that have not left its group. It drops the others without a tombstone,
  *     and does not accept them again. Rosters converge, so states do too.
- * <li>An agent's own facts are those that it last wrote. It rewrites one that disappears from its state, as under a
- *     higher watermark, and deletes one that reappears.
+ * <li>An agent's own facts are those that it last wrote. It rewrites one that disappears from its state, and
+ *     deletes one that reappears.
  * </ul>
  */
 public final class FactKeeper {
