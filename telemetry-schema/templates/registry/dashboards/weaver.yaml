@@ -210,6 +210,7 @@ params:
               queries:
                 - {expr: 'sum(increase(murmur.state.rescued{AGENTS}NOW) OF_GROUP)', legend: kept}
                 - {expr: 'sum(increase(murmur.state.discarded{AGENTS}NOW) OF_GROUP)', legend: dropped}
+            - {title: Horizon, kind: timeseries, width: 24, unit: s, queries: [{expr: 'min(murmur.state.horizon{AGENTS} OF_GROUP)', legend: shortest}]}
         - title: "Only with telemetry.metrics: all"
           closed: true
           panels:

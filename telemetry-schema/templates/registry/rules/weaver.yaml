@@ -78,7 +78,7 @@ params:
       severity: warning
       summary: "Member PEER is dead: it does not respond to probes and exports no metrics."
       description: "Restart its agent with its data directory, or start a replacement. If it will not return, remove it: `./murmur forget MEMBER`."
-      more: "Until then, tombstones are not [collected](../internals/protocol/deletions.md); see [members](members.md#a-member-is-dead). A frozen process looks the same. At most ten members per group are reported."
+      more: "See [members](members.md#a-member-is-dead). A frozen process looks the same. At most ten members per group are reported."
 
     # The agent must also be sending datagrams, which rules out a stalled event loop and the last export of a killed agent.
     - alert: MurmurMembersParted
@@ -127,7 +127,7 @@ params:
       severity: critical
       summary: "Swarm SWARM has lost contact with whole groups of agents. Lost groups: {{ $value }}."
       description: "`./murmur doctor` lists them. Restart their agents, or repair the network. If a group will not return, remove it: `./murmur forget --group ID`."
-      more: "Until then, answers about the swarm are partial, and tombstones are not [collected](../internals/protocol/deletions.md). In a partition, each side reports the groups of the other."
+      more: "Until then, answers about the swarm are partial. In a partition, each side reports the groups of the other."
 
     # A tree replaces a failed top within seconds, and refounds a leaderless group within about a minute.
     - alert: MurmurNoSwarmLeader
@@ -299,6 +299,14 @@ params:
       severity: warning
       summary: "Agent AGENT keeps running late."
       description: "It drops stale requests, and may lose its lease. Give it more CPU, or look for swapping, CPU throttling and long garbage collections on its machine."
+
+    - alert: MurmurValuesDiscarded
+      expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="discarded"}) > 0
+      for: 1m
+      severity: warning
+      summary: "Agent AGENT discarded values after a long absence."
+      description: "The swarm has probably deleted them. `./murmur discarded` lists them with their deadline, and takes `--restore` or `--drop`."
+      more: "See [discarded entries](storage.md#discarded-entries)."
 
     - alert: MurmurStateFull
       expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="memory"}) > 0

@@ -1169,6 +1169,17 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of());
 
+    /** How long an agent may now be away and still find the tombstones that it missed. */
+    public static final Signal.Metric STATE_HORIZON = new Signal.Metric(
+            "murmur.state.horizon",
+            Instrument.GAUGE,
+            false,
+            "s",
+            "How long an agent may now be away and still find the tombstones that it missed.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
     /** Number of entries received from peers. */
     public static final Signal.Metric STATE_MERGES = new Signal.Metric(
             "murmur.state.merges",
@@ -1594,6 +1605,7 @@ public final class MurmurMetrics {
             STATE_COLLECTED,
             STATE_COLLECTIONS,
             STATE_DISCARDED,
+            STATE_HORIZON,
             STATE_MERGES,
             STATE_RESCUED,
             STATE_SIZE,
@@ -1671,6 +1683,7 @@ public final class MurmurMetrics {
             Map.entry("murmur.rollup.worst", new Basic(List.of("murmur.rollup.measure", "murmur.peer.id", "murmur.peer.name", "murmur.peer.zone"), List.of(), List.of())),
             Map.entry("murmur.service.instances", new Basic(List.of("murmur.service.health"), List.of(), List.of())),
             Map.entry("murmur.state.discarded", new Basic(List.of(), List.of(), List.of())),
+            Map.entry("murmur.state.horizon", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.state.merges", new Basic(List.of("murmur.state.merge.outcome"), List.of("forged", "full"), List.of())),
             Map.entry("murmur.state.rescued", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.state.size", new Basic(List.of(), List.of(), List.of())),
@@ -2206,6 +2219,11 @@ public final class MurmurMetrics {
     /** Number of old values that the agent dropped after an absence, because they count as deleted. Unit: {@code {entry}}. */
     public static LongCounterBuilder stateDiscarded(Meter meter) {
         return meter.counterBuilder(STATE_DISCARDED.name()).setUnit(STATE_DISCARDED.unit()).setDescription(STATE_DISCARDED.brief());
+    }
+
+    /** How long an agent may now be away and still find the tombstones that it missed. Unit: {@code s}. */
+    public static LongGaugeBuilder stateHorizon(Meter meter) {
+        return meter.gaugeBuilder(STATE_HORIZON.name()).ofLongs().setUnit(STATE_HORIZON.unit()).setDescription(STATE_HORIZON.brief());
     }
 
     /** Number of entries received from peers. Unit: {@code {entry}}. */

@@ -48,7 +48,7 @@ public record Config(
                 : rounds.driftNanosMax() + tree.settings(gossip.interval()).noticeNanosMax();
         long tombstoneNanosMin = Math.ceilDiv(Math.max(memberNanos, groupNanos), MILLI) * MILLI;
         Check.that(
-                gossip.tombstone().nanos() >= tombstoneNanosMin,
+                rounds.tombstoneNanos() >= tombstoneNanosMin,
                 "gossip.tombstone must be at least " + new ConfigDuration(tombstoneNanosMin)
                         + ", the time needed to detect a partition");
         Check.that(
@@ -484,8 +484,11 @@ public record Config(
     public AgentFactory factory() {
         SendBudget allowance = SendBudget.ofDatagrams(
                 transport.datagramsMax(), gossip.interval().nanos());
+        boolean setsRetention =
+                gossip.tombstone().isSet() || membership.forget().isSet();
         Settings flat = new Settings(
-                gossip.settings(),
+                gossip.settings()
+                        .withHorizon(setsRetention ? 0 : GossipSettings.lan().horizonNanos()),
                 membership.settings(),
                 limits.limits(),
                 allowance,

@@ -15,7 +15,7 @@ public record GossipConfig(
         int datagramsPerContact,
         int repairsPerInterval,
         ConfigDuration driftMax,
-        ConfigDuration tombstone,
+        AutoDuration tombstone,
         Size contentMax,
         int convergenceSamples)
         implements Config.Section {
@@ -48,7 +48,7 @@ public record GossipConfig(
                 s.datagramsPerContact(),
                 s.repairsPerInterval(),
                 new ConfigDuration(s.driftNanosMax()),
-                new ConfigDuration(s.tombstoneNanos()),
+                AutoDuration.AUTO,
                 new Size(s.contentBytesMax()),
                 s.convergenceSamples());
     }
@@ -66,7 +66,7 @@ public record GossipConfig(
                 datagramsPerContact,
                 repairsPerInterval,
                 driftMax.nanos(),
-                tombstone.nanos(),
+                tombstone.nanosOr(GossipSettings.lan().tombstoneNanos()),
                 0,
                 contentMax.bytes(),
                 convergenceSamples);

@@ -14,7 +14,7 @@ public record MembershipConfig(
         int awarenessMax,
         ConfigDuration joinRetry,
         ConfigDuration healInterval,
-        ConfigDuration forget,
+        AutoDuration forget,
         int membersMax)
         implements Config.Section {
     static final MembershipConfig DEFAULT = of(MembershipSettings.lan());
@@ -46,7 +46,7 @@ public record MembershipConfig(
                 s.awarenessMax(),
                 new ConfigDuration(s.joinRetryNanos()),
                 new ConfigDuration(s.healIntervalNanos()),
-                new ConfigDuration(s.forgetNanos()),
+                AutoDuration.AUTO,
                 s.membersMax());
     }
 
@@ -62,7 +62,7 @@ public record MembershipConfig(
                 awarenessMax,
                 joinRetry.nanos(),
                 healInterval.nanos(),
-                forget.nanos(),
+                forget.nanosOr(MembershipSettings.lan().forgetNanos()),
                 membersMax);
     }
 }

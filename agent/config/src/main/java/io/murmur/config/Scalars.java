@@ -12,7 +12,13 @@ final class Scalars {
     static boolean known(Class<?> type) {
         return type.isPrimitive()
                 || type.isEnum()
-                || List.of(String.class, ConfigDuration.class, Size.class, HostPort.class, Tags.class)
+                || List.of(
+                                String.class,
+                                ConfigDuration.class,
+                                AutoDuration.class,
+                                Size.class,
+                                HostPort.class,
+                                Tags.class)
                         .contains(type);
     }
 
@@ -33,6 +39,9 @@ final class Scalars {
         }
         if (type == ConfigDuration.class) {
             return ConfigDuration.parse(text);
+        }
+        if (type == AutoDuration.class) {
+            return AutoDuration.parse(text);
         }
         if (type == Size.class) {
             return Size.parse(text);
@@ -78,6 +87,7 @@ final class Scalars {
             case "double" -> "a number";
             case "boolean" -> "true or false";
             case "ConfigDuration" -> "a duration such as 200ms, 5s or 1h";
+            case "AutoDuration" -> "a duration such as 200ms, 5s or 1h, or auto";
             case "Size" -> "a size such as 1200B, 16KiB or 4MiB";
             case "HostPort" -> "host:port";
             case "Tags" -> "tags such as role=worker,rack=r7";

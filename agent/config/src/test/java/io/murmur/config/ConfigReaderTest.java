@@ -117,6 +117,24 @@ class ConfigReaderTest {
     }
 
     @Test
+    void settingEitherRetentionGivesUpTheDefaultHorizon() throws ConfigException {
+        for (String unset : List.of("", "swarm: {topology: hierarchical}", ConfigTemplate.with("", Map.of()))) {
+            assertEquals(
+                    ConfigDuration.parse("30d").nanos(),
+                    read(unset).settings().gossip().horizonNanos());
+        }
+        for (Config set : List.of(
+                read("{gossip: {tombstone: 1h}, swarm: {topology: hierarchical}}"),
+                read(ConfigTemplate.with("membership: {forget: 1d}", Map.of())),
+                ConfigReader.read("", "", Map.of("MURMUR_MEMBERSHIP_FORGET", "1d")),
+                ConfigReader.read(Config.DEFAULT, null, Map.of("gossip.tombstone", new Setting("--set", "1h"))))) {
+            assertEquals(0, set.settings().gossip().horizonNanos());
+        }
+        ConfigChange reloaded = ConfigChange.of(Config.DEFAULT, read("gossip: {tombstone: 1h}"));
+        assertEquals(new ConfigChange(Config.DEFAULT, List.of(), List.of("gossip.tombstone")), reloaded);
+    }
+
+    @Test
     void treeSettingsReachTheKernel() throws ConfigException {
         Config config = read("""
                 swarm:

@@ -20,8 +20,10 @@ class ConfigurationPageTest {
         for (SettingDoc.Section section : SettingDoc.sections()) {
             for (SettingDoc setting : section.settings()) {
                 Object fallback = ConfigurationPage.valueAt(Config.DEFAULT, setting.path());
-                boolean number =
-                        fallback instanceof Number || fallback instanceof ConfigDuration || fallback instanceof Size;
+                boolean number = fallback instanceof Number
+                        || fallback instanceof ConfigDuration
+                        || fallback instanceof AutoDuration
+                        || fallback instanceof Size;
                 if (number == setting.higher().isEmpty()) {
                     undocumented.add(setting.path());
                 }

@@ -33,6 +33,8 @@ final class Ranges {
     private static final Scale INTEGERS = new Scale(Math::toIntExact, Integer.MAX_VALUE, Integer.MAX_VALUE, 1);
     private static final Scale HUNDREDTHS = new Scale(n -> n / 100.0, 1_000_000_000, 1_000_000_000, 1);
     private static final Scale MILLIS = new Scale(n -> new ConfigDuration(n * MILLI), YEAR_MILLIS, 60_000, 1_000);
+    private static final Scale AUTO_MILLIS =
+            new Scale(n -> new AutoDuration(new ConfigDuration(n * MILLI)), YEAR_MILLIS, 60_000, 1_000);
     private static final Scale BYTES = new Scale(n -> new Size(n), 1L << 38, MEBI, MEBI);
 
     private Ranges() {}
@@ -43,6 +45,7 @@ final class Ranges {
             case Integer number -> numbers(path, number, INTEGERS);
             case Double number -> numbers(path, Math.round(number * 100), HUNDREDTHS);
             case ConfigDuration duration -> numbers(path, duration.nanos() / MILLI, MILLIS);
+            case AutoDuration _ -> "auto, or " + numbers(path, YEAR_MILLIS, AUTO_MILLIS);
             case Size size -> numbers(path, size.bytes(), BYTES);
             case Boolean _ -> Scalars.expected(boolean.class);
             case List<?> _ -> "a list";

@@ -221,6 +221,11 @@ public final class Telemetry implements AutoCloseable {
         shared.gauges().setStateSource(source);
     }
 
+    /** Starts reporting how long an agent may be away. */
+    public void observeHorizon(LongSupplier seconds) {
+        shared.gauges().setHorizonSource(seconds);
+    }
+
     /** Sets the source of the gauges of lost groups and legacy agents. */
     public void observeSwarm(Supplier<SwarmGauges.Reading> source) {
         shared.swarm().setSource(source);

@@ -241,6 +241,7 @@ class TelemetryTest {
         telemetry.observeState(() -> new AgentSnapshot(3, 300, Map.of(Status.ALIVE, 2), dead, group));
         telemetry.observeTroubles(() -> Set.of(AgentTrouble.values()));
         telemetry.observeSwarm(SwarmSamples::reading);
+        telemetry.observeHorizon(() -> 60);
         telemetry.observeFaulty(() -> List.of(new FaultyGauge.Faulty(EventSamples.PEER, "", "")));
         telemetry.observeDecisions(DecisionSamples::view);
         telemetry.observePassport(() -> 604_800);

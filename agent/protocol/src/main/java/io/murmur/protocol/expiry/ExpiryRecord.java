@@ -85,7 +85,7 @@ public final class ExpiryRecord {
     }
 
     /** Returns the trie position that a record refers to. */
-    static Hash position(Entry entry) {
+    public static Hash position(Entry entry) {
         return Hash.read(entry.keyBytes(), POSITION_AT);
     }
 

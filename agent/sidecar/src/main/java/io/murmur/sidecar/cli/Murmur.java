@@ -28,6 +28,7 @@ import io.murmur.sidecar.cli.event.QueryCommand;
 import io.murmur.sidecar.cli.kv.BatchCommand;
 import io.murmur.sidecar.cli.kv.ConvergenceCommand;
 import io.murmur.sidecar.cli.kv.DeleteCommand;
+import io.murmur.sidecar.cli.kv.DiscardedCommand;
 import io.murmur.sidecar.cli.kv.GetCommand;
 import io.murmur.sidecar.cli.kv.ListCommand;
 import io.murmur.sidecar.cli.kv.ProofCommand;
@@ -118,6 +119,7 @@ public final class Murmur implements Runnable {
             DevCommand.class,
             MembersCommand.class,
             ForgetCommand.class,
+            DiscardedCommand.class,
             TagCommand.class,
             ServiceCommand.class,
             PutCommand.class,

@@ -40,6 +40,8 @@ import io.murmur.sidecar.feature.event.Handlers;
 import io.murmur.sidecar.feature.event.QuestionHandlers;
 import io.murmur.sidecar.feature.event.ResponderRoutes;
 import io.murmur.sidecar.feature.kv.CollectionWatch;
+import io.murmur.sidecar.feature.kv.DiscardedRoutes;
+import io.murmur.sidecar.feature.kv.DiscardedWatch;
 import io.murmur.sidecar.feature.kv.Entries;
 import io.murmur.sidecar.feature.kv.EntryRoutes;
 import io.murmur.sidecar.feature.kv.RequestKeys;
@@ -85,6 +87,7 @@ import io.murmur.sidecar.trust.security.Keyring;
 import io.murmur.telemetry.FeatureSignals;
 import java.net.UnknownHostException;
 import java.security.SecureRandom;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -112,6 +115,7 @@ final class Features {
     private final IsolationWatch isolation;
     private final MemoryTrouble memory;
     private final CollectionWatch collection;
+    private final DiscardedWatch discarded;
     private final Refusals refusals;
     private final PassportAdmission admission;
     private final RevocationEntries revocationEntries;
@@ -128,7 +132,7 @@ final class Features {
             @Nullable DnsServer dns,
             @Nullable LedgerHost ledger) {}
 
-    Features(Config config, HeapShares heap, Troubles troubles, PassportAdmission admission) {
+    Features(Config config, HeapShares heap, Store store, Troubles troubles, PassportAdmission admission) {
         this.admission = admission;
         revocationEntries = new RevocationEntries(admission.revocations());
         authorityEntries = new AuthorityEntries(admission.id());
@@ -136,6 +140,7 @@ final class Features {
         isolation = new IsolationWatch(config.agent().join(), troubles, System::nanoTime);
         memory = new MemoryTrouble(heap, troubles);
         collection = new CollectionWatch(config, troubles);
+        discarded = new DiscardedWatch(config, store.discarded(), troubles, InstantSource.system());
         refusals = new Refusals(troubles, config.security().envelopeMin() == 3, System::nanoTime);
         ledgerGossip = config.ledger().enabled() ? new LedgerGossip() : null;
         remoteAgents = config.hierarchical() ? new RemoteAgents() : null;
@@ -154,7 +159,7 @@ final class Features {
             observers.add(remoteAgents);
         }
         observers.addAll(List.of(catalogue, handlers, workers, openCalls, censusLog));
-        observers.addAll(List.of(authorityEntries, issuerEntries, collection));
+        observers.addAll(List.of(authorityEntries, issuerEntries, collection, discarded));
         if (ledgerGossip != null) {
             observers.add(ledgerGossip);
         }
@@ -188,6 +193,7 @@ final class Features {
         DnsServer dns = node.config().dns().bind().isEmpty() ? null : add(new DnsServer(node, services, signals));
         add(new EntryRoutes(node, entries, keys, add(new ApplicationKeys(node, applications))));
         add(collection);
+        add(new DiscardedRoutes(node, store.discarded(), add(discarded)));
         Watches watches = add(new Watches(node, feed.tracedBy(signals), keys));
         startMerging(new MergingRequests(node, entries, signals), watches);
         add(new TreeTroubles(node));

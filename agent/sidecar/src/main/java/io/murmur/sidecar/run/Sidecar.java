@@ -108,7 +108,7 @@ public final class Sidecar implements AutoCloseable {
         Store store = open(config, heap, troubles);
         AgentThreads threads = threadsFor.apply(config.transport().sockets());
         PassportAdmission admission = new PassportAdmission(config.security(), store, troubles, InstantSource.system());
-        Features features = new Features(config, heap, troubles, admission);
+        Features features = new Features(config, heap, store, troubles, admission);
         List<Observer> all = new ArrayList<>(observers);
         all.addAll(features.observers());
         AgentTelemetry telemetry = null;

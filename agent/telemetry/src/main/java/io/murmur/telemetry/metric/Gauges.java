@@ -14,6 +14,7 @@ import io.opentelemetry.api.metrics.ObservableDoubleMeasurement;
 import io.opentelemetry.api.metrics.ObservableLongMeasurement;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,14 +24,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Gauges implements AutoCloseable {
     /**
-     * One for each member status, trouble, reported dead member and tree level, one for the leader, and four plain
+     * One for each member status, trouble, reported dead member and tree level, one for the leader, and five plain
      * gauges.
      */
     public static final int SERIES =
-            Series.MEMBERS.size() + Series.TROUBLES.size() + AgentSnapshot.DEAD_MAX + 1 + Series.LEVELS.size() + 4;
+            Series.MEMBERS.size() + Series.TROUBLES.size() + AgentSnapshot.DEAD_MAX + 1 + Series.LEVELS.size() + 5;
 
     private final ObservableLongMeasurement entries;
     private final ObservableLongMeasurement bytes;
+    private final ObservableLongMeasurement horizon;
     private final ObservableLongMeasurement members;
     private final ObservableLongMeasurement dead;
     private final ObservableLongMeasurement leaders;
@@ -41,6 +43,7 @@ public final class Gauges implements AutoCloseable {
     private final BatchCallback callback;
     private volatile @Nullable Supplier<AgentSnapshot> stateSource;
     private volatile @Nullable Supplier<Set<AgentTrouble>> troubleSource;
+    private volatile @Nullable LongSupplier horizonSource;
     private volatile BooleanSupplier hasVoters = () -> false;
     private volatile int awareness;
     private volatile double clockAheadSeconds;
@@ -48,6 +51,7 @@ public final class Gauges implements AutoCloseable {
     public Gauges(Meter meter) {
         entries = MurmurMetrics.stateSize(meter).buildObserver();
         bytes = MurmurMetrics.stateUsage(meter).buildObserver();
+        horizon = MurmurMetrics.stateHorizon(meter).buildObserver();
         members = MurmurMetrics.membershipSize(meter).buildObserver();
         dead = MurmurMetrics.memberDead(meter).buildObserver();
         leaders = MurmurMetrics.groupLeaders(meter).buildObserver();
@@ -56,7 +60,7 @@ public final class Gauges implements AutoCloseable {
         troubles = MurmurMetrics.agentTroubles(meter).buildObserver();
         difference = MurmurMetrics.clockDifference(meter).buildObserver();
         callback = meter.batchCallback(
-                this::observe, entries, bytes, members, dead, leaders, terms, score, troubles, difference);
+                this::observe, entries, bytes, horizon, members, dead, leaders, terms, score, troubles, difference);
     }
 
     public void setStateSource(Supplier<AgentSnapshot> now) {
@@ -65,6 +69,10 @@ public final class Gauges implements AutoCloseable {
 
     public void setTroubleSource(Supplier<Set<AgentTrouble>> now) {
         troubleSource = now;
+    }
+
+    public void setHorizonSource(LongSupplier seconds) {
+        horizonSource = seconds;
     }
 
     public void hasVoters(BooleanSupplier now) {
@@ -98,6 +106,10 @@ public final class Gauges implements AutoCloseable {
             score.record(awareness);
             difference.record(clockAheadSeconds);
         }
+        LongSupplier seconds = horizonSource;
+        if (seconds != null) {
+            horizon.record(seconds.getAsLong());
+        }
         Supplier<Set<AgentTrouble>> known = troubleSource;
         if (known != null) {
             troubles(known.get());
@@ -111,7 +123,7 @@ public final class Gauges implements AutoCloseable {
             // Rare troubles do not add to the series of every agent.
             boolean exported = switch (trouble) {
                 case QUORUM -> hasVoters.getAsBoolean();
-                case KEYRING, CENSUS, ENROLMENT, RENEWAL, TREE, ISOLATED, ADMISSION, PROGRAM, OVERLOAD ->
+                case KEYRING, CENSUS, ENROLMENT, RENEWAL, TREE, ISOLATED, ADMISSION, PROGRAM, OVERLOAD, DISCARDED ->
                     now.contains(trouble);
                 default -> true;
             };

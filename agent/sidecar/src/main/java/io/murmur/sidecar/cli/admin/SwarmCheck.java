@@ -57,7 +57,14 @@ record SwarmCheck(
         List<MemberDocument> dead =
                 roster.members().stream().filter(MemberDocument::isDead).toList();
         return new SwarmDocument(
-                dead.size(), dead, false, List.of(), List.of(), CoverageDocument.ofRoster(roster.live(), false), null);
+                dead.size(),
+                dead,
+                false,
+                List.of(),
+                List.of(),
+                CoverageDocument.ofRoster(roster.live(), false),
+                null,
+                null);
     }
 
     /**
@@ -141,10 +148,22 @@ record SwarmCheck(
                     "tombstones: kept for membership.forget, or until space is short, because an agent left with its data at about "
                             + Instant.ofEpochSecond(swarm.leftMillis() / 1_000) + ". Nothing needs to be done");
         }
+        if (swarm.horizonMillis() != null) {
+            notes.add(horizon(Duration.ofMillis(swarm.horizonMillis())));
+        }
         if (Boolean.FALSE.equals(health.provenSenders())) {
             notes.add("senders are not proven: any member can send in another's name. Set security.envelopeMin: 3");
         }
         return notes;
+    }
+
+    private static String horizon(Duration away) {
+        String time = away.toDays() >= 2
+                ? away.toDays() + " days"
+                : away.toHours() >= 2
+                        ? away.toHours() + " hours"
+                        : away.toMinutes() >= 2 ? away.toMinutes() + " minutes" : away.toSeconds() + " seconds";
+        return "horizon: an agent may be away for " + time + " and still learn of every deletion";
     }
 
     private boolean isUnreachable() {

@@ -201,9 +201,9 @@ public final class Entries {
         return owned == null ? entry.scope() == Scope.SWARM && hasOwnRoutes(entry.keyBytes()) : owned.isReserved();
     }
 
-    /** Returns whether an application wrote an entry, directly or as a change to a value that merges. */
-    static boolean isOfApplication(Entry entry) {
-        return !isReserved(entry) || PartKey.isPart(entry);
+    /** Returns whether an application wrote an entry, directly, as a change to a value that merges, or as an aggregate. */
+    public static boolean isOfApplication(Entry entry) {
+        return !isReserved(entry) || PartKey.isPart(entry) || AggregateKey.DEFINITION.nameIn(entry) != null;
     }
 
     /** Returns whether a key belongs to a value that merges or to an aggregate. */

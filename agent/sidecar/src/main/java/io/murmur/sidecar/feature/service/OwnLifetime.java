@@ -15,7 +15,7 @@ public final class OwnLifetime {
      * members are unreachable.
      */
     public static Lifetime ofEvent(Config config) {
-        long millis = config.gossip().tombstone().nanos() / 1_000_000 / 2;
+        long millis = config.settings().gossip().tombstoneNanos() / 1_000_000 / 2;
         return new Lifetime(Math.clamp(millis, Lifetime.MILLIS_MIN, WEEK.toMillis()), false);
     }
 }

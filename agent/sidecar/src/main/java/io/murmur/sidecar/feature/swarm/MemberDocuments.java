@@ -11,6 +11,7 @@ import io.murmur.protocol.deletion.LeaveMarker;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
+import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.View;
 import io.murmur.sidecar.os.transport.Addresses;
 import java.util.List;
@@ -100,6 +101,7 @@ public final class MemberDocuments {
      * @param coverage the number of live agents and groups, and whether some are missing
      * @param leftMillis roughly when an agent last left with its data directory, in milliseconds since the Unix epoch;
      *     absent unless tombstones are kept for that reason
+     * @param horizonMillis how long an agent may now be away and still find the tombstones that it missed; absent before release 0.6
      */
     public record SwarmDocument(
             int dead,
@@ -108,9 +110,14 @@ public final class MemberDocuments {
             List<LostDocument> lostGroups,
             List<LegacyDocument> waitsFor,
             CoverageDocument coverage,
-            @Nullable Long leftMillis) {
-        static SwarmDocument of(MembersDocument dead, View view) {
+            @Nullable Long leftMillis,
+            @Nullable Long horizonMillis) {
+        static SwarmDocument of(MembersDocument dead, Node node) {
+            View view = node.view();
             long leftMillis = LeaveMarker.millis(view.state());
+            // With a horizon, the marker stays like any tombstone, and is not why the others do.
+            boolean holdsBack =
+                    leftMillis != 0 && node.config().settings().gossip().horizonNanos() == 0;
             FlatEvidence flat = view.flatAgents();
             TreeView tree = view.tree();
             return new SwarmDocument(
@@ -122,7 +129,8 @@ public final class MemberDocuments {
                             : tree.lost().stream().map(LostDocument::of).toList(),
                     flat == null ? List.of() : List.of(LegacyDocument.of(flat)),
                     Objects.requireNonNull(dead.coverage()),
-                    leftMillis == 0 ? null : leftMillis);
+                    holdsBack ? leftMillis : null,
+                    node.horizon().toMillis());
         }
     }
 

@@ -108,7 +108,7 @@ public final class MemberRoutes implements Feature {
         MembersDocument dead = node.config().hierarchical()
                 ? members.page(recentUnlessDeclined(request, query))
                 : members.pageOfRoster(query);
-        return SwarmDocument.of(dead, node.view());
+        return SwarmDocument.of(dead, node);
     }
 
     /** Clients of earlier releases poll with neither of these options, and must not start a gather each time. */

@@ -136,6 +136,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
             View view = node.view();
             return AgentSnapshot.of(agent, view.state(), view.roster(), view.tree(), node.nowNanos());
         });
+        telemetry.observeHorizon(() -> node.horizon().toSeconds());
         telemetry.observeSwarm(() -> {
             View view = node.view();
             return new SwarmGauges.Reading(
@@ -186,6 +187,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
             case OVERLOAD -> AgentTrouble.OVERLOAD;
             case IDENTITY -> AgentTrouble.IDENTITY;
             case MEMORY, RETENTION -> AgentTrouble.MEMORY;
+            case DISCARDED -> AgentTrouble.DISCARDED;
             case KEY -> AgentTrouble.KEY;
             case CENSUS -> AgentTrouble.CENSUS;
             case KEYRING, AUTHORITY -> AgentTrouble.KEYRING;

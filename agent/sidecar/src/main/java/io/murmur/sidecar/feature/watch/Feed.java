@@ -1,9 +1,13 @@
 package io.murmur.sidecar.feature.watch;
 
+import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Origin;
+import io.murmur.sidecar.feature.kv.Entries;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.telemetry.FeatureSignals;
 import java.util.ArrayList;
@@ -75,6 +79,7 @@ public final class Feed implements Observer {
             case Event.EntryApplied applied -> onChanged(applied.entry(), applied.delayNanos());
             case Event.EntryRevived returned -> onChanged(returned.entry(), 0);
             case Event.EntryExpired expired -> onExpired(expired.entry());
+            case CollectionEvent.Reconciled reconciled -> onDiscarded(reconciled.discarded());
             case Event.MemberChanged changed -> append(null, changed.member(), 0, false);
             default -> {}
         }
@@ -84,6 +89,17 @@ public final class Feed implements Observer {
         boolean wasExpired = expiredKeys.remove(entry.key());
         if (!wasExpired || !entry.isTombstone()) {
             append(entry, null, delayNanos, false);
+        }
+    }
+
+    /** Reports deletions whose tombstones the agent has missed. */
+    private void onDiscarded(List<Entry> entries) {
+        Hasher hasher = new Hasher();
+        for (Entry entry : entries) {
+            if (Entries.isOfApplication(entry)) {
+                Origin origin = new Origin(entry.version(), entry.owner(), entry.scope());
+                onChanged(Entry.tombstone(origin, entry.keyBytes(), hasher), 0);
+            }
         }
     }
 

@@ -22,6 +22,7 @@ import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.sidecar.host.store.ContentStore;
+import io.murmur.sidecar.host.store.DiscardedStore;
 import io.murmur.sidecar.host.store.RestoredState;
 import io.murmur.sidecar.host.store.Store;
 import io.murmur.sidecar.os.transport.DatagramPort;
@@ -59,6 +60,7 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
 
     private final Observer observer;
     private final ContentStore contents;
+    private final DiscardedStore discarded;
     private final OwnerKey owner;
     private final WallClock clock = new WallClock();
     private final SecureRandom random = new SecureRandom();
@@ -90,6 +92,7 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
 
     private boolean writeTimeoutScheduled;
     private @Nullable Agent agent;
+    private volatile long horizonNanos;
 
     /** Binds the socket. Datagrams are ignored until {@link #start}. */
     NettyHost(
@@ -108,6 +111,7 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
         int mtu = transport.mtu().intBytes();
         this.observer = observer;
         this.contents = store.contents();
+        this.discarded = store.discarded();
         this.owner = store.owner();
         this.loop = loop;
         this.writes = new WriteQueue(config.api().writeWait().nanos());
@@ -398,6 +402,10 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
     private void publishView(Agent running) {
         protocols.publish(running);
         View now = views.publish(running, clock.getAsLong());
+        horizonNanos = running.horizonNanos();
+        if (now != null) {
+            discarded.onPublished(now.state());
+        }
         if (now != null && tools != null && tools.verifier() instanceof SealVerifier verifier) {
             verifier.retainShared(now.synchronised() ? 0 : retainedSealsMax);
         }
@@ -406,6 +414,11 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
     /** Returns the longest stall of the event loop since the last call. Thread-safe. */
     long takeStallNanos() {
         return lag.takePeakNanos();
+    }
+
+    /** Thread-safe. */
+    long horizonNanos() {
+        return horizonNanos;
     }
 
     /** Returns the agent's time. Thread-safe. */

@@ -34,6 +34,7 @@ import io.murmur.sidecar.trust.security.Keyring;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -276,6 +277,11 @@ public final class Node implements AutoCloseable {
     /** Returns the agent's time in nanoseconds. It is monotonic and includes time spent suspended. */
     public long nowNanos() {
         return host.nowNanos();
+    }
+
+    /** Returns how long an agent may now be away and still find the tombstones that it missed. */
+    public Duration horizon() {
+        return Duration.ofNanos(host.horizonNanos());
     }
 
     /** Returns the longest time by which the agent was late since the last call. */

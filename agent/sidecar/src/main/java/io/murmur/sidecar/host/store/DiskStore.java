@@ -49,6 +49,7 @@ public final class DiskStore implements Store, Saver.Source {
     private static final long INCARNATION_TIMEOUT_MILLIS = 2_000;
 
     private final ContentStore contents;
+    private final DiscardedStore discarded;
     private final ElectionStore electionStore;
     private final StoredDecisions decisions;
     private final OwnerKey owner;
@@ -80,6 +81,8 @@ public final class DiskStore implements Store, Saver.Source {
         owner = owner(facts, hasher);
         contents = new ContentStore(contentBytesMax, this::changed);
         file.contents(contents, hasher);
+        discarded = new DiscardedStore(contents, this::changed);
+        discarded.add(file.discarded(hasher), Long.MAX_VALUE);
         restored = restore(file, hasher);
         electionStore = new StoredElections(elections, facts, this::awaitDurable, this::changed, this);
         decisions = new StoredDecisions(file.decisions, () -> await(VOTE_TIMEOUT_MILLIS), this::changed);
@@ -272,6 +275,11 @@ public final class DiskStore implements Store, Saver.Source {
     }
 
     @Override
+    public DiscardedStore discarded() {
+        return discarded;
+    }
+
+    @Override
     public OwnerKey owner() {
         return owner;
     }
@@ -357,21 +365,24 @@ public final class DiskStore implements Store, Saver.Source {
         }
     }
 
-    /** Writes the watermark before the entries, so that entries collected below it cannot reappear. */
+    /** H2 may commit at any time. The watermark and history follow the entries, or stale values would seem current. */
     @Override
     public void write(StoreFile file) {
         Supplier<SavedState> source;
         synchronized (this) {
             source = agent;
         }
-        SavedState saved = source == null ? null : source.get();
+        SavedState saved;
+        List<DiscardedValue> restorable;
+        synchronized (discarded) {
+            saved = source == null ? null : source.get();
+            restorable = discarded.all();
+        }
         boolean membersDue = saved != null && file.members.isDue(saved, System.nanoTime());
         Map<String, byte[]> snapshot;
         synchronized (this) {
             if (saved != null) {
                 facts.put(LAST_VERSION, bytes(saved.lastVersion()));
-                facts.put(WATERMARK, bytes(saved.state().watermark()));
-                facts.put(HISTORY, saved.history().bytes().toArray());
                 if (membersDue && !saved.tree().equals(tree)) {
                     tree = saved.tree();
                     facts.put(StoredElections.TREE, SavedTreeCodec.write(tree));
@@ -384,7 +395,13 @@ public final class DiskStore implements Store, Saver.Source {
         StoreFile.write(written, file.elections);
         file.write(decisions);
         if (saved != null) {
-            file.write(saved, contents);
+            file.write(saved, contents, restorable);
+            synchronized (this) {
+                facts.put(WATERMARK, bytes(saved.state().watermark()));
+                facts.put(HISTORY, saved.history().bytes().toArray());
+                snapshot = Map.copyOf(facts);
+            }
+            StoreFile.write(snapshot, file.facts);
             if (membersDue) {
                 file.members.write(saved, owner.id(), System.nanoTime());
             }

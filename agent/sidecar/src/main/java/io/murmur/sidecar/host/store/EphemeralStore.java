@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 /** An in-memory store. Every run is a new agent with a new identity. */
 public final class EphemeralStore implements Store {
     private final ContentStore contents;
+    private final DiscardedStore discarded;
     private final OwnerKey owner = OwnerKey.generate(new SecureRandom(), new Hasher());
     private final ElectionStore elections =
             new StoredElections(new HashMap<>(), new HashMap<>(), () -> true, () -> {}, this);
@@ -24,11 +25,17 @@ public final class EphemeralStore implements Store {
      */
     public EphemeralStore(long contentBytesMax) {
         contents = new ContentStore(contentBytesMax, () -> {});
+        discarded = new DiscardedStore(contents, () -> {});
     }
 
     @Override
     public ContentStore contents() {
         return contents;
+    }
+
+    @Override
+    public DiscardedStore discarded() {
+        return discarded;
     }
 
     @Override

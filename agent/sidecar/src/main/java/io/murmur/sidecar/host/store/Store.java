@@ -17,6 +17,9 @@ public interface Store extends AutoCloseable {
     /** Returns the store of large values. */
     ContentStore contents();
 
+    /** Returns the values that the agent discarded after an absence. */
+    DiscardedStore discarded();
+
     /** Returns the store of the agent's group and election state. */
     ElectionStore elections();
 

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -53,12 +54,14 @@ final class StoreFile {
     private final MVMap<byte[], byte[]> homeEntries;
 
     private final MVMap<byte[], byte[]> contents;
+    private final MVMap<byte[], byte[]> discarded;
     private final MVMap<String, Long> times;
     /** The state that the maps contain, or null until they have been compared with one. */
     private @Nullable State state;
 
     private @Nullable State home;
 
+    private @Nullable List<DiscardedValue> discardedWritten;
     private boolean decisionsWritten;
 
     /** Whether the next commit contains a compaction. */
@@ -84,6 +87,7 @@ final class StoreFile {
         contents = file.openMap("contents");
         elections = file.openMap("elections");
         decisions = file.openMap("decisions");
+        discarded = file.openMap("discarded");
         times = file.openMap("times");
     }
 
@@ -115,6 +119,14 @@ final class StoreFile {
         return found;
     }
 
+    List<DiscardedValue> discarded(Hasher hasher) throws CorruptException {
+        List<DiscardedValue> found = new ArrayList<>();
+        for (byte[] bytes : discarded.values()) {
+            found.add(DiscardedValue.decode(bytes, hasher));
+        }
+        return found;
+    }
+
     void contents(ContentStore into, Hasher hasher) {
         for (byte[] content : contents.values()) {
             Bytes bytes = Bytes.copyOf(content, 0, content.length);
@@ -141,13 +153,30 @@ final class StoreFile {
         decisionsWritten = true;
     }
 
-    /** Writes large values before the entries that refer to them. */
-    void write(SavedState held, ContentStore values) {
+    /** Writes large values before the entries that refer to them, and a value to one map before it leaves another. */
+    @SuppressWarnings("ReferenceEquality") // the list is the same until it changes
+    void write(SavedState held, ContentStore values, List<DiscardedValue> restorable) {
         write(values);
+        Set<Hash> obsolete = restorable == discardedWritten ? Set.of() : addDiscarded(restorable);
         write(state, held.state(), entries);
         write(home, held.home(), homeEntries);
         state = held.state();
         home = held.home();
+        obsolete.forEach(key -> discarded.remove(key.toArray()));
+        discardedWritten = restorable;
+    }
+
+    /** Returns the other keys of the map. */
+    private Set<Hash> addDiscarded(List<DiscardedValue> values) {
+        Set<Hash> others = new HashSet<>();
+        discarded.keySet().forEach(key -> others.add(Hash.read(key, 0)));
+        Set<DiscardedValue> written = discardedWritten == null ? Set.of() : new HashSet<>(discardedWritten);
+        values.forEach(value -> others.remove(value.entry().key()));
+        values.stream()
+                .filter(value -> !written.contains(value))
+                .sorted(Comparator.comparing(value -> value.entry().key())) // writes each page once
+                .forEach(value -> discarded.put(value.entry().key().toArray(), value.encode()));
+        return others;
     }
 
     @SuppressWarnings("ReferenceEquality") // compared by identity, because equals would hash both states

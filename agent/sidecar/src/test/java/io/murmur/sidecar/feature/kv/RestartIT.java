@@ -86,7 +86,9 @@ class RestartIT {
 
     @Test
     void doctorSaysThatTombstonesAreKeptForAnAgentThatLeftWithItsData() throws Exception {
-        IntStream.range(0, 2).forEach(index -> swarm.add(fixture.start(settings(index))));
+        for (int index = 0; index < 2; index++) {
+            swarm.add(fixture.start(fixture.config(settings(index), "gossip: {tombstone: 1h}")));
+        }
         fixture.awaitMembers();
         swarm.getLast().leave();
         Eventually.until(() -> CommandRun.at(swarm.getFirst(), "doctor").out().contains("tombstones: kept for"));

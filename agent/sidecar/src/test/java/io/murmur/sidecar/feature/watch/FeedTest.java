@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Origin;
 import io.murmur.protocol.state.Scope;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +47,19 @@ class FeedTest {
         feed.viewPublished();
         assertTrue(feed.from(0, 10).lost());
         assertFalse(feed.from(feed.position(), 10).lost());
+    }
+
+    @Test
+    void reportsThatADiscardedKeyWentAndCameBack() {
+        Entry entry = Entry.put(new Origin(1, 1, Scope.SWARM), new byte[] {1}, new byte[1], new Hasher());
+        feed.event(new CollectionEvent.Reconciled(0, List.of(entry)));
+        feed.event(new Event.EntryRevived(entry));
+        feed.viewPublished();
+        assertEquals(
+                List.of(true, false),
+                feed.from(0, 10).changes().stream()
+                        .map(change -> Objects.requireNonNull(change.entry()).isTombstone())
+                        .toList());
     }
 
     @Test

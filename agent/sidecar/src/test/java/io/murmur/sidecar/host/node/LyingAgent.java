@@ -57,7 +57,7 @@ public final class LyingAgent {
         long group = view.tree() == null ? 0 : view.tree().group(0).group();
         long self = node.self().id();
         long watermark = Version.of(
-                System.currentTimeMillis() - node.config().gossip().tombstone().nanos() / 1_000_000, 0);
+                System.currentTimeMillis() - node.config().settings().gossip().tombstoneNanos() / 1_000_000, 0);
         node.execute((_, _) -> {
                     Address to = victim.self().address();
                     send(to, self, group, Version.NEVER, accusation(accused));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class DiscardedEntriesTest {
+class DiscardedBatchesTest {
     @TempDir
     Path directory;
 
@@ -39,7 +39,7 @@ class DiscardedEntriesTest {
 
     @Test
     void aFileIsABatchAndIsErasedInTime() throws IOException {
-        DiscardedEntries discarded = new DiscardedEntries(directory);
+        DiscardedBatches discarded = new DiscardedBatches(directory);
 
         assertEquals(1, discarded.save(entries(1, "a\nb"), 0));
 
@@ -55,7 +55,7 @@ class DiscardedEntriesTest {
     @Test
     @Tag("thorough")
     void filesAndDirectoryAreBounded() throws IOException {
-        DiscardedEntries discarded = new DiscardedEntries(directory);
+        DiscardedBatches discarded = new DiscardedBatches(directory);
 
         assertEquals(300, discarded.save(entries(300, "v"), 0));
         assertTrue(discarded.save(entries(1_100, "v".repeat(16_000)), 0) < 1_100);
@@ -66,6 +66,6 @@ class DiscardedEntriesTest {
             assertTrue(Files.size(file) < ChangeReader.BYTES_MAX);
             bytes += Files.size(file);
         }
-        assertTrue(bytes <= DiscardedEntries.BYTES_MAX);
+        assertTrue(bytes <= DiscardedBatches.BYTES_MAX);
     }
 }

@@ -22,7 +22,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * Saves discarded entries in a directory, as files that {@code murmur batch} reads. Each file is one batch. Not
  * thread-safe.
  */
-record DiscardedEntries(Path directory) {
+record DiscardedBatches(Path directory) {
     static final long BYTES_MAX = 16L << 20;
 
     /** Saves the values of applications, as far as they fit. Returns how many it saved. */
