@@ -619,6 +619,107 @@ paths:
           description: "`not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
+  /v1/discarded:
+    get:
+      operationId: getDiscarded
+      summary: Lists the values that this agent discarded after an absence beyond the horizon.
+      parameters:
+        - name: prefix
+          in: query
+          required: false
+          description: Selects the discarded values whose names start with this.
+          schema:
+            type: string
+        - name: limit
+          in: query
+          required: false
+          description: The maximum number of entries in a page.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 10000
+            default: 100
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Discarded"
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      operationId: deleteDiscarded
+      summary: Drops discarded values for good.
+      parameters:
+        - name: prefix
+          in: query
+          required: false
+          description: Selects the discarded values whose names start with this.
+          schema:
+            type: string
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DiscardedResult"
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/discarded/restore:
+    post:
+      operationId: postDiscardedRestore
+      summary: "Restores discarded values throughout the swarm, with their versions and owners."
+      parameters:
+        - name: prefix
+          in: query
+          required: false
+          description: Selects the discarded values whose names start with this.
+          schema:
+            type: string
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/DiscardedResult"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: Precondition failed."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`copies`: Fewer copies than requested."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
   /v1/watch:
     get:
       operationId: getWatch
@@ -7488,6 +7589,64 @@ components:
         more:
           type: boolean
           description: whether matching keys remain; repeat the request to delete them
+    Discarded:
+      description: "The values that an agent discarded after an absence, and can still restore."
+      type: object
+      required:
+        - total
+        - values
+      properties:
+        total:
+          type: integer
+          format: int32
+          description: the number of selected values
+        values:
+          type: array
+          items:
+            $ref: "#/components/schemas/DiscardedValue"
+          description: "the first of them, by name"
+    DiscardedResult:
+      description: The result of restoring or dropping discarded values.
+      type: object
+      required:
+        - done
+        - failed
+      properties:
+        done:
+          type: integer
+          format: int32
+          description: the number of values that were restored or dropped
+        failed:
+          type: integer
+          format: int32
+          description: "the number that the agent did not accept, which stay saved"
+    DiscardedValue:
+      description: A discarded value.
+      type: object
+      required:
+        - name
+        - kind
+        - scope
+        - writtenMillis
+        - untilMillis
+      properties:
+        name:
+          type: string
+          description: "its key, or the name of the owned key, aggregate or value that merges; for an element or a field, a slash and that follow"
+        kind:
+          type: string
+          description: "`key`, `aggregate`, `counter`, `set`, `map`, `maximum` or `minimum`"
+        scope:
+          type: string
+          description: '`swarm` or `group`'
+        writtenMillis:
+          type: integer
+          format: int64
+          description: "the time of the write, in milliseconds since the Unix epoch"
+        untilMillis:
+          type: integer
+          format: int64
+          description: "when it is erased, in milliseconds since the Unix epoch"
     Element:
       description: "An element of a set, with its latest addition."
       type: object
@@ -9627,6 +9786,10 @@ components:
           type: integer
           format: int64
           description: "roughly when an agent last left with its data directory, in milliseconds since the Unix epoch; absent unless tombstones are kept for that reason"
+        horizonMillis:
+          type: integer
+          format: int64
+          description: how long an agent may now be away and still find the tombstones that it missed; absent before release 0.6
     Tags:
       description: The tags of an agent.
       type: object

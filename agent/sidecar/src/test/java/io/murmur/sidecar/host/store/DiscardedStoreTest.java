@@ -87,7 +87,8 @@ class DiscardedStoreTest {
 
     @Test
     void theFormatIsFixed() throws CorruptException {
-        String fixture = "FIXTURE";
+        String fixture =
+                "0000000000000007000000000000000005000000000000000108000100016b76000000000000000006000000000000000108000100017472";
         DiscardedValue value = new DiscardedValue(SavedStates.entry(5, "k", "v"), SavedStates.entry(6, "t", "r"), 7);
         assertEquals(fixture, HexFormat.of().formatHex(value.encode()));
         assertEquals(value, DiscardedValue.decode(HexFormat.of().parseHex(fixture), hasher));
