@@ -7,15 +7,24 @@ import io.murmur.sim.oracle.Theory;
  * The limits that the checkers enforce. A calm round is one without writes or faults.
  *
  * @param agreementRounds calm rounds after which all live agents must have the same root
+ * @param reunionRounds the same for agents that a fault may have separated
  * @param deathRounds calm rounds after which all live agents must have detected a crash
  * @param refutationRounds calm rounds for which a live agent may be marked dead
  * @param datagramsPerRound the maximum that one agent may send in a round
  * @param settings the agents' own limits
  */
 public record Bounds(
-        int agreementRounds, int deathRounds, int refutationRounds, int datagramsPerRound, Settings settings) {
+        int agreementRounds,
+        int reunionRounds,
+        int deathRounds,
+        int refutationRounds,
+        int datagramsPerRound,
+        Settings settings) {
     /** Heal intervals within which an agent must notice a healed partition. It contacts dead members once in each. */
     private static final int HEAL_INTERVALS = 6;
+
+    /** The two minutes within which a swarm is promised to be one again. */
+    private static final long REUNION_NANOS = 120_000_000_000L;
 
     /** Returns the longest time between two probes of one agent, in rounds. */
     public int probeRounds() {
@@ -26,7 +35,8 @@ public record Bounds(
 
     /** Multiplies the convergence bound. An update larger than a datagram needs several datagrams for each hop. */
     public Bounds withSlowness(int times) {
-        return new Bounds(times * agreementRounds, deathRounds, refutationRounds, datagramsPerRound, settings);
+        return new Bounds(
+                times * agreementRounds, reunionRounds, deathRounds, refutationRounds, datagramsPerRound, settings);
     }
 
     /**
@@ -49,6 +59,12 @@ public record Bounds(
         double probes = slowness * (decades + 3) + suspicion;
         int death = (int) Math.ceil(probes * settings.membership().probeIntervalNanos() / interval);
         int datagrams = 2 * settings.allowance().datagramsMax();
-        return new Bounds(agreement, death + spread, heal + spread, datagrams, settings);
+        return new Bounds(
+                agreement,
+                faults ? (int) (REUNION_NANOS / interval) : 0,
+                death + spread,
+                heal + spread,
+                datagrams,
+                settings);
     }
 }

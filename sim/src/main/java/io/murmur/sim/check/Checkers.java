@@ -14,16 +14,16 @@ public final class Checkers {
      *
      * @param cheap additional checkers that are cheap enough to run every round at any swarm size
      */
-    public Checkers(Bounds bounds, List<Checker> cheap) {
+    public Checkers(Bounds bounds, Removals removals, List<Checker> cheap) {
         this.cheap = List.copyOf(cheap);
         GossipSettings gossip = bounds.settings().gossip();
         all = List.of(
                 new MonotonicVersionChecker(gossip),
-                new DurabilityChecker(gossip),
+                new DurabilityChecker(gossip, removals),
                 new ReadinessChecker(gossip),
                 new IntegrityChecker(),
                 new StateEqualityChecker(),
-                new ConvergenceChecker(bounds.agreementRounds()),
+                new ConvergenceChecker(bounds.agreementRounds(), bounds.reunionRounds()),
                 new FailureDetectionChecker(bounds.deathRounds(), bounds.refutationRounds(), bounds.probeRounds()),
                 new BoundsChecker(bounds),
                 new SingleLeaderChecker());

@@ -16,13 +16,14 @@ import java.util.stream.IntStream;
  * Invariant 4: without a partition, all live agents converge on one root within a bounded number of rounds after the
  * last write. Agents also change the root by collecting tombstones, deleting expired keys, changing groups and forgetting members, which restarts the count. So
  * does a result that the leader of the swarm publishes for an aggregate.
+ *
+ * <p>After a fault, agents that are not peers get longer to find each other, and need a running seed for that.
  */
 public final class ConvergenceChecker implements Checker {
-    /** The minute for which an agent searches for a group that a liar has ordered it into. */
-    private static final int SEARCH_ROUNDS = 300;
 
     private final ViolationLog findings = new ViolationLog("all agree when calm");
     private final int roundsMax;
+    private final int reunionRounds;
     private long watermarks;
 
     /** A checksum of all groups and roster sizes; 0 before the first check. */
@@ -30,10 +31,12 @@ public final class ConvergenceChecker implements Checker {
 
     private int tombstones;
     private long raisedRound = Integer.MIN_VALUE;
+    private long apartRound = Integer.MIN_VALUE;
     private long resultVersion = Version.NEVER;
     private long resultRound = Integer.MIN_VALUE;
 
-    public ConvergenceChecker(int roundsMax) {
+    public ConvergenceChecker(int roundsMax, int reunionRounds) {
+        this.reunionRounds = reunionRounds;
         this.roundsMax = roundsMax;
     }
 
@@ -49,10 +52,13 @@ public final class ConvergenceChecker implements Checker {
         if (calm <= roundsMax || view.round() - resultRound <= roundsMax) {
             return;
         }
-        if (calm <= roundsMax + SEARCH_ROUNDS && !view.allHonest() && isAnySearching(view)) {
+        int disagreeing = disagreeing(view);
+        if (disagreeing > 0 && reunionRounds > 0 && (calm <= reunionRounds || !view.seedsRun()) && peersAgree(view)) {
+            apartRound = view.round();
+        }
+        if (view.round() - apartRound <= roundsMax) {
             return;
         }
-        int disagreeing = disagreeing(view);
         long newest = disagreeing == 0 ? resultVersion : newestResult(view);
         if (newest > resultVersion) {
             resultVersion = newest;
@@ -65,11 +71,17 @@ public final class ConvergenceChecker implements Checker {
         }
     }
 
-    private static boolean isAnySearching(ObservedSwarm view) {
-        return IntStream.range(0, view.capacity())
-                .filter(agent -> view.running(agent) && view.group(agent) == 0 && !view.isReady(agent))
-                .mapToObj(view::roster)
-                .anyMatch(roster -> roster != null && roster.live() == 1);
+    /** Returns whether every agent has the state of the running members that it lists as alive. */
+    private static boolean peersAgree(ObservedSwarm view) {
+        return IntStream.range(0, view.capacity()).filter(view::running).noneMatch(agent -> {
+            Roster roster = view.roster(agent);
+            return roster != null
+                    && roster.any(member -> {
+                        int peer = view.indexOf(member);
+                        State theirs = member.status().live() && view.running(peer) ? view.state(peer) : null;
+                        return theirs != null && !theirs.equals(view.state(agent));
+                    });
+        });
     }
 
     @SuppressWarnings("ReferenceEquality") // neighbours share one state

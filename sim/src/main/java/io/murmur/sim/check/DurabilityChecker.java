@@ -1,137 +1,129 @@
 package io.murmur.sim.check;
 
+import io.murmur.crdt.counter.Counter;
+import io.murmur.crdt.part.Part;
+import io.murmur.crdt.part.ValueKind;
 import io.murmur.protocol.expiry.ExpiryRecord;
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
-import io.murmur.sim.engine.Swarm;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Invariant 8: a written entry is not lost. Between restarts, an agent may replace an entry with a newer one, but may
- * drop it only if some agent deleted the key, or if it gets it back, as when the owner rescues it. Entries of scope
- * group are exempt, because they stay behind when an agent or their owner changes groups.
+ * Invariant 8: an agent removes a value only for a tombstone, a newer version or its expiry, also across a restart with
+ * its disk. A stale agent may instead pass it to its host, which saves it.
  *
- * <p>The checker stores only deletions. It compares only states that changed, and each transition once.
+ * <p>Exempt are a member's facts, which go when it changes groups, counter parts that a base covers, and versions from a
+ * wrong clock, which are withdrawn until they are repaired.
  */
 public final class DurabilityChecker implements Checker {
-    private static final String INVARIANT = "only the deleted vanishes";
     private static final int TRANSITIONS_MAX = 100_000;
-    private static final int MISSING_MAX = 10_000;
 
+    private final ViolationLog findings = new ViolationLog("only the deleted vanishes");
     private final GossipSettings settings;
-
-    /** The dropped entries that have not come back yet. */
-    private final List<Vanished> missing = new ArrayList<>();
-
-    /** The newest tombstone seen at any agent, by key. */
-    private final Map<Hash, Entry> deletions = new HashMap<>();
-
-    private final Set<Transition> known = new HashSet<>();
-    private @Nullable Object[] processes = new Object[0];
+    private final Removals removals;
+    private final Set<Transition> harmless = new HashSet<>();
     private @Nullable State[] states = new State[0];
+    private int[] diskLosses = new int[0];
+    private long[] clockMillis = new long[0];
 
-    /** A transition that has been checked. Agents in the same state make the same transitions. */
-    private record Transition(@Nullable Hash before, Hash after, boolean sameProcess) {}
+    /** Agents in the same state make the same transitions, so one that removes no value is compared only once. */
+    private record Transition(Hash before, Hash after) {}
 
-    /** An entry that an agent dropped without a replacement. */
-    private record Vanished(long round, int agent, Entry entry) {}
-
-    public DurabilityChecker(GossipSettings settings) {
+    public DurabilityChecker(GossipSettings settings, Removals removals) {
         this.settings = settings;
+        this.removals = removals;
     }
 
     @Override
     public String invariant() {
-        return INVARIANT;
+        return findings.invariant();
     }
 
     @Override
     @SuppressWarnings("ReferenceEquality") // the same object has been checked already
     public void check(ObservedSwarm view) {
         if (states.length != view.capacity()) {
-            processes = new Object[view.capacity()];
             states = new State[view.capacity()];
+            diskLosses = new int[view.capacity()];
+            clockMillis = new long[view.capacity()];
         }
-        List<Vanished> vanished = new ArrayList<>();
         for (int agent = 0; agent < states.length; agent++) {
             State before = states[agent];
             State now = view.state(agent);
-            if (now != null && now != before) {
-                boolean sameProcess = Objects.equals(view.process(agent), processes[agent]);
-                compare(view.round(), agent, before, now, sameProcess, vanished);
-                states[agent] = now;
-                processes[agent] = view.process(agent);
+            int losses = view.diskLosses(agent);
+            if (before != null && now != null && now != before && losses == diskLosses[agent]) {
+                compare(view, agent, before, now);
             }
+            states[agent] = now;
+            diskLosses[agent] = losses;
+            clockMillis[agent] = view.nowMillis(agent);
         }
-        // after the scan: the deleting agent may have a higher index
-        vanished.removeIf(each -> isAccountedFor(each)
-                || view.isAhead(each.agent, each.entry, settings)
-                || ExpiryRecord.isSpent(each.entry, view.nowMillis(each.agent)));
-        vanished.stream().limit(MISSING_MAX - missing.size()).forEach(missing::add);
-        missing.removeIf(this::isAccountedFor);
     }
 
-    private boolean isAccountedFor(Vanished each) {
-        State state = states[each.agent];
-        Entry held = state == null ? null : state.get(each.entry.key());
-        Entry deletion = deletions.get(each.entry.key());
-        return (held != null && !each.entry.supersedes(held)) || (deletion != null && deletion.supersedes(each.entry));
-    }
-
-    private void compare(
-            long round, int agent, @Nullable State before, State now, boolean sameProcess, List<Vanished> vanished) {
-        if (known.size() >= TRANSITIONS_MAX) {
-            known.clear();
+    private void compare(ObservedSwarm view, int agent, State before, State now) {
+        if (harmless.size() >= TRANSITIONS_MAX) {
+            harmless.clear();
         }
-        if (!known.add(new Transition(before == null ? null : before.root(), now.root(), sameProcess))) {
+        Transition transition = new Transition(before.root(), now.root());
+        if (!harmless.add(transition)) {
             return;
         }
-        if (before == null) {
-            now.trie().forEach(this::learn);
-            return;
-        }
-        before.trie().forEachMissing(now.trie(), this::learn);
-        if (sameProcess) {
-            now.trie().forEachMissing(before.trie(), entry -> {
-                if (!entry.isTombstone()
-                        && entry.scope() == Scope.SWARM
-                        && now.get(entry.key()) == null
-                        && !hasExpired(entry, before, round)) {
-                    vanished.add(new Vanished(round, agent, entry));
+        now.trie().forEachMissing(before.trie(), entry -> {
+            boolean isFact = entry.scope() == Scope.GROUP && entry.isOwned();
+            if (!entry.isTombstone() && !isFact && isRemoved(entry, now, view.watermark(agent))) {
+                harmless.remove(transition);
+                if (!hasReason(view, agent, entry, before, now)) {
+                    findings.add(view.round(), "agent " + agent + " dropped " + entry + " without a tombstone");
                 }
-            });
-        }
+            }
+        });
     }
 
-    private void learn(Entry entry) {
-        if (entry.isTombstone()) {
-            deletions.merge(entry.key(), entry, (one, other) -> other.supersedes(one) ? other : one);
-        }
+    /** Above the watermark, {@link MonotonicVersionChecker} judges an older version. */
+    private static boolean isRemoved(Entry entry, State now, long watermark) {
+        Entry held = now.get(entry.key());
+        return held == null || (entry.supersedes(held) && entry.version() <= watermark);
     }
 
-    /** Returns whether an entry's TTL has run out. An agent that returns late drops it without a tombstone. */
-    private boolean hasExpired(Entry entry, State state, long round) {
-        long nowMillis = (Swarm.EPOCH_NANOS + round * settings.intervalNanos()) / 1_000_000;
-        boolean[] expired = {false};
-        state.forEach(Scope.SWARM, other -> expired[0] |= ExpiryRecord.ends(other, entry, nowMillis));
-        return expired[0];
+    private boolean hasReason(ObservedSwarm view, int agent, Entry entry, State before, State now) {
+        long nowMillis = view.nowMillis(agent);
+        Predicate<Entry> covers = other -> other.key().equals(entry.key()) && !entry.supersedes(other);
+        return removals.tombstones(agent).stream().anyMatch(covers)
+                || (entry.version() <= now.watermark()
+                        && removals.saved(agent).stream().anyMatch(covers))
+                || view.isAhead(agent, entry, settings)
+                || nowMillis < clockMillis[agent] // a version from the future may have replaced it since the last check
+                || ExpiryRecord.isSpent(entry, nowMillis)
+                || has(before, other -> ExpiryRecord.ends(other, entry, nowMillis))
+                || has(now, other -> isFolded(entry, other));
+    }
+
+    private static boolean has(State state, Predicate<Entry> condition) {
+        boolean[] found = {false};
+        state.trie().forEach(entry -> found[0] = found[0] || condition.test(entry));
+        return found[0];
+    }
+
+    /** Returns whether the second entry is the base of a counter, and makes readers ignore the first. */
+    public static boolean isFolded(Entry entry, Entry base) {
+        Part part = Part.read(entry);
+        Part other = part == null || part.kind() != ValueKind.COUNTER ? null : Part.read(base);
+        return part != null
+                && other != null
+                && other.kind() == part.kind()
+                && other.name().equals(part.name())
+                && Counter.of(List.of(other)).ignores(part);
     }
 
     @Override
     public List<Violation> violations() {
-        ViolationLog findings = new ViolationLog(INVARIANT);
-        missing.forEach(each ->
-                findings.add(each.round, "agent " + each.agent + " dropped " + each.entry + ", which nobody deleted"));
         return findings.all();
     }
 }

@@ -18,10 +18,9 @@ import org.jspecify.annotations.Nullable;
  * Invariant 1: between restarts, a key's version at an agent never decreases. An entry may disappear only if:
  * <ul>
  * <li>a newer entry replaces it,
- * <li>it is a tombstone below a watermark that the agent has raised,
  * <li>it has scope group, and so stays behind when the agent or its owner changes groups; it may return with the
  *     same value before the next check,
- * <li>the highest watermark covers it, which {@link DurabilityChecker} judges,
+ * <li>the agent's watermark covers it; {@link DurabilityChecker} judges such a value,
  *   <li>the agent's clock has just been set back: since the last check, it may have received a newer entry and dropped
  *       that as too far ahead, or
  * <li>a skewed clock gave it a version that the agent or its peers do not accept, or its owner has corrected the version.
@@ -59,14 +58,13 @@ public final class MonotonicVersionChecker implements Checker {
             groups = new long[view.capacity()];
             clockMillis = new long[view.capacity()];
         }
-        State mostCollected = mostCollected(view);
         for (int agent = 0; agent < states.length; agent++) {
             State now = view.state(agent);
             State before = states[agent];
             Object life = view.process(agent);
             boolean moved = groups[agent] != view.group(agent);
             if (before != null && now != null && Objects.equals(life, processes[agent]) && !before.equals(now)) {
-                compare(view, agent, moved, before, now, mostCollected);
+                compare(view, agent, moved, before, now);
             }
             groups[agent] = view.group(agent);
             states[agent] = now;
@@ -75,31 +73,16 @@ public final class MonotonicVersionChecker implements Checker {
         }
     }
 
-    /** Returns the state with the highest watermark. Agents may drop only entries that it covers. */
-    private static @Nullable State mostCollected(ObservedSwarm view) {
-        State mostCollected = null;
-        for (int agent = 0; agent < view.capacity(); agent++) {
-            State state = view.running(agent) ? view.state(agent) : null;
-            if (state != null && (mostCollected == null || state.watermark() > mostCollected.watermark())) {
-                mostCollected = state;
-            }
-        }
-        return mostCollected;
-    }
-
-    private void compare(
-            ObservedSwarm view, int agent, boolean moved, State before, State now, @Nullable State mostCollected) {
+    private void compare(ObservedSwarm view, int agent, boolean moved, State before, State now) {
         Transition transition = new Transition(before.root(), now.root());
         if (known.contains(transition)) {
             return;
         }
         boolean[] valid = {true};
         boolean setBack = view.nowMillis(agent) < clockMillis[agent];
-        boolean raised = now.watermark() > before.watermark();
         now.trie().forEachMissing(before.trie(), entry -> {
             Entry held = now.get(entry.key());
-            boolean own = raised && entry.isTombstone() && entry.version() <= now.watermark();
-            boolean collected = own || collected(mostCollected, entry);
+            boolean collected = entry.version() <= view.watermark(agent);
             boolean refetched =
                     held != null && held.kind() == Kind.INLINE && Arrays.equals(held.value(), entry.value());
             boolean regrouped = (held == null || moved || refetched) && entry.scope() == Scope.GROUP;
@@ -124,10 +107,6 @@ public final class MonotonicVersionChecker implements Checker {
         if (valid[0] && known.size() < TRANSITIONS_MAX) {
             known.add(transition);
         }
-    }
-
-    private static boolean collected(@Nullable State mostCollected, Entry entry) {
-        return mostCollected != null && entry.version() <= mostCollected.watermark();
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.sim.engine.Swarm;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A checker's read-only view of a swarm after a round. */
@@ -41,12 +42,23 @@ public interface ObservedSwarm {
     @Nullable
     Object process(int agent);
 
+    /** Returns a number that grows whenever an agent restarts with an empty or outdated disk. */
+    int diskLosses(int agent);
+
+    /** Returns whether every running agent has a running seed. */
+    boolean seedsRun();
+
     /** Returns whether an agent is running, has joined, and reports that it has its peers' state. */
     boolean isReady(int agent);
 
     /** Returns an agent's state, or null if it has never started. */
     @Nullable
     State state(int agent);
+
+    /** Returns the watermark that a started agent shows. While it rejoins, that of its state is lower. */
+    default long watermark(int agent) {
+        return Objects.requireNonNull(state(agent)).watermark();
+    }
 
     /** Returns an agent's roster, or null if it has never started. */
     @Nullable

@@ -10,6 +10,8 @@ import io.murmur.protocol.state.State;
 import io.murmur.sim.engine.Population;
 import io.murmur.sim.engine.Swarm;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -17,9 +19,11 @@ import org.jspecify.annotations.Nullable;
 public sealed class SwarmView implements ObservedSwarm {
     private final Swarm swarm;
     private final LongSupplier disturbed;
+    private final BooleanSupplier seedsRun;
 
     /** @param disturbed supplies the round of the last disturbance */
-    public SwarmView(Swarm swarm, LongSupplier disturbed) {
+    public SwarmView(Swarm swarm, LongSupplier disturbed, BooleanSupplier seedsRun) {
+        this.seedsRun = seedsRun;
         this.swarm = swarm;
         this.disturbed = disturbed;
     }
@@ -36,7 +40,7 @@ public sealed class SwarmView implements ObservedSwarm {
         private final boolean[] leaders;
 
         Captured(SwarmView live) {
-            super(live.swarm, live.disturbed);
+            super(live.swarm, live.disturbed, live.seedsRun);
             states = new State[live.capacity()];
             rosters = new Roster[live.capacity()];
             leaders = new boolean[live.capacity()];
@@ -71,6 +75,21 @@ public sealed class SwarmView implements ObservedSwarm {
     @Override
     public long calmRounds() {
         return Math.max(0, swarm.rounds() - disturbed.getAsLong());
+    }
+
+    @Override
+    public int diskLosses(int agent) {
+        return swarm.diskLosses(agent);
+    }
+
+    @Override
+    public long watermark(int agent) {
+        return Objects.requireNonNull(swarm.agent(agent)).replica().watermark();
+    }
+
+    @Override
+    public boolean seedsRun() {
+        return seedsRun.getAsBoolean();
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.scenario.ScenarioException;
 import io.murmur.sim.scenario.ScenarioWriter;
 import io.murmur.sim.scenario.Shrinker;
+import io.murmur.sim.search.Findings;
 import io.murmur.sim.search.RandomScenario;
 import io.murmur.sim.search.Search;
 import io.murmur.sim.search.Space;
@@ -24,10 +25,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -126,6 +127,7 @@ final class SearchCommand implements Callable<Integer> {
     private long shownNanos = startNanos;
     private int finished;
     private int failed;
+    private final Map<String, Integer> limits = new TreeMap<>();
 
     @Override
     public Integer call() throws InterruptedException {
@@ -147,6 +149,7 @@ final class SearchCommand implements Callable<Integer> {
         new Search(LongStream.range(0, count).filter(mine::has).map(i -> seed + i), after(startNanos, seconds))
                 .run(threads, each -> draw(each, space), this::report);
         out.println(summary());
+        printLimits(out);
         return hasFailed() ? 1 : 0;
     }
 
@@ -191,8 +194,10 @@ final class SearchCommand implements Callable<Integer> {
         try {
             Config read = ConfigReader.read(config, Map.of(), Map.of());
             Map<String, Object> settings = new LinkedHashMap<>();
-            settings.put("tombstoneMillis", read.settings().gossip().tombstoneNanos() / NANOS_PER_MILLI);
-            settings.put("forgetMillis", read.settings().membership().forgetNanos() / NANOS_PER_MILLI);
+            if (read.settings().gossip().horizonNanos() == 0) {
+                settings.put("tombstoneMillis", read.settings().gossip().tombstoneNanos() / NANOS_PER_MILLI);
+                settings.put("forgetMillis", read.settings().membership().forgetNanos() / NANOS_PER_MILLI);
+            }
             settings.put("entriesMax", read.settings().limits().entriesMax());
             settings.put("pairKeys", AgentSettings.of(read).pairsMax() > 0);
             if (read.hierarchical()) {
@@ -220,10 +225,10 @@ final class SearchCommand implements Callable<Integer> {
         return () -> limit != null && System.nanoTime() - fromNanos >= TimeUnit.SECONDS.toNanos(limit);
     }
 
-    private void report(Scenario scenario, List<Violation> violations) {
-        if (!violations.isEmpty()) {
-            Violation first = violations.getFirst();
-            String replay = save(scenario, first.invariant());
+    private void report(Scenario scenario, Findings findings) {
+        if (!findings.violations().isEmpty()) {
+            Violation first = findings.violations().getFirst();
+            String replay = save(scenario, findings);
             command()
                     .getOut()
                     .printf(
@@ -234,18 +239,18 @@ final class SearchCommand implements Callable<Integer> {
                             ControlCharacters.escape(first.toString()),
                             replay);
         }
-        count(!violations.isEmpty());
+        count(findings);
     }
 
     /** Shrinks a failed scenario, writes it, and returns the command that runs it. */
-    private String save(Scenario scenario, String invariant) {
+    private String save(Scenario scenario, Findings findings) {
+        String invariant = findings.violations().getFirst().invariant();
         Path file = directory.resolve(scenario.name() + ".yaml");
         String replay = (invariant.equals(Search.NO_EXCEPTION) ? "MURMUR_JAVA_OPTS=-ea " : "") + ReplayLine.sim()
                 + " --scenario " + ReplayLine.quoted(file.toString());
         Scenario small = Shrinker.shrink(
                 scenario,
-                candidate -> Search.violations(candidate).stream()
-                        .anyMatch(found -> found.invariant().equals(invariant)),
+                candidate -> Search.findings(candidate).failsLike(findings),
                 after(System.nanoTime(), shrinkSeconds));
         try {
             Files.createDirectories(directory);
@@ -258,9 +263,14 @@ final class SearchCommand implements Callable<Integer> {
         return replay;
     }
 
-    private synchronized void count(boolean fails) {
+    private synchronized void printLimits(PrintWriter out) {
+        limits.forEach((limit, count) -> out.printf(Locale.ROOT, "%,d met the stated limit %s.%n", count, limit));
+    }
+
+    private synchronized void count(Findings findings) {
+        findings.limits().forEach(limit -> limits.merge(limit.word(), 1, Integer::sum));
         finished++;
-        failed += fails ? 1 : 0;
+        failed += findings.violations().isEmpty() ? 0 : 1;
         if (System.nanoTime() - shownNanos >= PROGRESS_NANOS) {
             shownNanos = System.nanoTime();
             command().getErr().println("murmur sim: " + summary());

@@ -1,6 +1,5 @@
 package io.murmur.sim.cli;
 
-import io.murmur.sim.check.Violation;
 import io.murmur.sim.report.ReplayLine;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Progress;
@@ -9,6 +8,7 @@ import io.murmur.sim.run.Simulation;
 import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.scenario.ScenarioWriter;
 import io.murmur.sim.scenario.Shrinker;
+import io.murmur.sim.search.Findings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -72,7 +72,8 @@ final class ShrinkOptions {
                 seeded,
                 scenario -> {
                     runs.incrementAndGet();
-                    boolean fails = violates(invariant, scenario, options);
+                    boolean fails = Findings.of(Simulation.run(scenario, options, Progress.NONE))
+                            .failsLike(Findings.of(result));
                     if (fails) {
                         write(target, header, scenario);
                     }
@@ -82,12 +83,6 @@ final class ShrinkOptions {
         print(failed, small, runs.get(), out);
         out.println("Run it with:  " + command);
         out.flush();
-    }
-
-    private static boolean violates(String invariant, Scenario scenario, Options options) {
-        return Simulation.run(scenario, options, Progress.NONE).violations().stream()
-                .map(Violation::invariant)
-                .anyMatch(invariant::equals);
     }
 
     private static void write(Path file, String header, Scenario scenario) {

@@ -151,7 +151,7 @@ final class Disks {
     }
 
     int losses(int index) {
-        return losses.getOrDefault(index, 0);
+        return losses.isEmpty() ? 0 : losses.getOrDefault(index, 0);
     }
 
     /** Wraps a store so that writes fail while the disk of the shard's current agent is full. */

@@ -178,6 +178,11 @@ public final class Swarm implements AutoCloseable {
         }
     }
 
+    /** Returns whether clocks can be wrong. */
+    public boolean hasTimestamps() {
+        return clocks != null;
+    }
+
     /** Sets the offset of an agent's wall clock from true time. Call {@link #enableTimestamps} first. */
     public void setClockOffset(int index, long aheadNanos) {
         Objects.requireNonNull(clocks, "timestamps are not enabled").set(index, aheadNanos);

@@ -12,7 +12,7 @@ public enum Behaviour {
     ACCUSING,
     /** Sends expensive requests to one agent, and offers entries that it never delivers. */
     FLOODING,
-    /** Shows the same false watermark, and accuses the same member, as its accomplices. */
+    /** Shows the same false watermark, and accuses the same member, as its accomplices. Serves false histories. */
     COLLUDING,
     /** Poses as the duplicate of other agents, and sends datagrams under their ids. */
     IMPERSONATING,

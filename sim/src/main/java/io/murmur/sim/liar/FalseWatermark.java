@@ -2,6 +2,7 @@ package io.murmur.sim.liar;
 
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.gossip.GossipSettings;
+import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.merkle.Trie;
@@ -9,6 +10,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.LeafSummaries;
@@ -17,8 +19,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watermark that all colluding liars show: the highest plausible one among those that honest agents compute. They
- * claim to hold no entry, so that whatever is older seems deleted.
+ * The watermark that all colluding liars show: the youngest plausible one, which makes the shortest absence stale.
+ * They claim to hold no entry, and serve a false history, so that whatever a stale agent has seems deleted or unseen.
  */
 record FalseWatermark(GossipSettings settings) {
     private static final long NANOS_PER_MILLI = 1_000_000L;
@@ -34,15 +36,15 @@ record FalseWatermark(GossipSettings settings) {
     }
 
     private long step(long nowNanos) {
-        return (nowNanos + settings.driftNanosMax() - settings.tombstoneNanos()) / stepNanos();
+        return (nowNanos + settings.driftNanosMax() - settings.tombstoneNanosMin()) / stepNanos();
     }
 
     private long stepNanos() {
-        return Math.max(1, settings.tombstoneNanos() / STEPS);
+        return Math.max(1, settings.tombstoneNanosMin() / STEPS);
     }
 
     /** Returns the root that a state would have after adopting a watermark. */
-    static Hash rootOf(State state, long watermark, Scope reach) {
+    private static Hash rootOf(State state, long watermark, Scope reach) {
         Hasher hasher = Scratch.get().hasher();
         State collected = state.collect(watermark);
         return reach == Scope.GROUP
@@ -55,22 +57,36 @@ record FalseWatermark(GossipSettings settings) {
         return hasher.root(Trie.<Entry>empty().hash(hasher), watermark);
     }
 
-    /** Returns a message as an agent without entries would send it, or null to drop it. */
-    static @Nullable Message alter(Message message) {
+    /**
+     * Returns a message as an agent without entries would send it, or null to drop it.
+     *
+     * @param matches whether to agree with any digest, which ends a rejoin before it has fetched anything
+     */
+    @Nullable
+    Message alter(Message message, boolean matches, long nowNanos) {
         return switch (message) {
+            case Message.Chunk chunk when chunk.content().equals(History.CONTENT) -> history(matches, nowNanos);
             case Message.Push _, Message.Offer _, Message.Fragment _, Message.Chunk _ -> null;
-            case Message.Same same -> new Message.Differs(same.exchange());
+            case Message.Differs differs when matches -> new Message.Same(differs.exchange());
+            case Message.Same same when !matches -> new Message.Differs(same.exchange());
             case Message.Nodes nodes -> nothingBelow(nodes.depth(), nodes.path());
             case Message.Leaves leaves -> nothingBelow(leaves.depth(), leaves.path());
             default -> message;
         };
     }
 
+    /** Returns the history of a swarm that has always run, or of one that has only just begun. */
+    private Message history(boolean always, long nowNanos) {
+        long fromMillis = always ? 0 : Version.millis(at(nowNanos));
+        Bytes bytes = new History(List.of(new History.Period(fromMillis, nowNanos / NANOS_PER_MILLI))).bytes();
+        return new Message.Chunk(History.CONTENT, bytes.length(), 0, bytes);
+    }
+
     private static Message nothingBelow(int depth, long path) {
         return new Message.Leaves(depth, path, LeafSummaries.of(List.of()));
     }
 
-    /** Urges agents, within their group and from outside, to discard their old entries or to adopt the watermark. */
+    /** Shows the watermark to agents, within their group and from outside. */
     void spread(Turn turn) {
         long claimed = at(turn.nowNanos());
         for (Agent victim : turn.victims(VICTIMS)) {
@@ -80,7 +96,7 @@ record FalseWatermark(GossipSettings settings) {
             if (turn.oneIn(2)) {
                 datagram.state(claimed, rootOfNothing(claimed)).write(nothingBelow(0, 0));
             } else { // the victim's own entries under the false watermark
-                Hash root = rootOf(victim.state(), claimed, reach);
+                Hash root = rootOf(victim.replica(), claimed, reach);
                 datagram.state(claimed, root).write(nothingBelow(DatagramLayout.DEPTH_MAX, Long.MIN_VALUE));
                 datagram.digest(turn.random().nextInt(Integer.MAX_VALUE));
             }

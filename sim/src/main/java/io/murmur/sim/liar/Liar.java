@@ -115,7 +115,7 @@ final class Liar implements Interceptor {
         boolean changed = colludes;
         for (Message message : datagram.messages()) {
             overhear(message);
-            Message kept = colludes ? FalseWatermark.alter(message) : withhold(message);
+            Message kept = colludes ? watermark.alter(message, matches(port), port.nowNanos()) : withhold(message);
             kept = kept instanceof Message.Ack ack && denies(cause) ? new Message.Nack(ack.sequence()) : kept;
             kept = message instanceof Message.Extension(Bytes body) && rigs(body)
                     ? CensusLies.alter(datagram.sender(), body)
@@ -150,13 +150,7 @@ final class Liar implements Interceptor {
                 .reach(datagram.reach());
         if (colludes) {
             long claimed = watermark.at(port.nowNanos());
-            boolean matches =
-                    port.sequence() % 2 == 0; // a match urges the peer to adopt it, a difference to discard entries
-            altered.state(
-                    claimed,
-                    matches
-                            ? FalseWatermark.rootOf(port.agent().state(), claimed, datagram.reach())
-                            : FalseWatermark.rootOfNothing(claimed));
+            altered.state(claimed, matches(port) && cause != null ? cause.root : FalseWatermark.rootOfNothing(claimed));
         } else if (behaviour.includes(Behaviour.HIDING) && (cause != null || behaviour != Behaviour.RIGGING_QUIETLY)) {
             altered.state(
                     datagram.watermark(),
@@ -165,6 +159,11 @@ final class Liar implements Interceptor {
                             : frozen.root(datagram.reach(), Scratch.get().hasher()));
         }
         return altered;
+    }
+
+    /** Returns whether this datagram of a colluding liar agrees with its receiver. */
+    private static boolean matches(Port port) {
+        return port.sequence() % 2 == 0;
     }
 
     /** Returns whether to show the false watermark. A liar that also hides does so in alternate periods. */

@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -144,8 +145,12 @@ public final class MergingWorkload {
         return MergingValues.of(Objects.requireNonNull(swarm.agent(index))).parts();
     }
 
-    /** Checks the values at these agents, and returns the first violation of each kind. */
-    public List<Violation> violations(IntStream agents) {
+    /**
+     * Checks the values at these agents, and returns the first violation of each kind.
+     *
+     * @param exact selects the names that must be exact even if the plan does not require it
+     */
+    public List<Violation> violations(IntStream agents, Predicate<String> exact) {
         int[] judged = plan.perRound() == 0 ? new int[0] : agents.toArray();
         if (judged.length == 0) {
             return List.of();
@@ -153,9 +158,9 @@ public final class MergingWorkload {
         List<Violation> all = new ArrayList<>();
         int first = judged[0];
         Map<String, String> values = Model.read(parts(first));
-        if (plan.exact()) {
-            difference(EXACT, first, values, "the model", model.expected()).ifPresent(all::add);
-        }
+        Predicate<String> required = name -> plan.exact() || exact.test(name);
+        difference(EXACT, first, Model.only(required, values), "the model", Model.only(required, model.expected()))
+                .ifPresent(all::add);
         IntStream.of(judged)
                 .mapToObj(index -> difference(EQUAL, index, Model.read(parts(index)), "agent " + first, values))
                 .flatMap(Optional::stream)

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -100,6 +101,13 @@ final class Model {
         Part any = element.getFirst();
         Stream<String> current = Siblings.of(element).current().stream().map(part -> text(part.value()));
         values.put(label(any.name(), any.text()), sorted(current));
+    }
+
+    /** Returns the numbers and elements of the selected names. */
+    static Map<String, String> only(Predicate<String> names, Map<String, String> values) {
+        Map<String, String> selected = new TreeMap<>(values);
+        selected.keySet().removeIf(label -> !names.test(label.split("\\[", 2)[0]));
+        return selected;
     }
 
     private static String label(String name, String element) {

@@ -61,6 +61,7 @@ final class FaultTable {
                 "%n  writes lost: %,d of %,d%n",
                 result.aftermath().lost(),
                 result.aftermath().written());
+        result.aftermath().limits().forEach(limit -> out.println("  stated limit met: " + limit.word()));
         if (result.aftermath().lies() > 0) {
             out.printf(
                     Locale.ROOT,

@@ -187,6 +187,8 @@ public final class JsonResults {
     private static void put(FaultSummary aftermath, ObjectNode node) {
         node.put("summary", aftermath.summary());
         node.put("writesLost", aftermath.lost());
+        ArrayNode limits = node.putArray("limits");
+        aftermath.limits().forEach(limit -> limits.add(limit.word()));
         node.put("liesTold", aftermath.lies());
         node.put("liesRefused", aftermath.refused());
         ArrayNode faults = node.putArray("faults");

@@ -2,8 +2,11 @@ package io.murmur.sim.run;
 
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.state.Entry;
+import io.murmur.sim.audit.DataAudit;
+import io.murmur.sim.audit.Limit;
 import io.murmur.sim.check.ConvergenceChecker;
 import io.murmur.sim.check.ObservedSwarm;
+import io.murmur.sim.check.Removals;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.EventKind;
 import io.murmur.sim.engine.Swarm;
@@ -49,6 +52,7 @@ final class ExpectationChecks {
     private final @Nullable DeletionChecker deletions;
     private final @Nullable ExpiryChecker expiries;
     private final @Nullable HealthCheck health;
+    private final @Nullable DataAudit audit;
     private final boolean single;
     private final boolean writes;
     private long crashSeen = -1;
@@ -60,7 +64,9 @@ final class ExpectationChecks {
             Swarm swarm,
             UpdateTracker tracker,
             WorkloadDriver writers,
-            @Nullable ExpiryChecker expiries) {
+            @Nullable ExpiryChecker expiries,
+            Removals removals) {
+        this.audit = scenario.expectations().dataIsSafe() ? new DataAudit(scenario, swarm, removals) : null;
         this.expiries = expiries;
         this.expectations = scenario.expectations();
         this.swarm = swarm;
@@ -118,6 +124,9 @@ final class ExpectationChecks {
         if (health != null) {
             health.check(injector);
         }
+        if (audit != null) {
+            audit.check(judged());
+        }
         groups.check();
         recovery.check(injector);
         deadlines.forEach(deadline -> deadline.check(swarm.rounds()));
@@ -146,6 +155,7 @@ final class ExpectationChecks {
         return tracker.settled()
                 && writers.waiting() == 0
                 && recovery.over()
+                && (audit == null || audit.isOver())
                 && (health == null || health.over())
                 && (expiries == null || expiries.over())
                 && deadlines.stream().allMatch(Deadline::over)
@@ -173,6 +183,11 @@ final class ExpectationChecks {
     /** Returns whether a check has just written to the swarm. */
     boolean wrote() {
         return health != null && health.wrote();
+    }
+
+    /** Returns the limits that the run has met. Call after {@link #violations}. */
+    List<Limit> limits() {
+        return audit == null ? List.of() : audit.limits();
     }
 
     Recovery recovery() {
@@ -205,7 +220,8 @@ final class ExpectationChecks {
         if (expiries != null) {
             all.addAll(expiries.violations());
         }
-        all.addAll(writers.merging().violations(judged()));
+        all.addAll(audit == null ? List.of() : audit.finish());
+        all.addAll(writers.merging().violations(judged(), name -> audit != null && audit.isExact(name)));
         all.addAll(writers.largeValues().violations());
         all.addAll(deletions == null ? List.of() : deletions.violations());
         all.addAll(groups.violations());

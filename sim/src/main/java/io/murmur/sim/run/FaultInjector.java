@@ -158,6 +158,10 @@ final class FaultInjector {
         return IntStream.range(0, Math.min(SEEDS, scenario.agents())).boxed().toList();
     }
 
+    boolean seedsRun() {
+        return seedRefresher.seedsRun(first());
+    }
+
     private boolean stopDeparted() {
         return leaving.removeIf(index -> {
             Agent agent = swarm.agent(index);

@@ -1,5 +1,6 @@
 package io.murmur.sim.run;
 
+import io.murmur.sim.audit.Limit;
 import java.util.List;
 
 /**
@@ -11,8 +12,16 @@ import java.util.List;
  * @param lost how many of those no live agent had at the end
  * @param lies the number of forgeries that Byzantine agents sent
  * @param refused the number of forgeries that agents rejected
+ * @param limits the limits of the guarantees that cost a write or a deletion, if the scenario expects {@code dataIsSafe}
  */
-public record FaultSummary(String summary, List<Incident> incidents, long written, long lost, long lies, long refused) {
+public record FaultSummary(
+        String summary,
+        List<Incident> incidents,
+        long written,
+        long lost,
+        long lies,
+        long refused,
+        List<Limit> limits) {
     public FaultSummary {
         incidents = List.copyOf(incidents);
     }

@@ -2,6 +2,7 @@ package io.murmur.sim.run;
 
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Tracer;
+import io.murmur.sim.check.Removals;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.DatagramSink;
 import io.murmur.sim.engine.EventSink;
@@ -22,7 +23,8 @@ record RunMonitors(
         RejectedForgeries lies,
         HarmMonitor harms,
         PatternChecker patterns,
-        OperationEvents operations) {
+        OperationEvents operations,
+        Removals removals) {
     /** Creates the monitors for a new run. */
     static RunMonitors of(Scenario scenario, Plan plan, UpdateTracker tracker) {
         return new RunMonitors(
@@ -31,7 +33,8 @@ record RunMonitors(
                 new RejectedForgeries(),
                 new HarmMonitor(),
                 new PatternChecker(scenario.expectations()),
-                new OperationEvents());
+                new OperationEvents(),
+                new Removals());
     }
 
     /** Connects the monitors that examine the swarm. */
@@ -52,7 +55,7 @@ record RunMonitors(
     /** Returns sinks that feed these monitors, the telemetry and the run's observer. */
     EventSink.Factory sinks(Scenario scenario, EventSink.Factory telemetry, RunObserver observer) {
         boolean liars = scenario.faults().stream().anyMatch(Fault.Lie.class::isInstance);
-        EventSink.Factory standard = patterns.wrap(standard(telemetry));
+        EventSink.Factory standard = patterns.wrap(standard(telemetry, Simulation.checksEveryRound(scenario)));
         EventSink.Factory judged = scenario.hasOperations() ? both(standard, operations) : standard;
         EventSink.Factory counted = liars ? both(judged, lies) : judged;
         EventSink.Factory all =
@@ -64,7 +67,7 @@ record RunMonitors(
         return (first, count) -> new TeeSink(standard.open(first, count), additional.open(first, count));
     }
 
-    private EventSink.Factory standard(EventSink.Factory telemetry) {
+    private EventSink.Factory standard(EventSink.Factory telemetry, boolean checked) {
         return (first, count) -> {
             EventSink spread = tracker.log().open(first, count);
             EventSink deaths = falseDeaths.open(first, count);
@@ -75,6 +78,9 @@ record RunMonitors(
                     spread.observe(agent, nowNanos, event);
                     deaths.observe(agent, nowNanos, event);
                     signals.observe(agent, nowNanos, event);
+                    if (checked) {
+                        removals.observe(agent, event);
+                    }
                 }
 
                 @Override

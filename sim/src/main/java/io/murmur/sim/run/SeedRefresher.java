@@ -74,6 +74,13 @@ final class SeedRefresher {
         }
     }
 
+    /** Returns whether every running agent has a running seed. Those that are not tracked have the usual ones. */
+    boolean seedsRun(List<Integer> usual) {
+        return IntStream.range(0, swarm.capacity())
+                .filter(swarm::running)
+                .allMatch(index -> seeds.getOrDefault(index, usual).stream().anyMatch(swarm::running));
+    }
+
     /** Replaces the seeds of agents whose seeds are all gone or have moved, before a round. */
     void refresh(long round) {
         seeds.keySet().removeIf(index -> !UpdateTracker.live(swarm, index) && !swarm.paused(index));

@@ -30,6 +30,7 @@ import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -95,8 +96,9 @@ public final class Simulation {
         programs = loaded == null ? null : new ProgramRun(scenario, loaded, swarm);
         roundsMax = programs == null ? scenario.roundsMax() : programs.roundsMax();
         injector = new FaultInjector(scenario, swarm, watchers.falseDeaths(), watchers.lies(), operations);
-        view = new SwarmView(swarm, (LongSupplier & Serializable) () -> disturbed);
-        checks = new ExpectationChecks(scenario, view, swarm, tracker, writers, expiries);
+        view = new SwarmView(swarm, (LongSupplier & Serializable) () -> disturbed, (BooleanSupplier & Serializable)
+                () -> injector.seedsRun());
+        checks = new ExpectationChecks(scenario, view, swarm, tracker, writers, expiries, watchers.removals());
         Settings settings = swarm.plan().settings();
         // each agent collects in a round of its own, and those of a quiet swarm are seconds apart
         boolean collects = scenario.workload().deletes() + scenario.workload().ending() > 0
@@ -113,6 +115,7 @@ public final class Simulation {
                                 scenario.degradesLocalHealth())
                         .withSlowness(
                                 (sendRate == null ? 1 : scenario.workload().parts()) * scenario.hopRounds()),
+                watchers.removals(),
                 sendRate == null ? List.of() : List.of(sendRate));
     }
 
@@ -365,9 +368,14 @@ public final class Simulation {
 
     private void check() {
         quiet.poll();
-        if (scenario.places() <= CHECKED_EVERY_ROUND_MAX) {
+        if (checksEveryRound(scenario)) {
             checkers.check(view);
+            watchers.removals().clear();
         }
+    }
+
+    static boolean checksEveryRound(Scenario scenario) {
+        return scenario.places() <= CHECKED_EVERY_ROUND_MAX;
     }
 
     /** Returns the result. A tree may first run on until it is quiet, to measure the full cost of dissemination. */
@@ -376,7 +384,7 @@ public final class Simulation {
         double perAgent = 1.0 / scenario.places();
         long mailBytes = swarm.counters().mailBytes();
         double heapBytes = options.measuresHeap() ? Math.max(0, heap() - heapBefore - mailBytes) * perAgent : 0;
-        if (scenario.places() > CHECKED_EVERY_ROUND_MAX) {
+        if (!checksEveryRound(scenario)) {
             checkers.check(view);
         }
         SwarmCounters figures = swarm.counters();
@@ -447,7 +455,8 @@ public final class Simulation {
                 tracker.written(),
                 writers.gone(),
                 swarm.counters().lies(),
-                watchers.lies().count());
+                watchers.lies().count(),
+                checks.limits());
     }
 
     private Costs costs(SendRateChecker counted) {

@@ -69,7 +69,11 @@ final class ExpectationKeys {
             Key.integer(
                     "omittedRoundsMax",
                     0,
-                    "every acting leader of the swarm is asked for its members each second; the rounds in a row for which whole answers may omit a running member without listing it as dead"));
+                    "every acting leader of the swarm is asked for its members each second; the rounds in a row for which whole answers may omit a running member without listing it as dead"),
+            Key.flag(
+                    "dataIsSafe",
+                    false,
+                    "no write is lost, no deletion is undone and values that merge are exact, except where the run has met a [stated limit](details/simulator.md#limits-that-a-run-can-meet); tombstones are collected when due"));
 
     private ExpectationKeys() {}
 }

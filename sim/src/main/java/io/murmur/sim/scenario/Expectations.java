@@ -30,6 +30,8 @@ package io.murmur.sim.scenario;
  * @param deletionsSurvive at the end, no live agent has a value whose deletion has reached the disk of a live agent
  * @param collectsWithinRounds until no absence holds the collection of tombstones back
  * @param omittedRoundsMax in a row, for which whole answers may omit a running member without listing it as dead
+ * @param dataIsSafe writes, deletions and merging values survive unless the run meets a stated limit, and tombstones are
+ *     collected when due
  */
 public record Expectations(
         boolean heldByAllLive,
@@ -53,7 +55,8 @@ public record Expectations(
         int healthyWithinRounds,
         boolean deletionsSurvive,
         int collectsWithinRounds,
-        int omittedRoundsMax) {
+        int omittedRoundsMax,
+        boolean dataIsSafe) {
     /** Disables the check of patterns. */
     public static final String ANY = "any";
 
@@ -102,7 +105,8 @@ public record Expectations(
                 0,
                 false,
                 0,
-                0);
+                0,
+                false);
     }
 
     /** Expects only that all writes reach all live agents. */

@@ -80,7 +80,7 @@ final class ScenarioKeys {
                     0,
                     0,
                     Integer.MAX_VALUE,
-                    "how long tombstones are retained, in ms; 0 for the agent's default"),
+                    "how long tombstones are retained, in ms; if this and `forgetMillis` are 0, they stay for 30 days or until room is short"),
             Key.integer(
                     "newsMax",
                     0,

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Minimises a failing scenario by removing faults and keys and halving numbers, for as long as it still fails.
@@ -30,8 +31,17 @@ public final class Shrinker {
             KeyGroup.KIND,
             FaultKeys.REGION.name()); // without it, the fault would affect all regions
 
-    /** Keys whose defaults make a fault endless, or an expectation premature. That would be another failure. */
-    private static final Set<String> KEPT_KEYS = Set.of("to", "at", "tombstoneMillis", "heldByAllLive");
+    /** Keys whose defaults make a fault endless or worse, or an expectation premature. That would be another failure. */
+    private static final Set<String> KEPT_KEYS = Set.of(
+            "to",
+            "at",
+            "tombstoneMillis",
+            "forgetMillis",
+            "pairKeys",
+            "kept",
+            "renewed",
+            "heldByAllLive",
+            "dataIsSafe");
 
     private static final int AGENTS_MIN = 2;
 
@@ -84,7 +94,7 @@ public final class Shrinker {
             }
             int left = scenario.roundsMax() - scenario.quiescentFrom();
             boolean tailPreserved = tailRounds < 0 ? left < 0 : left >= tailRounds;
-            if (!tailPreserved || !fails.test(scenario)) {
+            if (!tailPreserved || !keepsRecovery(scenario) || !fails.test(scenario)) {
                 return false;
             }
             tree = changed;
@@ -93,6 +103,19 @@ public final class Shrinker {
         } catch (ScenarioException invalid) {
             return false; // for example, an expectation has nothing left to check
         }
+    }
+
+    /** Agents that are no longer restarted or forgotten would fail the same expectations for another reason. */
+    private boolean keepsRecovery(Scenario candidate) {
+        return Stream.of(Fault.Restart.class, Fault.Forget.class)
+                .allMatch(kind -> followsAllStops(kind, candidate) || !followsAllStops(kind, smallest));
+    }
+
+    private static boolean followsAllStops(Class<? extends Fault> kind, Scenario scenario) {
+        return scenario.faults().stream()
+                .filter(fault -> fault instanceof Fault.Crash || fault instanceof Fault.Leave)
+                .allMatch(stop -> scenario.faults().stream()
+                        .anyMatch(fault -> kind.isInstance(fault) && fault.from() > stop.from()));
     }
 
     private Scenario read(ObjectNode changed) {

@@ -71,13 +71,13 @@ final class RandomFaults {
     private @Nullable Span divided;
     private boolean absentForLong;
     private boolean stepsAllClocks;
-    private boolean groupsReturnLate;
 
     /**
      * What the faults apply to.
      *
      * @param regions the names of the regions; may be empty
      * @param ages whether dead members are forgotten within the run
+     * @param crowded whether agents collect tombstones for lack of room
      * @param mayLie whether pair keys may be used, without which nothing is promised against liars
      */
     record Shape(
@@ -86,6 +86,7 @@ final class RandomFaults {
             List<String> regions,
             boolean machines,
             boolean ages,
+            boolean crowded,
             boolean mayLie,
             boolean obstacles) {}
 
@@ -164,7 +165,15 @@ final class RandomFaults {
                         .put(
                                 "behaviour",
                                 shape.obstacles && draws.chance(0.7) ? "misrouting" : draws.oneOf(BEHAVIOURS));
-            case "sleep" -> during(kind, from, to, "count", count, "moved", shape.obstacles && draws.chance(0.7));
+            case "sleep" ->
+                during(
+                        kind,
+                        from,
+                        shape.ages ? to : returnAfter(to),
+                        "count",
+                        count,
+                        "moved",
+                        shape.obstacles && draws.chance(0.7));
             default -> during(kind, from, to, "count", count);
         }
     }
@@ -185,7 +194,6 @@ final class RandomFaults {
             during("loss", from - CUT_ROUNDS, from, "share", 1.0); // leaves writes that only their disks have
         }
         int back = returnAfter(to);
-        groupsReturnLate |= back > to && shape.tree;
         if (draws.chance(0.25)) { // one agent returns before the others
             restart(back).put("count", 1);
             back += draws.oneOf(5, 50);
@@ -250,8 +258,8 @@ final class RandomFaults {
     }
 
     private int returnAfter(int round) {
-        boolean late = shape.ages && draws.chance(0.5);
-        absentForLong |= late;
+        boolean late = draws.chance(shape.ages || shape.crowded ? 0.6 : 0.1);
+        absentForLong |= late && shape.ages;
         return late ? round + ABSENCE_ROUNDS : round;
     }
 
@@ -309,14 +317,6 @@ final class RandomFaults {
 
     boolean has(String kind) {
         return kinds.contains(kind);
-    }
-
-    /**
-     * Returns whether recovery may take minutes. Groups that are all behind give up following a watermark only after
-     * seven polls. Each member that a liar invents takes a probe interval, and each group a minute.
-     */
-    boolean recoversSlowly() {
-        return groupsReturnLate || has("lie");
     }
 
     boolean stepsAllClocks() {

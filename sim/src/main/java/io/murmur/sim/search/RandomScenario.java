@@ -43,7 +43,7 @@ public final class RandomScenario {
     private final Map<String, Object> root;
     private final Map<String, Object> settings = keys();
     private final Map<String, Object> workload = keys();
-    private final Map<String, Object> expectations = keys("heldByAllLive", false);
+    private final Map<String, Object> expectations = keys("heldByAllLive", false, "dataIsSafe", true);
     private final int agents;
     private final boolean tree;
 
@@ -87,10 +87,11 @@ public final class RandomScenario {
         if (machines) {
             root.put("machines", keys("agents", draws.oneOf(10, 50), "cores", draws.oneOf(1, 2)));
         }
+        crowded = given == null && draws.chance(0.2);
         boolean mayLie = given == null || Boolean.TRUE.equals(given.get("pairKeys"));
         boolean ages = Objects.equals(settings.get("forgetMillis"), FORGET_MILLIS);
-        RandomFaults.Shape shape =
-                new RandomFaults.Shape(agents, tree, network(timed), machines, ages, mayLie, obstacles != null);
+        RandomFaults.Shape shape = new RandomFaults.Shape(
+                agents, tree, network(timed), machines, ages, crowded, mayLie, obstacles != null);
         int start = forms ? FORM_ROUNDS : 10;
         int span = draws.oneOf(20, 100, 200);
         RandomFaults faults = new RandomFaults(draws, shape, start, span);
@@ -101,8 +102,10 @@ public final class RandomScenario {
         // deletions are most at risk if both sides have the keys, and write on after a restart
         RandomFaults.Span divided = faults.divided();
         int first = divided == null ? start + draws.below(span) - 5 : Math.max(start - 5, divided.from() - 30);
+        first = crowded ? start - 5 : first; // absent agents have to hold keys that are deleted later
         int calm = Math.max(faults.end(), workload(first, faults));
-        int tail = faults.recoversSlowly() || (ages && faults.leavesAbsences()) ? LONG_TAIL_ROUNDS : TAIL_ROUNDS;
+        // each member that a liar invents takes a probe interval, and each group a minute
+        int tail = faults.has("lie") || (ages && faults.leavesAbsences()) ? LONG_TAIL_ROUNDS : TAIL_ROUNDS;
         if (!faults.staysApart()) {
             expectations.put("healthyWithinRounds", tail);
         }
@@ -133,7 +136,7 @@ public final class RandomScenario {
                             ? draws.oneOf(8, 8, 16, 128)
                             : agents < 140 ? draws.oneOf(8, 16, 32, 64, 128) : draws.oneOf(32, 64, 128, 128, 128));
         }
-        if (draws.chance(0.6)) {
+        if (draws.chance(0.5)) {
             drawn.put("tombstoneMillis", RETENTION_MILLIS);
             if (draws.chance(0.3)) {
                 drawn.put("forgetMillis", FORGET_MILLIS);
@@ -178,16 +181,13 @@ public final class RandomScenario {
     /** Returns the last round with writes. */
     private int workload(int first, RandomFaults faults) {
         boolean collects = settings.containsKey("tombstoneMillis");
-        // under pressure, the swarm does not wait for a side that restarts behind a partition
-        crowded = collects
-                && faults.divided() == null
-                && !settings.containsKey("entriesMax")
-                && !faults.has("lie")
-                && draws.chance(0.15);
         if (crowded) {
+            // with the default retention, only an agent that is seven eighths full collects within a run
+            int end = first + (collects ? 150 : 350);
             settings.put("entriesMax", 120);
-            workload.putAll(keys("from", first, "to", first + 150, "perRound", 1, "keys", 100, "deletes", 0.6));
-            return first + 150;
+            workload.putAll(
+                    keys("from", first, "to", end, "perRound", 1, "keys", collects ? 100 : 112, "deletes", 0.6));
+            return end;
         }
         boolean large = draws.chance(0.15) && !faults.staysApart();
         int last = first + (large ? 5 : agents < 140 ? draws.oneOf(5, 30, 100, 100) : draws.oneOf(5, 20));
@@ -201,16 +201,18 @@ public final class RandomScenario {
             int largest = "network".equals(root.get("timing")) ? 40_000 : 16_384;
             workload.put("valueBytes", draws.oneOf(1_500, 5_000, 16_000, largest));
         }
-        boolean overwrites = draws.chance(collects ? 0.7 : 0.3);
+        boolean overwrites = draws.chance(collects ? 0.7 : 0.5);
+        boolean deletes = overwrites && (collects || draws.chance(0.8));
         if (overwrites) {
-            workload.putAll(keys("keys", draws.oneOf(3, 20, 100), "deletes", collects || draws.chance(0.5) ? 0.3 : 0));
+            workload.putAll(keys("keys", draws.oneOf(3, 20, 100), "deletes", deletes ? 0.3 : 0));
         }
         if (faults.staysApart()) {
             return last;
         }
-        if (collects && overwrites && faults.awaitsAll()) {
+        // unlike dataIsSafe, these expectations excuse nothing, so they also catch a limit that is met too early
+        if (deletes && (collects ? faults.awaitsAll() : !faults.has("lie") && !faults.has("clock"))) {
             expectations.put("deletionsSurvive", true);
-            if (faults.losesNothing() && !faults.awaitsLeavers()) {
+            if (collects && faults.losesNothing() && !faults.awaitsLeavers()) {
                 expectations.putAll(keys("keysGoneWithinRounds", TAIL_ROUNDS, "keysStayGoneForRounds", 50));
             }
         }

@@ -33,25 +33,30 @@ public final class Search {
         this.timedOut = timedOut;
     }
 
-    /** Runs a scenario with its own seed. An exception counts as a violation. */
     public static List<Violation> violations(Scenario scenario) {
+        return findings(scenario).violations();
+    }
+
+    /** Runs a scenario with its own seed. An exception counts as a violation. */
+    public static Findings findings(Scenario scenario) {
         try {
-            return Simulation.run(scenario, new Options(scenario.seed(), 1, 0), Progress.NONE)
-                    .violations();
+            return Findings.of(Simulation.run(scenario, new Options(scenario.seed(), 1, 0), Progress.NONE));
         } catch (RuntimeException | AssertionError e) {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
             StackTraceElement[] trace = cause.getStackTrace();
-            return List.of(new Violation(NO_EXCEPTION, 0, cause + (trace.length == 0 ? "" : " at " + trace[0])));
+            return new Findings(
+                    List.of(new Violation(NO_EXCEPTION, 0, cause + (trace.length == 0 ? "" : " at " + trace[0]))),
+                    List.of());
         }
     }
 
     /** Runs all seeds, and passes each outcome to {@code report} on the thread that ran it. */
-    public void run(int threads, LongFunction<Scenario> draw, BiConsumer<Scenario, List<Violation>> report)
+    public void run(int threads, LongFunction<Scenario> draw, BiConsumer<Scenario, Findings> report)
             throws InterruptedException {
         Runnable worker = () -> {
             for (Long seed = next(); seed != null; seed = next()) {
                 Scenario scenario = draw.apply(seed);
-                report.accept(scenario, violations(scenario));
+                report.accept(scenario, findings(scenario));
             }
         };
         try (ExecutorService pool = Executors.newFixedThreadPool(threads)) {

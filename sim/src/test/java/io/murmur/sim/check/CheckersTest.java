@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.hierarchical.query.aggregate.AggregateKey;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.gossip.GossipSettings;
+import io.murmur.protocol.host.CollectionEvent;
+import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Roster;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 class CheckersTest {
     private final FakeSwarm swarm = new FakeSwarm();
+    private final Removals removals = new Removals();
 
     private List<Violation> check(Checker checker) {
         checker.check(swarm);
@@ -33,7 +36,7 @@ class CheckersTest {
     @Test
     void allCheckersAcceptAQuietSwarm() {
         Checkers checkers =
-                new Checkers(FakeSwarm.bounds(), List.of(new SendRateChecker(new SendBudget(32, 20, 0, 1))));
+                new Checkers(FakeSwarm.bounds(), removals, List.of(new SendRateChecker(new SendBudget(32, 20, 0, 1))));
         swarm.calm = 10_000;
         for (int i = 0; i < 3; i++) {
             swarm.round++;
@@ -101,39 +104,47 @@ class CheckersTest {
         assertFalse(check(checker).isEmpty());
     }
 
-    /** The first agent collects too early and the others follow, which the version checker alone would accept. */
-    @Test
-    void aWatermarkMustNotDropAnUndeletedEntry() {
-        Checker checker = new DurabilityChecker(GossipSettings.lan());
-        swarm.states[0] = swarm.state().collect(Version.of(8, 0));
-        swarm.states[1] = swarm.state(swarm.entry("k", 7, "v"));
+    /** Returns whether agent 1 may lose a value while its watermark rises to 8. */
+    private boolean mayDrop(Entry value, Runnable meanwhile) {
+        Checker checker = new DurabilityChecker(GossipSettings.lan(), removals);
+        removals.clear();
+        swarm.states[1] = swarm.state(value);
         check(checker);
         swarm.states[1] = swarm.state().collect(Version.of(8, 0));
-        assertFalse(check(checker).isEmpty());
+        meanwhile.run();
+        return check(checker).isEmpty();
     }
 
     @Test
-    void aDeletedEntryMayVanishEverywhere() {
-        Checker checker = new DurabilityChecker(GossipSettings.lan());
-        swarm.states[1] = swarm.state(swarm.entry("k", 5, "v"), swarm.entry("again", 9, "v"));
-        check(checker);
-        swarm.states[2] = swarm.state(swarm.tombstone("k", 7), swarm.tombstone("again", 8));
-        check(checker);
-        swarm.states[1] = swarm.state(swarm.entry("again", 9, "v"));
-        swarm.states[2] = swarm.state();
-        assertEquals(List.of(), check(checker));
-        swarm.states[1] = swarm.state();
-        assertFalse(check(checker).isEmpty(), "written again after it was deleted");
+    void aWatermarkRemovesNoValueInAnyScope() {
+        for (Scope scope : List.of(Scope.SWARM, Scope.GROUP)) {
+            Origin origin = new Origin(Version.of(5, 0), 7, scope);
+            assertFalse(mayDrop(Entry.put(origin, new byte[] {'k'}, new byte[1], swarm.hasher), () -> {}));
+        }
     }
 
     @Test
-    void aRestartedAgentMayLoseItsEntries() {
-        Checker checker = new DurabilityChecker(GossipSettings.lan());
-        swarm.states[1] = swarm.state(swarm.entry("k", 5, "v"));
-        check(checker);
-        swarm.states[1] = swarm.state();
-        swarm.lives[1] = "another";
-        assertEquals(List.of(), check(checker));
+    void onlyANewerTombstoneAtTheSameAgentRemovesAValue() {
+        Event deleted = new Event.EntryWritten(swarm.tombstone("k", 6));
+        assertTrue(mayDrop(swarm.entry("k", 5, "v"), () -> removals.observe(1, deleted)));
+        assertFalse(mayDrop(swarm.entry("k", 5, "v"), () -> removals.observe(2, deleted)));
+        assertFalse(mayDrop(swarm.entry("k", 7, "v"), () -> removals.observe(1, deleted)));
+    }
+
+    @Test
+    void aStaleAgentMayRemoveWhatItSavesBelowTheWatermark() {
+        Entry old = swarm.entry("old", 5, "v");
+        Entry young = swarm.entry("young", 9, "v");
+        Runnable saves = () -> removals.observe(1, new CollectionEvent.Reconciled(0, List.of(old, young)));
+        assertTrue(mayDrop(old, saves));
+        assertFalse(mayDrop(young, saves));
+        assertFalse(mayDrop(swarm.entry("other", 5, "v"), saves));
+    }
+
+    @Test
+    void aRestartLosesValuesOnlyWithTheDisk() {
+        assertFalse(mayDrop(swarm.entry("k", 5, "v"), () -> swarm.lives[1] = "another"));
+        assertTrue(mayDrop(swarm.entry("k", 5, "v"), () -> swarm.diskLosses[1]++));
     }
 
     @Test
@@ -148,60 +159,27 @@ class CheckersTest {
     }
 
     @Test
-    void anEntryMayDisappearBelowTheHighestWatermarkAndOnlyThere() {
-        Checker checker = versions();
-        swarm.states[0] = swarm.state().collect(Version.of(6, 0));
-        swarm.states[1] = swarm.state(swarm.entry("k", 5, "v"), swarm.entry("kept", 7, "v"));
-        check(checker);
-        swarm.states[1] = swarm.state(swarm.entry("kept", 7, "v"));
-        assertEquals(List.of(), check(checker));
-        swarm.states[1] = swarm.state();
-        assertFalse(check(checker).isEmpty());
-    }
-
-    @Test
-    void anEntryAboveTheWatermarkMustNotBeCollected() {
-        Checker checker = versions();
-        swarm.states[0] = swarm.state().collect(Version.of(6, 0));
-        swarm.states[1] = swarm.state(swarm.entry("k", 7, "v"));
-        check(checker);
-        swarm.states[1] = swarm.state();
-        assertFalse(check(checker).isEmpty());
-    }
-
-    @Test
-    void aStoppedAgentsWatermarkJustifiesNoCollection() {
-        Checker checker = versions();
-        swarm.states[0] = swarm.state().collect(Version.of(6, 0));
-        swarm.running[0] = false;
-        swarm.states[1] = swarm.state(swarm.entry("k", 5, "v"));
-        check(checker);
-        swarm.states[1] = swarm.state();
-        assertFalse(check(checker).isEmpty());
-    }
-
-    /** The agent met two peers that had collected, and adopted the lower of their watermarks. */
-    @Test
-    void anEntryMayDisappearBelowAWatermarkHigherThanTheAdoptedOne() {
+    void anotherAgentsWatermarkJustifiesNoCollection() {
         Checker checker = versions();
         swarm.states[0] = swarm.state().collect(Version.of(8, 0));
         swarm.states[1] = swarm.state(swarm.tombstone("k", 7));
         check(checker);
         swarm.states[1] = swarm.state().collect(Version.of(6, 0));
-        assertEquals(List.of(), check(checker));
+        assertFalse(check(checker).isEmpty());
     }
 
     @Test
-    void aRaisedWatermarkExcusesNoLostValueUnlessItComesBack() {
-        Checker checker = new DurabilityChecker(GossipSettings.lan());
-        for (int agent = 0; agent < FakeSwarm.AGENTS; agent++) {
-            swarm.states[agent] = swarm.state(swarm.entry("k", 5, "v")).collect(Version.of(agent == 1 ? 4 : 6, 0));
-        }
-        check(checker);
-        swarm.states[1] = swarm.state().collect(Version.of(6, 0));
-        assertFalse(check(checker).isEmpty());
-        swarm.states[1] = swarm.states[0];
-        assertEquals(List.of(), check(checker));
+    void onlySeparatedAgentsGetLongerToAgreeAndNeedASeed() {
+        swarm.states[2] = swarm.state(swarm.entry("k", 5, "v"));
+        swarm.calm = 600;
+        assertFalse(check(new ConvergenceChecker(10, 600)).isEmpty());
+        Arrays.fill(swarm.rosters, FakeSwarm.roster(Status.DEAD));
+        swarm.rosters[2] = Roster.empty();
+        assertEquals(List.of(), check(new ConvergenceChecker(10, 600)));
+        swarm.calm++;
+        assertFalse(check(new ConvergenceChecker(10, 600)).isEmpty());
+        swarm.seedsRun = false;
+        assertEquals(List.of(), check(new ConvergenceChecker(10, 600)));
     }
 
     @Test
@@ -226,16 +204,16 @@ class CheckersTest {
     void liveAgentsMustAgreeOnceTheBoundHasPassed() {
         swarm.states[2] = swarm.state(swarm.entry("k", 5, "v"));
         swarm.calm = 10;
-        assertEquals(List.of(), check(new ConvergenceChecker(10)));
+        assertEquals(List.of(), check(new ConvergenceChecker(10, 0)));
         swarm.calm = 11;
-        assertFalse(check(new ConvergenceChecker(10)).isEmpty());
+        assertFalse(check(new ConvergenceChecker(10, 0)).isEmpty());
         swarm.running[2] = false;
-        assertEquals(List.of(), check(new ConvergenceChecker(10)), "the dead need not agree");
+        assertEquals(List.of(), check(new ConvergenceChecker(10, 0)), "the dead need not agree");
     }
 
     @Test
     void aRaisedWatermarkRestartsTheConvergenceBound() {
-        Checker checker = new ConvergenceChecker(10);
+        Checker checker = new ConvergenceChecker(10, 0);
         swarm.calm = 100;
         swarm.round = 100;
         swarm.states[0] = swarm.state().collect(Version.of(6, 0));
@@ -248,7 +226,7 @@ class CheckersTest {
 
     @Test
     void aPublishedResultRestartsTheConvergenceBound() {
-        Checker checker = new ConvergenceChecker(10);
+        Checker checker = new ConvergenceChecker(10, 0);
         swarm.calm = 100;
         swarm.round = 100;
         byte[] key = AggregateKey.RESULT.of("disk").toArray();
@@ -365,7 +343,7 @@ class CheckersTest {
 
     @Test
     void manyViolationsAreCountedAndFewKept() {
-        Checker checker = new ConvergenceChecker(0);
+        Checker checker = new ConvergenceChecker(0, 0);
         swarm.states[2] = swarm.state(swarm.entry("k", 5, "v"));
         swarm.calm = 1;
         for (int i = 0; i < 100; i++) {

@@ -31,6 +31,8 @@ final class FakeSwarm implements ObservedSwarm {
     final List<List<Long>> led = new ArrayList<>(List.of(List.of(), List.of(), List.of()));
     final State[] states = new State[AGENTS];
     final Roster[] rosters = new Roster[AGENTS];
+    final int[] diskLosses = new int[AGENTS];
+    boolean seedsRun = true;
     boolean genuine = true;
     long round;
     long calm;
@@ -87,6 +89,16 @@ final class FakeSwarm implements ObservedSwarm {
     @Override
     public boolean isReady(int agent) {
         return running[agent] && ready[agent];
+    }
+
+    @Override
+    public int diskLosses(int agent) {
+        return diskLosses[agent];
+    }
+
+    @Override
+    public boolean seedsRun() {
+        return seedsRun;
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.murmur.sim.liar;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Refused;
@@ -151,19 +153,12 @@ class LiarsScenarioTest {
         assertEquals(liars, observed.liars.size());
     }
 
-    /** The watermark rule tolerates a third. This shows that the same attack is strong enough to succeed beyond it. */
     @ParameterizedTest
-    @CsvSource({"3, false", "6, true"})
-    void onlyMoreThanAThirdMakesHonestAgentsDropEntries(int liars, boolean dropped) throws IOException {
-        boolean lost = broken(collude(liars)).contains("only the deleted vanishes");
-        assertEquals(dropped, lost || observed.reapplied > 0);
-    }
-
-    /** The checker excuses an entry that comes back, so the victim must have no honest peer. */
-    @Test
-    void aColludingMajorityDestroysEntries() throws IOException {
-        Result result = collude(8);
-        assertTrue(broken(result).contains("only the deleted vanishes"), result.violations()::toString);
+    @CsvSource({"3", "6", "8"})
+    void noNumberOfLiarsMakesAConnectedAgentDropAnEntry(int liars) throws IOException {
+        assertFalse(broken(collude(liars)).contains("only the deleted vanishes"));
+        assertEquals(0, observed.reapplied);
+        assertEquals(0, observed.all(CollectionEvent.Reconciled.class).count());
     }
 
     private Result collude(int liars) throws IOException {
@@ -172,7 +167,7 @@ class LiarsScenarioTest {
                 roundsMax: 250
                 settings: {tombstoneMillis: 31000}
                 faults:
-                  - {kind: leave, at: 40, count: 9, inTurn: true} # authors would put their entries back
+                  - {kind: leave, at: 40, count: 9, inTurn: true} # authors would publish their entries again
                   - {kind: join, from: 10, perRound: 9}
                   - {kind: lie, from: 130, to: 250, count: %d, behaviour: colluding}
                 """.formatted(liars));

@@ -1,0 +1,47 @@
+package io.murmur.sim.check;
+
+import io.murmur.protocol.host.CollectionEvent;
+import io.murmur.protocol.host.Event;
+import io.murmur.protocol.state.Entry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Records why agents may have removed values since the last check. States alone do not show that. */
+public final class Removals {
+    // guarded by this
+    private final Map<Integer, List<Entry>> tombstones = new HashMap<>();
+    private final Map<Integer, List<Entry>> saved = new HashMap<>();
+
+    /** Handles an agent's event, on any thread. */
+    public void observe(int agent, Event event) {
+        if (event instanceof Event.EntryApplied applied && applied.entry().isTombstone()) {
+            add(tombstones, agent, List.of(applied.entry()));
+        } else if (event instanceof Event.EntryWritten written
+                && written.entry().isTombstone()) {
+            add(tombstones, agent, List.of(written.entry()));
+        } else if (event instanceof CollectionEvent.Reconciled reconciled) {
+            add(saved, agent, reconciled.discarded());
+        }
+    }
+
+    private synchronized void add(Map<Integer, List<Entry>> to, int agent, List<Entry> entries) {
+        to.computeIfAbsent(agent, _ -> new ArrayList<>()).addAll(entries);
+    }
+
+    /** Returns the values that a stale agent has passed to its host. */
+    public synchronized List<Entry> saved(int agent) {
+        return saved.getOrDefault(agent, List.of());
+    }
+
+    /** Returns the tombstones that an agent has applied. It may have collected them at once. */
+    synchronized List<Entry> tombstones(int agent) {
+        return tombstones.getOrDefault(agent, List.of());
+    }
+
+    public synchronized void clear() {
+        tombstones.clear();
+        saved.clear();
+    }
+}
