@@ -15,7 +15,7 @@ import java.util.Map;
  * An owner may have crashed undetected. Every other agent has dropped its entries too, so they would be lost without
  * these copies.
  *
- * <p>A copy is retained until the correction or a newer write arrives.
+ * <p>A copy is retained until the correction or a newer write arrives, or until the watermark passes it.
  *
  * <p>Agents correct versions by different amounts, so an earlier write can displace a later one. Where the contents
  * {@linkplain Extension#outranks show that}, the later one is kept here too, and written again.
@@ -107,7 +107,9 @@ final class AwaitedCorrections {
     /** The owner's correction may have a slightly lower version than the copy, so contents are compared too. */
     private boolean isMissing(Entry copy) {
         Entry stored = local.state().get(copy.key());
-        return local.state().judge(copy) == Verdict.FRESH && (stored == null || !hasSameContent(stored, copy));
+        return copy.version() > local.state().watermark()
+                && local.state().judge(copy) == Verdict.FRESH
+                && (stored == null || !hasSameContent(stored, copy));
     }
 
     private static boolean hasSameContent(Entry one, Entry other) {

@@ -1,5 +1,6 @@
 package io.murmur.protocol.deletion;
 
+import java.util.function.Supplier;
 import io.murmur.protocol.expiry.ExpiryRecord;
 import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.gossip.History;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Until then the state keeps its values and a lower watermark, so readers miss nothing, and a crash or a timeout only
  * repeats the rejoin. One that ends too early loses nothing either: repairs bring the rest.
  */
-final class Rejoin {
+final class Rejoin implements Supplier<State> {
     /** How long the agent looks for a history that continues its own. Agents that began as a new swarm have none. */
     private static final long SEARCH_NANOS = 5_000_000_000L;
 
@@ -94,7 +95,7 @@ final class Rejoin {
     /** Handles a watermark above the replica's. */
     void onWatermark(long theirs, Reply reply) {
         if (local.isRejoining()) {
-            replica = replica().collect(theirs);
+            replica = get().collect(theirs);
         } else if (local.nowNanos() - requestedNanos >= gossip.settings().intervalNanos()) {
             requestedNanos = local.nowNanos();
             local.send(reply.to(), new Message.Fetch(History.CONTENT, 0), reply.reach());
@@ -136,7 +137,7 @@ final class Rejoin {
         }
         replica = State.empty(followed.limits()).collect(watermark).join(State.of(kept));
         progressNanos = local.nowNanos();
-        local.replica(this::replica);
+        local.replica(this);
         gossip.refetch();
     }
 
@@ -156,7 +157,8 @@ final class Rejoin {
 
     /** Returns the replica, with all changes that the state has had since the last call. */
     @SuppressWarnings("ReferenceEquality") // equals would compare the entries
-    private State replica() {
+    @Override
+    public State get() {
         State state = local.state();
         if (state != followed) {
             List<Hash> removed = new ArrayList<>();
@@ -171,7 +173,7 @@ final class Rejoin {
 
     /** Handles an entry that the swarm has. Whatever its version, the swarm has not deleted a later value. */
     void onEntry(Entry entry) {
-        if (!local.isRejoining() || replica().get(entry.key()) != null) {
+        if (!local.isRejoining() || get().get(entry.key()) != null) {
             return;
         }
         if (entry.version() <= watermark) {
@@ -207,7 +209,7 @@ final class Rejoin {
         } else if (gossip.full()) {
             finish(remote == null ? Scope.GROUP : Scope.SWARM); // the deleted values take the room
             return false;
-        } else if (remoteMatches && replica().size(Scope.GROUP) == local.state().size(Scope.GROUP)) {
+        } else if (remoteMatches && get().size(Scope.GROUP) == local.state().size(Scope.GROUP)) {
             finish(Scope.SWARM);
             return false;
         } else if (idleNanos >= local.timeoutNanos(STALL_NANOS)) {
@@ -233,7 +235,7 @@ final class Rejoin {
         Scope compared = local.group() != group && gossip.extension().hasOtherGroups() ? Scope.SWARM : reach;
         List<Hash> removed = new ArrayList<>();
         List<Entry> discarded = new ArrayList<>();
-        replica().trie().forEachMissing(local.state().trie(), entry -> {
+        get().trie().forEachMissing(local.state().trie(), entry -> {
             if (!entry.isTombstone() && entry.scope().reaches(compared)) {
                 removed.add(entry.key());
                 if (hasEffect(entry)) {
