@@ -1,6 +1,5 @@
 package io.murmur.protocol.deletion;
 
-import java.util.function.Supplier;
 import io.murmur.protocol.expiry.ExpiryRecord;
 import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.gossip.History;
@@ -21,6 +20,7 @@ import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -14,7 +14,6 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -494,10 +493,16 @@ public final class AgentContext {
 
     /** Returns the expiry record to send with an entry, or null. Without it, a peer takes the entry as permanent. */
     public @Nullable Entry expiryRecord(Entry entry) {
-        return extras == null || extras.expiryRecords == null ? null : extras.expiryRecords.apply(entry);
+        return extras == null || extras.expiryRecords == null ? null : extras.expiryRecords.recordOf(entry);
     }
 
-    public void expiryRecords(Function<Entry, @Nullable Entry> lookup) {
+    /** Finds expiry records. It must not be a lambda, which the simulator cannot save. */
+    public interface ExpiryRecords {
+        @Nullable
+        Entry recordOf(Entry entry);
+    }
+
+    public void expiryRecords(ExpiryRecords lookup) {
         extras().expiryRecords = lookup;
     }
 

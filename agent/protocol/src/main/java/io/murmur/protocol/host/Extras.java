@@ -4,7 +4,6 @@ import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.CreationContext;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +34,7 @@ final class Extras {
     Entry leaveMarker;
 
     /** Null until the state contains an expiry record. */
-    @Nullable
-    Function<Entry, @Nullable Entry> expiryRecords;
+    AgentContext.@Nullable ExpiryRecords expiryRecords;
 
     /** Null unless the agent is rejoining. */
     @Nullable
