@@ -128,6 +128,11 @@ public final class Scene {
         });
     }
 
+    /** An agent that has just started alone, without seeds, on this disk. */
+    public static Scene restarted(KnownTree tree, ElectionStore store) {
+        return new Scene(1, tree, SeedList.of(List.of()), store);
+    }
+
     /** A member of a leaderless group of four. It knows a node of the parent unit, and a seed. */
     public static Scene orphan(int seed) {
         KnownTree tree = new KnownTree(List.of(group(GROUP, 0, LEADER, 0), group(UNIT, 1, UNIT_MEMBER)), List.of());

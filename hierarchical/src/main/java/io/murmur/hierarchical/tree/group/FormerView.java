@@ -175,7 +175,8 @@ public final class FormerView {
     }
 
     private boolean hasSameTop() {
-        return groups.tree().isInChain(tree.chain().getLast().group());
+        long top = tree.chain().getLast().group();
+        return groups.tree().isInChain(top) || Renewal.isSameGroup(top, local.group());
     }
 
     /** Records the former tree as lost, because this agent goes on without it. */
@@ -183,8 +184,8 @@ public final class FormerView {
         if (isPending() && !hasSameTop()) {
             AwaitedMembers.of(local).onGroupLost();
             long group = tree.chain().getFirst().group();
-            boolean accounted =
-                    group == local.group() || groups.absences().resolver().isDissolved(group);
+            boolean accounted = Renewal.isSameGroup(group, local.group())
+                    || groups.absences().resolver().isDissolved(group);
             groups.absences().separate(tree, accounted ? 1 : 0, local.nowMillis());
         }
         tree = KnownTree.NONE;

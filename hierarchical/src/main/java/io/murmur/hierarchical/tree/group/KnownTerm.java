@@ -38,6 +38,13 @@ public record KnownTerm(AgentContext local, LocalGroups groups) {
         }
     }
 
+    /** Lets a renewed top group continue its generation. */
+    public void onRenewed() {
+        if (Renewal.isSameGroup(groups.swarmTerm().group(), local.group())) {
+            groups.swarmTerm(new SwarmTerm(local.group(), groups.swarmTerm().value()));
+        }
+    }
+
     private boolean isAttainable(SwarmTerm term, boolean ofLeader) {
         return SwarmTerm.isAttainable(term.value(), local.nowMillis(), ofLeader);
     }

@@ -257,6 +257,17 @@ public final class LocalGroups extends TreeKnowledge {
         local.observe(new TreeEvent.Regrouped(0, 0, group));
     }
 
+    /** Continues the level-0 group alone, under a new id and in its next term; see {@link Renewal}. */
+    public void renew() {
+        long term = memberships[0].election().term();
+        long group = Renewal.nextId(local.group(), local.random().nextLong() ^ local.nowMillis());
+        leave();
+        join(group, Configuration.founding(Ids.of(local.id()), local.id()));
+        markUnconfirmed(true);
+        memberships[0].election().raiseTerm(local.nowNanos(), term + 1);
+        new KnownTerm(local, this).onRenewed();
+    }
+
     /**
      * Leaves the level-0 group and all units, and resets the roster to this agent alone. Increments the incarnation, so
      * that the agent's claim in its next group overrides stale claims from this one.
@@ -281,6 +292,11 @@ public final class LocalGroups extends TreeKnowledge {
         LocalGroup before = of(group);
         HardState kept = before != null ? before.election().hardState() : remembered(group);
         HardState state = kept == null ? store.load(group, intern(configuration)) : kept;
+        if (kept == null
+                && Renewal.votesAlone(state.configuration(), local.id())
+                && !state.configuration().equals(configuration)) {
+            state = Renewal.withoutOwnQuorum(state, local, level);
+        }
         return new LocalGroup(level, group, replaced, state, local, this, settings.election(), settings.priority());
     }
 

@@ -1,9 +1,12 @@
 package io.murmur.hierarchical.tree.join;
 
 import io.murmur.hierarchical.tree.election.Configuration;
+import io.murmur.hierarchical.tree.election.HardState;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
+import io.murmur.hierarchical.tree.group.KnownTerm;
 import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
+import io.murmur.hierarchical.tree.group.Renewal;
 import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.Descriptor;
@@ -224,7 +227,7 @@ public final class GroupMoves {
             refounding = new Refounding(local, settings.formation(), membership);
         }
         if (refounding != null && local.lifecycle() == Lifecycle.READY && refounding.tick()) {
-            refound(refounding.survivors());
+            refound(Refounding.survivors(local));
             return;
         }
         orphaned = membership != null
@@ -309,6 +312,13 @@ public final class GroupMoves {
         survivors.forEach(peer -> local.send(peer.address(), new Message.Known(local.self())));
     }
 
+    /** Renews the group, and invites the members that have returned. */
+    void renew() {
+        List<Member> peers = Refounding.survivors(local);
+        groups.renew();
+        peers.forEach(peer -> local.send(peer.address(), new Message.Known(local.self())));
+    }
+
     /** Founds a group with this agent as its only member. */
     void found() {
         groups.join(newGroup(), Configuration.founding(Ids.of(local.id())));
@@ -347,9 +357,13 @@ public final class GroupMoves {
         return others;
     }
 
-    /** Joins the responder's group if this agent is orphaned. Returns whether it did. */
+    /** Joins the responder's group if this agent is orphaned, or has missed a renewal. Returns whether it did. */
     public boolean joinIfOrphaned(DatagramReader datagram) {
-        boolean moves = orphaned || (succession != null && succession.isFounder(datagram.sender()));
+        LocalGroup own = groups.at(0);
+        boolean renewed = own != null
+                && own.election().lastLeader() == HardState.NO_MEMBER
+                && Renewal.isSameGroup(own.group(), datagram.group());
+        boolean moves = orphaned || renewed || (succession != null && succession.isFounder(datagram.sender()));
         if (!moves || datagram.group() == 0 || !listsMembers(datagram)) { // a flat agent has no group to offer
             return false;
         }
@@ -360,6 +374,9 @@ public final class GroupMoves {
         groups.leave();
         groups.join(datagram.group(), Configuration.NONE);
         local.claim(local.self());
+        if (renewed) {
+            new KnownTerm(local, groups).onRenewed();
+        }
         return true;
     }
 

@@ -131,13 +131,13 @@ final class Refounding {
 
     private long rank() {
         boolean few = hearsFew();
-        return survivors().stream()
+        return survivors(local).stream()
                 .filter(peer -> Long.compareUnsigned(peer.id(), local.id()) < 0 && (!few || heard.contains(peer.id())))
                 .count();
     }
 
     /** Returns the other members that may be running. */
-    List<Member> survivors() {
+    static List<Member> survivors(AgentContext local) {
         List<Member> peers = new ArrayList<>();
         local.roster().forEach(member -> {
             if (member.status() == Status.ALIVE && member.id() != local.id()) {

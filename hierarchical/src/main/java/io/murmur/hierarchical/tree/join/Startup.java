@@ -4,6 +4,7 @@ import io.murmur.hierarchical.tree.election.Configuration;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
+import io.murmur.hierarchical.tree.group.Renewal;
 import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.SavedTree;
 import io.murmur.protocol.host.AgentContext;
@@ -20,6 +21,7 @@ import java.util.List;
  * <ul>
  * <li>Resume: an agent with a persisted group re-enters it immediately and waits for a leader. If the group was
  *     dissolved, former members redirect the agent. If no leader appears, the agent eventually abandons the group.
+ *     An only voter {@linkplain Renewal renews} it instead.
  * <li>Join: an agent with seeds requests a group from them, and joins the first that responds.
  * <li>Found (bootstrap): an agent without seeds founds the first group immediately. If all agents have seeds, one that
  *     receives requests founds it after a delay, unless one of its own seeds with a lower id is searching too. If two
@@ -40,6 +42,8 @@ public final class Startup {
 
     /** Whether the agent has resumed its persisted group and has not seen a leader there. */
     private boolean resumes;
+    /** The resumed group if this agent was its only voter, otherwise 0. */
+    private long renewable;
     /** Whether the agent started without a group, or abandoned the resumed one. */
     private boolean searches;
     /** When the search started, or the last referral arrived. */
@@ -72,6 +76,8 @@ public final class Startup {
             search();
         } else {
             resumes = true;
+            Configuration stored = groups.store().load(kept, Configuration.NONE).configuration();
+            renewable = Renewal.votesAlone(stored, local.id()) ? kept : 0;
             groups.join(kept, Configuration.NONE);
         }
     }
@@ -81,12 +87,8 @@ public final class Startup {
         searches = true;
         restartWait();
         if (local.lifecycle() == Lifecycle.READY) { // no seeds to wait for
-            found();
+            moves.found();
         }
-    }
-
-    private void found() {
-        moves.found();
     }
 
     /** Handles a search or join request while this agent has no group. If the sender has one, requests to join it. */
@@ -149,6 +151,8 @@ public final class Startup {
         }
         if (membership == null || membership.isLed()) {
             resumes = false;
+        } else if (membership.group() == renewable && isRenewalDue(membership)) {
+            moves.renew();
         } else if (isLeaderlessFor(settings.formation().refoundNanos())
                 && !local.connectivity().isUnreachable()) {
             resumes = false;
@@ -157,6 +161,13 @@ public final class Startup {
         } else if (local.lifecycle() == Lifecycle.READY) {
             contactAwaited();
         }
+    }
+
+    /** Peers that have responded may have a leader, or may elect this agent two leases after their own restart. */
+    private boolean isRenewalDue(LocalGroup membership) {
+        long waitNanos =
+                settings.election().leaseNanos() / (membership.election().votes() ? 1 : 2);
+        return !local.lifecycle().leaving() && isLeaderlessFor(local.peers() == 0 ? waitNanos : 4 * waitNanos);
     }
 
     /** Members that restart together each stop joining at their first peer, and so form sets without a quorum. */
@@ -182,7 +193,7 @@ public final class Startup {
         }
         boolean yields = local.nowNanos() - yieldedNanos < timeoutNanos;
         if (!yields && (asked >= SEARCH_REPORTS || (timedOut && !contacted))) {
-            found();
+            moves.found();
             local.enter(Lifecycle.READY);
         } else {
             askSeeds();
