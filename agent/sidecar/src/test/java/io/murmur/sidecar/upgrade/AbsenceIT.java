@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 class AbsenceIT {
     private static final Map<String, String> COLLECTS_SOON =
-            Map.of("MURMUR_GOSSIP_TOMBSTONE", "35s", "MURMUR_MEMBERSHIP_FORGET", "5s");
+            Map.of("MURMUR_GOSSIP_TOMBSTONE", "35s", "MURMUR_MEMBERSHIP_FORGET", "5s", "MURMUR_TREE_FORGET", "20s");
     private static final long POLL_NANOS = 250_000_000;
     private static final String LARGE = "x".repeat(20_000);
 

@@ -42,6 +42,7 @@ class TracedRoutesIT {
             "/v1/entries",
             "/v1/proofs/{key}",
             "/v1/watch",
+            "/v1/discarded",
             "/v1/sets",
             "/v1/sets/{set}",
             "/v1/sets/{set}/watch",
@@ -102,6 +103,7 @@ class TracedRoutesIT {
     /** The routes that only change this agent's memory or files. */
     private static final Set<String> LOCAL_CHANGES = Set.of(
             "POST /v1/reload",
+            "DELETE /v1/discarded",
             "POST /v1/join-tokens",
             "DELETE /v1/join-tokens/{id}",
             "POST /v1/services/{service}/beat",
@@ -119,6 +121,7 @@ class TracedRoutesIT {
             "GET /v1/ledger-status",
             "GET /v1/ledger-proofs/{key}",
             "GET /v1/member-keys/{id}",
+            "POST /v1/discarded/restore",
             "DELETE /v1/groups/{id}");
 
     /** The routes that write one entry like a PUT, or gather like a count, but need a signed file or a swarm that these tests do not have. */
