@@ -33,7 +33,11 @@ final class CollectionCheck {
     /** When an agent was last alone, or waited for an absent one. */
     private long heldBackMillis;
 
+    /** When no tombstone was last due. A late write can make room short, and old tombstones due at once. */
+    private long nothingDueMillis;
+
     private boolean pending = true;
+    private @Nullable Violation due;
     private @Nullable Violation overdue;
 
     CollectionCheck(Scenario scenario, Swarm swarm) {
@@ -51,7 +55,13 @@ final class CollectionCheck {
         }
         if (swarm.rounds() > calmRound && swarm.rounds() % EVERY_ROUNDS == 0 && overdue == null) {
             pending = false;
+            due = null;
             judged.stream().forEach(this::examine);
+            if (due == null) {
+                nothingDueMillis = millisAt(swarm.rounds());
+            } else if (millisAt(swarm.rounds()) - nothingDueMillis > SLACK_MILLIS) {
+                overdue = due;
+            }
         }
     }
 
@@ -65,15 +75,15 @@ final class CollectionCheck {
 
     private void examine(int index) {
         Agent agent = Objects.requireNonNull(swarm.agent(index));
-        long dueMillis = heldBackMillis + ageMillis(agent) * 9 / 8 + SLACK_MILLIS;
-        if (agent.state().tombstones() == 0 || dueMillis > millisAt(scenario.roundsMax())) {
+        long dueMillis = heldBackMillis + ageMillis(agent) * 9 / 8;
+        if (agent.state().tombstones() == 0 || dueMillis + SLACK_MILLIS > millisAt(scenario.roundsMax())) {
             return;
         }
         agent.state().trie().forEach(entry -> {
             if (entry.isTombstone() && Version.millis(entry.version()) <= millisAt(calmRound + 1L)) {
                 pending = true;
                 if (dueMillis <= millisAt(swarm.rounds())) {
-                    overdue = new Violation(
+                    due = new Violation(
                             "tombstones are collected", swarm.rounds(), "agent " + index + " still has " + entry);
                 }
             }

@@ -91,7 +91,10 @@ final class Gathers {
         if (query instanceof SignedQuery<A> signed) {
             answer = ((FlatSwarm) agent.extension()).sign(swarm.nowNanos(), signed, answer, agents);
         }
-        return new Gathered<>(answer, Coverage.ofGroup(agents), Gathered.Outcome.WHOLE, 0);
+        boolean awaits =
+                agent.awaited().stream().anyMatch(member -> agent.roster().find(member.id()) == null);
+        return new Gathered<>(
+                answer, Coverage.ofGroup(agents), awaits ? Gathered.Outcome.PARTIAL : Gathered.Outcome.WHOLE, 0);
     }
 
     private static Run describe(Operation.Gather operation, Run.Start start) {
