@@ -27,6 +27,7 @@ public final class Deletions implements DeletionPolicy {
     private final Gossip gossip;
     private final AgentContext local;
     private final Membership membership;
+    private final Settlement settlement;
     private final Retention retention;
 
     /** Null unless the agent has restarted with a disk. */
@@ -42,7 +43,8 @@ public final class Deletions implements DeletionPolicy {
         this.gossip = gossip;
         this.local = gossip.local();
         this.membership = membership;
-        this.retention = new Retention(gossip);
+        this.settlement = new Settlement(gossip);
+        this.retention = new Retention(gossip, settlement);
     }
 
     /** Handles the watermark of a datagram, before its messages. */
@@ -76,7 +78,7 @@ public final class Deletions implements DeletionPolicy {
         History history = gossip.sync().history();
         boolean away = gossip.sync().isReturning() && history.endMillis() < millis;
         // agents that return together are soon in sync with each other, but keep the gap in their history
-        long syncedMillis = away ? history.endMillis() : isAbsenceKnown() ? history.gapAfter(millis) : millis;
+        long syncedMillis = away ? history.endMillis() : gossip.isAbsenceKnown() ? history.gapAfter(millis) : millis;
         if (syncedMillis >= millis || !hasEntryUpTo(watermark)) {
             return null;
         }
@@ -166,7 +168,7 @@ public final class Deletions implements DeletionPolicy {
 
     /** Records a system suspend. */
     public void slept(long nanos) {
-        retention.settlement().slept(nanos);
+        settlement.slept(nanos);
     }
 
     /** Returns how long an agent may now be away without becoming stale. */
@@ -176,11 +178,6 @@ public final class Deletions implements DeletionPolicy {
 
     @Override
     public KeyExpirer.Completeness completeness() {
-        return retention.settlement();
-    }
-
-    @Override
-    public boolean isAbsenceKnown() {
-        return retention.settlement().isAbsenceKnown();
+        return settlement;
     }
 }

@@ -200,17 +200,14 @@ final class Rejoin implements Supplier<State> {
         }
         long idleNanos = local.nowNanos() - progressNanos;
         if (!local.isRejoining()) {
-            if (idleNanos >= SEARCH_NANOS) {
-                if (watermark == Version.NEVER) {
-                    return false;
-                }
+            if (idleNanos >= SEARCH_NANOS && watermark == Version.NEVER) {
+                return false;
+            } else if (idleNanos >= SEARCH_NANOS) {
                 withhold();
             }
-        } else if (gossip.full()) {
-            finish(remote == null ? Scope.GROUP : Scope.SWARM); // the deleted values take the room
-            return false;
-        } else if (remoteMatches && get().size(Scope.GROUP) == local.state().size(Scope.GROUP)) {
-            finish(Scope.SWARM);
+        } else if (gossip.full() // the deleted values take the room
+                || (remoteMatches && get().size(Scope.GROUP) == followed.size(Scope.GROUP))) {
+            finish(remote == null ? Scope.GROUP : Scope.SWARM);
             return false;
         } else if (idleNanos >= local.timeoutNanos(STALL_NANOS)) {
             if (local.nowNanos() - heardNanos < SEARCH_NANOS && remote != null) {

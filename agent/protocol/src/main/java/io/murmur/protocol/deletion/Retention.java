@@ -27,14 +27,10 @@ final class Retention {
     /** The last limit up to which there was no tombstone. Finding that out scans the state. */
     private long tried;
 
-    Retention(Gossip gossip) {
+    Retention(Gossip gossip, Settlement settlement) {
         this.gossip = gossip;
         this.local = gossip.local();
-        this.settlement = new Settlement(gossip);
-    }
-
-    Settlement settlement() {
-        return settlement;
+        this.settlement = settlement;
     }
 
     /** Returns whether tombstones take a quarter of the capacity, or the state is nearly full. */
@@ -114,7 +110,7 @@ final class Retention {
         local.observe(new Event.TombstonesCollected(collected, watermark));
         if (isShortOfRoom(before) && Version.millis(watermark) > settlement.forgottenMillis()) {
             settlement.onPressure();
-            if (settlement.isAbsenceKnown()) {
+            if (gossip.isAbsenceKnown()) {
                 local.observe(new CollectionEvent.CollectedEarly());
             }
         }

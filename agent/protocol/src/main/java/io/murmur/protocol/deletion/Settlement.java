@@ -3,7 +3,6 @@ package io.murmur.protocol.deletion;
 import io.murmur.protocol.expiry.KeyExpirer;
 import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.host.AgentContext;
-import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.ClockSkew;
 import io.murmur.protocol.state.Version;
 
@@ -61,8 +60,8 @@ final class Settlement implements KeyExpirer.Completeness {
         ClockSkew skew = local.clockSkewOrNull();
         if (runningSinceNanos == NOT_STARTED || (skew != null && skew.steppedNanos() > runningSinceNanos)) {
             restart(); // after a step, a version says nothing about its age
-        } else if (sawAbsence || local.peers() == 0 || isAbsenceKnown()) {
-            sawAbsence = local.peers() == 0 || isAbsenceKnown();
+        } else if (sawAbsence || local.peers() == 0 || gossip.isAbsenceKnown()) {
+            sawAbsence = local.peers() == 0 || gossip.isAbsenceKnown();
             intactSinceNanos = local.nowNanos();
         }
     }
@@ -74,12 +73,6 @@ final class Settlement implements KeyExpirer.Completeness {
     /** Returns whether room was short during an absence that would still be remembered. */
     boolean isUnderPressure() {
         return pressureMillis > forgottenMillis();
-    }
-
-    boolean isAbsenceKnown() {
-        return local.roster().dead() > 0
-                || !AwaitedMembers.list(local).isEmpty()
-                || !gossip.extension().allGroupsReachable();
     }
 
     /** Returns the time up to which writes are settled, or 0. It is at least a retention period ago. */
@@ -137,7 +130,7 @@ final class Settlement implements KeyExpirer.Completeness {
     private boolean isIntactFor(long nanos) {
         return isRunningFor(nanos)
                 && !sawAbsence
-                && !isAbsenceKnown()
+                && !gossip.isAbsenceKnown()
                 && local.nowNanos() - intactSinceNanos >= nanos
                 && gossip.sync().isInSync();
     }

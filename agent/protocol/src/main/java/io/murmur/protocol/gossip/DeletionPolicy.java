@@ -21,7 +21,4 @@ public interface DeletionPolicy {
 
     /** Returns what the agent knows of the writes that it may lack. */
     KeyExpirer.Completeness completeness();
-
-    /** Returns whether a member or a group is absent. */
-    boolean isAbsenceKnown();
 }
