@@ -76,10 +76,10 @@ public final class Deletions implements DeletionPolicy {
     private @Nullable Rejoin rejoinFor(long watermark) {
         long millis = Version.millis(watermark);
         History history = gossip.sync().history();
-        boolean away = gossip.sync().isReturning() && history.endMillis() < millis;
+        boolean away = gossip.sync().isReturning();
         // agents that return together are soon in sync with each other, but keep the gap in their history
-        long syncedMillis = away ? history.endMillis() : gossip.isAbsenceKnown() ? history.gapAfter(millis) : millis;
-        if (syncedMillis >= millis || !hasEntryUpTo(watermark)) {
+        long syncedMillis = away && history.endMillis() < millis ? history.endMillis() : history.gapAfter(millis);
+        if (syncedMillis >= millis || (!away && !gossip.isAbsenceKnown()) || !hasEntryUpTo(watermark)) {
             return null;
         }
         long cutOffMillis = restart != null && syncedMillis <= restart.millis

@@ -68,7 +68,7 @@ final class Rejoin implements Supplier<State> {
     /**
      * @param syncedMillis when the agent was last in sync
      * @param cutOffMillis since when its writes may not have reached the swarm
-     * @param ended whether it has been in sync since. It then missed nothing if the peers were stopped too
+     * @param ended whether it has stopped returning. It then missed nothing if the peers were stopped too
      */
     record Absence(long syncedMillis, long cutOffMillis, boolean ended) {}
 

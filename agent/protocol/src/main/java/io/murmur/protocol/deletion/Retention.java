@@ -110,7 +110,7 @@ final class Retention {
         local.observe(new Event.TombstonesCollected(collected, watermark));
         if (isShortOfRoom(before) && Version.millis(watermark) > settlement.forgottenMillis()) {
             settlement.onPressure();
-            if (gossip.isAbsenceKnown()) {
+            if (settlement.isAbsentSince(Version.millis(watermark))) {
                 local.observe(new CollectionEvent.CollectedEarly());
             }
         }

@@ -25,6 +25,9 @@ final class Settlement implements KeyExpirer.Completeness {
     /** Whether the last round saw an absence. It may have lasted until the next one, seconds later. */
     private boolean sawAbsence;
 
+    /** The time of the last round that saw no absence, in Unix milliseconds. */
+    private long wholeMillis;
+
     /** When the agent last had no room to wait for absent members, in Unix milliseconds. */
     private long pressureMillis;
 
@@ -63,7 +66,13 @@ final class Settlement implements KeyExpirer.Completeness {
         } else if (sawAbsence || local.peers() == 0 || gossip.isAbsenceKnown()) {
             sawAbsence = local.peers() == 0 || gossip.isAbsenceKnown();
             intactSinceNanos = local.nowNanos();
+        } else {
+            wholeMillis = local.nowMillis();
         }
+    }
+
+    boolean isAbsentSince(long millis) {
+        return wholeMillis < millis && gossip.isAbsenceKnown();
     }
 
     void onPressure() {

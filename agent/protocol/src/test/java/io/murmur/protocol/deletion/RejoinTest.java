@@ -214,6 +214,26 @@ class RejoinTest {
         assertEquals(2, swarm.agent(0).state().size());
     }
 
+    /** No agent has kept running, and the last one collects alone. */
+    @Test
+    void aWriteJustAfterAPowerCutIsNotTakenForAnOfflineWrite() {
+        Swarm swarm = Swarm.of(3, RetentionTest.limited(BRIEF, 40, Long.MAX_VALUE), 51);
+        IntStream.range(0, 3).forEach(swarm::crash);
+        swarm.run(20 * SECOND);
+        IntStream.range(0, 3).forEach(index -> swarm.reboot(index, true, 0));
+        swarm.run(5 * SECOND);
+        swarm.put(1, "gone", "value");
+        swarm.run(SECOND);
+        IntStream.range(1, 3).forEach(swarm::crash);
+        swarm.delete(0, "gone");
+        IntStream.range(0, 10).forEach(i -> swarm.delete(0, "task/" + i));
+        collect(swarm, 0);
+
+        IntStream.range(1, 3).forEach(index -> swarm.reboot(index, true, 0));
+
+        assertOnlyTheDeletedIsGone(swarm);
+    }
+
     @Test
     void deletedValuesMakeRoomForThoseOfTheSwarm() {
         Swarm swarm = Swarm.of(3, RetentionTest.limited(BRIEF, 100, Long.MAX_VALUE), 50);

@@ -143,6 +143,19 @@ class RetentionTest {
     }
 
     @Test
+    void anAbsenceWithinTheHorizonIsNoProblem() {
+        Swarm swarm = Swarm.of(3, limited(Settings.lan(), 120, Long.MAX_VALUE), 61);
+        IntStream.range(0, 110).forEach(i -> swarm.delete(0, "task/" + i));
+        swarm.run(30 * SECOND);
+
+        swarm.crash(2);
+        swarm.run(60 * SECOND);
+
+        assertEquals(0, swarm.agent(0).state().tombstones());
+        assertEquals(0, swarm.history().count(CollectionEvent.CollectedEarly.class, _ -> true));
+    }
+
+    @Test
     void anAgentThatIsAloneCollectsBeforeItIsFull() {
         Swarm swarm = Swarm.of(1, limited(RejoinTest.BRIEF, 200, Long.MAX_VALUE), 53);
 

@@ -57,7 +57,7 @@ public final class CollectionWatch implements Observer, Feature {
                 if (rescued > 0) {
                     LOG.log(
                             Level.INFO,
-                            "kept {0} old {0,choice,1#entry|1<entries} that the swarm never received",
+                            "kept {0} old {0,choice,1#entry|1<entries} that the swarm may not have received",
                             rescued);
                 }
             }
