@@ -78,13 +78,18 @@ public final class FailureDetectionChecker implements Checker {
         }
     }
 
-    /** An agent that returns without its disk, at another address and in another group, is new to all who knew it. */
+    /**
+     * An agent that returns without its disk, at another address and in another group, is new to all who knew it. Two
+     * agents that have both moved need a running seed to meet.
+     */
     private static boolean isUnreachable(ObservedSwarm view, int observer, int index, Member member) {
         Roster own = view.roster(index);
         Member self = own == null ? null : own.find(member.id());
+        if (own == null || self == null || self.address().equals(member.address())) {
+            return false;
+        }
         return view.group(observer) != view.group(index)
-                && self != null
-                && !self.address().equals(member.address());
+                || (!own.any(peer -> peer.status().live() && view.indexOf(peer) == observer) && !view.seedsRun());
     }
 
     /**

@@ -193,7 +193,7 @@ final class Lookups {
             Lookup answer = each.answer;
             if (answer != null && !each.faulted && truth.isLive(each.key.agent)) {
                 checkNoneOverdue(each, answer);
-                Judgement judgement = judge.judge(each.key.service, answer, swarm.rounds());
+                Judgement judgement = judge.judge(each.key.service, answer, truth.watchedRound(each.key.agent));
                 if (judgement.verdict() == Verdict.WRONG) {
                     report(each, OperationChecks.WHOLE, "has " + LookupJudge.describe(answer) + judgement.faults());
                 }

@@ -42,6 +42,9 @@ final class Truth {
     /** The agents that are new, or back from a leave, in a partition or just before. Its other side cannot know of them. */
     private final BitSet unmet = new BitSet();
 
+    /** When a partition last kept each unmet agent from the others. */
+    private final int[] apartRounds;
+
     /** Whether a live agent may be listed as dead, as after any partition or restart. */
     private boolean divided;
 
@@ -71,6 +74,7 @@ final class Truth {
         upRounds = longAgo(swarm.capacity());
         downRounds = longAgo(swarm.capacity());
         doubtedRounds = longAgo(swarm.capacity());
+        apartRounds = longAgo(swarm.capacity());
         var _ = update();
         if (settled) {
             Arrays.fill(upRounds, LONG_AGO);
@@ -120,7 +124,10 @@ final class Truth {
         buried.and(live);
 
         if (swarm.isPartitioned()) {
-            unmet.stream().forEach(index -> doubtedRounds[index] = round);
+            unmet.stream().forEach(index -> {
+                doubtedRounds[index] = round;
+                apartRounds[index] = round;
+            });
         } else {
             for (int index = unmet.nextSetBit(0); index >= 0; index = unmet.nextSetBit(index + 1)) {
                 unmet.set(index, round - upRounds[index] < UNMET_ROUNDS);
@@ -184,11 +191,19 @@ final class Truth {
         }
     }
 
-    /** Records a question. An agent that is new behind a partition cannot know of the other side. */
+    /** Records a question. An agent that is new behind a partition learns of the other side only after its end. */
     void onAsked(int index) {
         if (index >= 0 && unmet.get(index) && swarm.isPartitioned()) {
             Arrays.fill(doubtedRounds, (int) swarm.rounds());
+        } else if (index >= 0 && isRecent(apartRounds[index], swarm.rounds())) {
+            Arrays.setAll(doubtedRounds, other -> Math.max(doubtedRounds[other], apartRounds[index]));
         }
+    }
+
+    /** Returns the round that an agent's watch must reflect. One that has just resumed still has its earlier answer. */
+    long watchedRound(int index) {
+        boolean resumed = upRounds[index] == resumedRound && swarm.rounds() - resumedRound < UNMET_ROUNDS;
+        return resumed ? downRounds[index] : swarm.rounds();
     }
 
     int capacity() {

@@ -375,14 +375,17 @@ final class RandomFaults {
         return rounds("restart").findAny().isPresent();
     }
 
+    /** Returns whether no honest agent may be left. */
     private boolean stopsAll() {
+        long liars =
+                faults.stream().filter(fault -> "lie".equals(fault.get("kind"))).count();
         int last = rounds("restart").max().orElse(0);
         return faults.stream()
                         .filter(fault -> "crash".equals(fault.get("kind")) || "leave".equals(fault.get("kind")))
                         .filter(fault -> (Integer) fault.getOrDefault("at", 0) >= last)
                         .mapToInt(fault -> (Integer) fault.getOrDefault("count", 0))
                         .sum()
-                >= shape.agents;
+                >= shape.agents - liars;
     }
 
     private boolean leavesForGood(Map<String, Object> fault) {
