@@ -78,14 +78,17 @@ public final class Deletions implements DeletionPolicy {
         History history = gossip.sync().history();
         boolean away = gossip.sync().isReturning();
         // agents that return together are soon in sync with each other, but keep the gap in their history
-        long syncedMillis = away && history.endMillis() < millis ? history.endMillis() : history.gapAfter(millis);
-        if (syncedMillis >= millis || (!away && !gossip.isAbsenceKnown()) || !hasEntryUpTo(watermark)) {
+        long syncedMillis = Math.min(history.gapAfter(millis), away ? history.endMillis() : Long.MAX_VALUE);
+        if (!away && (syncedMillis >= millis || !gossip.isAbsenceKnown())) {
             return null;
+        } else if (!local.clock().accepts(Version.of(syncedMillis, 0), local.wallNanos())) {
+            syncedMillis = Version.millis(local.state().watermark()); // it stopped while the clocks were ahead
         }
         long cutOffMillis = restart != null && syncedMillis <= restart.millis
                 ? Math.min(syncedMillis, restart.cutOffMillis)
                 : cutOffMillis(syncedMillis, membership.discovery().dead(), local.peers());
-        return new Rejoin(gossip, retention, new Rejoin.Absence(syncedMillis, cutOffMillis, !away));
+        Rejoin.Absence absence = new Rejoin.Absence(syncedMillis, cutOffMillis, !away);
+        return watermark > absence.seen() && hasEntryUpTo(watermark) ? new Rejoin(gossip, retention, absence) : null;
     }
 
     private boolean hasEntryUpTo(long version) {

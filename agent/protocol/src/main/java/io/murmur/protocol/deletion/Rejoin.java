@@ -70,7 +70,12 @@ final class Rejoin implements Supplier<State> {
      * @param cutOffMillis since when its writes may not have reached the swarm
      * @param ended whether it has stopped returning. It then missed nothing if the peers were stopped too
      */
-    record Absence(long syncedMillis, long cutOffMillis, boolean ended) {}
+    record Absence(long syncedMillis, long cutOffMillis, boolean ended) {
+        /** Returns the version up to which it has seen all tombstones. Its last peers may have lacked some too. */
+        long seen() {
+            return Version.of(Math.max(0, cutOffMillis - Deletions.DETECTION_MILLIS), 0);
+        }
+    }
 
     Rejoin(Gossip gossip, Retention retention, Absence absence) {
         this.gossip = gossip;
@@ -105,7 +110,7 @@ final class Rejoin implements Supplier<State> {
     /** Handles a peer's history. Returns false if it shows that the agent is not stale. */
     boolean onHistory(History theirs, DatagramReader header, Reply reply) {
         long millis = Version.millis(header.watermark());
-        boolean ahead = header.watermark() > local.state().watermark() && millis > absence.syncedMillis;
+        boolean ahead = header.watermark() > Math.max(local.state().watermark(), absence.seen());
         if (local.isRejoining() || !ahead || theirs.periods().isEmpty()) {
             return true;
         }
@@ -124,7 +129,7 @@ final class Rejoin implements Supplier<State> {
 
     private void withhold() {
         // makes room, but keeps the deletions that the swarm may have missed
-        retention.raise(Version.of(Math.max(0, absence.cutOffMillis - Deletions.DETECTION_MILLIS), 0));
+        retention.raise(absence.seen());
         followed = local.state();
         List<Entry> kept = new ArrayList<>();
         for (Entry entry : followed.trie()) {

@@ -199,7 +199,7 @@ record SwarmCheck(
         return "tombstones: held back for "
                 + absent.stream().limit(NAMED_MAX).collect(Collectors.joining(", "))
                 + (absent.size() > NAMED_MAX ? " and others" : "")
-                + ", for up to membership.forget. Restart them, or run `murmur forget` if they are gone for good";
+                + ", unless room is short. Restart them, or run `murmur forget` if they are gone for good";
     }
 
     private static String describe(LegacyDocument legacy) {

@@ -23,15 +23,29 @@ public final class CollectionWatch implements Observer, Feature {
     private final Queue<CollectionEvent> events = new ConcurrentLinkedQueue<>();
     private long earlyNanos;
 
+    /** The shortest horizon that was configured or logged. */
+    private long loggedMillis;
+
     public CollectionWatch(Config config, Troubles troubles) {
         this.troubles = troubles;
         this.retentionNanos = config.settings().gossip().tombstoneNanos();
+        this.loggedMillis = config.settings().gossip().horizonNanos() / 1_000_000;
     }
 
     @Override
     public void event(Event event) {
         if (event instanceof CollectionEvent collection) {
             events.add(collection);
+        } else if (event instanceof Event.TombstonesCollected(int _, long watermark)) {
+            long ageMillis = System.currentTimeMillis() - Version.millis(watermark);
+            if (ageMillis < loggedMillis / 2) {
+                loggedMillis = ageMillis;
+                LOG.log(
+                        Level.INFO,
+                        "the horizon has shrunk: tombstones up to {0} are collected, because an agent is short of"
+                                + " capacity or sets gossip.tombstone or membership.forget",
+                        Instant.ofEpochMilli(Version.millis(watermark)));
+            }
         }
     }
 
@@ -66,7 +80,7 @@ public final class CollectionWatch implements Observer, Feature {
                 troubles.raise(
                         Trouble.RETENTION,
                         "an agent is short of capacity, so tombstones are collected although a member or group is"
-                                + " absent, and its return may undo deletions: run `murmur forget` for those that are"
+                                + " absent, and a partition may undo deletions: run `murmur forget` for those that are"
                                 + " gone for good, or raise the limits");
             }
             case CollectionEvent.WatermarkReset(long watermark) ->
