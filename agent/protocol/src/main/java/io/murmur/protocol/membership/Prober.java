@@ -430,8 +430,4 @@ public final class Prober {
         }
         return count;
     }
-
-    boolean isIdle() {
-        return open == null;
-    }
 }
