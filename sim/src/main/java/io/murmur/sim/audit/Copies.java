@@ -19,6 +19,9 @@ final class Copies {
     /** The agents that have had it on their present disk. */
     final BitSet disks = new BitSet();
 
+    /** Those of them that first had it in the last round. */
+    final BitSet arrived = new BitSet();
+
     /** The agents that have ever had it. */
     final BitSet reached = new BitSet();
 

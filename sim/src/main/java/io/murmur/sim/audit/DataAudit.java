@@ -74,10 +74,13 @@ public final class DataAudit {
         unfolded.put(fresh.entry.key(), fresh);
     }
 
-    /** Several agents may write the same base. */
+    /** Several agents may write the same base. A part that arrived in the round of the fold may have followed it. */
     private boolean hasHad(int agent, Copies part) {
         return agent >= 0
-                && log.versions(part).anyMatch(each -> each.disks.get(agent) && isSameValue(each.entry, part.entry));
+                && log.versions(part)
+                        .anyMatch(each -> each.disks.get(agent)
+                                && !each.arrived.get(agent)
+                                && isSameValue(each.entry, part.entry));
     }
 
     /** Returns whether the run may end. */

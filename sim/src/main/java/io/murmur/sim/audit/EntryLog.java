@@ -41,6 +41,7 @@ final class EntryLog {
     @SuppressWarnings("ReferenceEquality") // the same object has been compared already
     List<Copies> update(Removals removals) {
         List<Copies> fresh = new ArrayList<>();
+        all().forEach(copies -> copies.arrived.clear());
         for (int index = 0; index < states.length; index++) {
             if (diskLosses[index] != swarm.diskLosses(index)) {
                 diskLosses[index] = swarm.diskLosses(index);
@@ -84,6 +85,7 @@ final class EntryLog {
             } else if (entry.scope() == Scope.SWARM && !entry.isOwned()) {
                 Copies copies = entries.computeIfAbsent(entry, _ -> add(entry, fresh));
                 copies.holders.set(index);
+                copies.arrived.set(index, !copies.disks.get(index));
                 copies.disks.set(index);
                 copies.reached.set(index);
             }

@@ -221,7 +221,7 @@ final class Truth {
     /** Returns an agent's index for each former identity that an answer may still count beside its successor. */
     int[] replaced(long asked) {
         return renewals.stream()
-                .filter(renewal -> isRecent(renewal.round(), asked))
+                .filter(renewal -> mayBeUndetected(renewal.round(), asked))
                 .mapToInt(Renewal::index)
                 .toArray();
     }
@@ -254,10 +254,11 @@ final class Truth {
     boolean isPossible(int index, long asked) {
         return index >= 0
                 && index < processes.length
-                && (live.get(index)
-                        || isRecent(downRounds[index], asked)
-                        || (isRecent(resumedRound, asked) && isRecent(downRounds[index], suspendedRound))
-                        || isJoining(index));
+                && (live.get(index) || mayBeUndetected(downRounds[index], asked) || isJoining(index));
+    }
+
+    private boolean mayBeUndetected(int stopRound, long asked) {
+        return isRecent(stopRound, asked) || (isRecent(resumedRound, asked) && isRecent(stopRound, suspendedRound));
     }
 
     /** A group may count an agent before that has learned that it is a member. */
