@@ -216,6 +216,9 @@ final class MulticastQueue {
         }
         for (OutgoingBatch.Load load : batch.loads()) {
             Entry entry = load.entry();
+            if (mayBeDeleted(entry)) {
+                continue;
+            }
             if (carry == null && !OutgoingBatch.fits(entry)) {
                 // an offer would only trigger another request that exceeds the budget
                 datagram.write(Fragments.first(entry, load.context()));
@@ -229,6 +232,12 @@ final class MulticastQueue {
             unacknowledged.get(batch.doublings()).put(batch.number, batch);
         }
         local.send(to.address(), datagram);
+    }
+
+    /** A batch can outlast a pause. Under the new watermark, peers would accept a value whose tombstone is gone. */
+    private boolean mayBeDeleted(Entry entry) {
+        return entry.version() <= local.replica().watermark()
+                && !entry.equals(local.replica().get(entry.key()));
     }
 
     /** Requeues jobs that have timed out, ahead of newer batches. */
