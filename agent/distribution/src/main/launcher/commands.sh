@@ -16,10 +16,9 @@ Usage: murmur <command> [options]
   call        Call a service or an agent, and print the response
   health      Show this agent's health
 
-  State       discarded delete batch list watch counter set map max min proof
-              convergence
+  State       delete batch list watch counter set map max min proof convergence
   Swarm       forget tag event query choose report aggregate tree count leader
   Agreement   ledger lock propose vote questions decisions cancel census found
               voters evidence attestation verify
-  Operation   revoke expel invite delegate request patterns reload keys doctor
-              completion ca token version demo"
+  Operation   discarded revoke expel invite delegate request patterns reload
+              keys doctor completion ca token version demo"

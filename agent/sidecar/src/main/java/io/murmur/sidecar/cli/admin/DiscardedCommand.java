@@ -1,4 +1,4 @@
-package io.murmur.sidecar.cli.kv;
+package io.murmur.sidecar.cli.admin;
 
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
