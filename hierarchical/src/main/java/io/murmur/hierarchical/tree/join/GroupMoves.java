@@ -428,7 +428,7 @@ public final class GroupMoves {
     private void announceDeparture(Address to) {
         DatagramWriter datagram = local.open(to);
         datagram.update(local.self().with(Status.LEFT), local.id());
-        if (orphaned) {
+        if (orphaned && local.roster().any(peer -> peer.status() == Status.SUSPECT || peer.status() == Status.DEAD)) {
             // behind a one-way partition, the new group may be in another tree
             datagram.write(TreeCodec.wrap(new TreeMessage.Left(local.group())));
         }
