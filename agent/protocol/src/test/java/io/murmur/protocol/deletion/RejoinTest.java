@@ -7,14 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.expiry.ExpiryRecord;
+import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.testing.TestSettings;
+import io.murmur.protocol.wire.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -232,6 +236,29 @@ class RejoinTest {
         IntStream.range(1, 3).forEach(index -> swarm.reboot(index, true, 0));
 
         assertOnlyTheDeletedIsGone(swarm);
+    }
+
+    @Test
+    void aRestoredKeyKeepsItsTtlIfItsOwnerGetsTheRecordFirst() {
+        Swarm swarm = Swarm.of(3, BRIEF, 52);
+        Bytes key = Bytes.of(Swarm.bytes("timed"));
+        EntryDraft draft = new EntryDraft(key, new EntryDraft.Value(key), Scope.SWARM, new Lifetime(86_400_000, false));
+        swarm.act(0, agent -> assertInstanceOf(Outcome.Written.class, agent.write(swarm.nowNanos(), draft)));
+        swarm.run(10 * SECOND);
+        State held = swarm.agent(2).state();
+        swarm.crash(2);
+        swarm.delete(0, "timed");
+        collect(swarm, 0);
+        swarm.reboot(2, true, 0);
+        swarm.run(10 * SECOND);
+        List<Entry> saved = discarded(swarm);
+
+        for (List<Entry> part : List.of(saved.stream().filter(ExpiryRecord::is).toList(), saved)) {
+            swarm.act(2, agent -> agent.restore(swarm.nowNanos(), part));
+            swarm.run(10 * SECOND);
+        }
+
+        assertEquals(held.trie(), swarm.agent(0).state().trie());
     }
 
     @Test
