@@ -1,4 +1,4 @@
-"""The stages without a fault: growth, a write, and rest."""
+"""The stages without a fault: a write, and rest."""
 
 import random
 import time
@@ -13,7 +13,7 @@ from measure.fleet import network
 from measure.fleet.fleet import Fleet, ip_address, results
 from measure.fleet.jvm import Jvm, seconds_of
 from measure.fleet.monitor import Span
-from measure.fleet.trial import GROWTH_SECONDS, Trial
+from measure.fleet.trial import Trial
 from measure.fleet.verdict import Verdict
 from measure.swarm import total
 from measure.table import Sample
@@ -21,14 +21,6 @@ from measure.table import Sample
 FOLLOWER_DATAGRAMS = "datagrams a second of a follower"
 FOLLOWER_DATAGRAMS_MAX = 5
 CPU = "CPU of an agent, % of a core"
-
-
-def growth(trial: Trial, verdict: Verdict) -> None:
-    verdict.require_if_timed("healthy after the first start, s", trial.grow(), GROWTH_SECONDS)
-    verdict.show("longest that a member lost its leaders, s", trial.monitor.extremes.member_outages.longest)
-    verdict.show("groups", len({state.groups[0] for state in trial.fleet.snapshot()[0] if state.groups}))
-    verdict.show("members seen dead", len(trial.monitor.extremes.dead))
-    verdict.show("datagrams of an agent in the busiest second", trial.monitor.extremes.datagrams)
 
 
 def write(trial: Trial, verdict: Verdict) -> None:

@@ -46,7 +46,7 @@ def parse(words: Sequence[str]) -> argparse.Namespace:
     other.add_argument(
         "--beside-plain",
         action="store_true",
-        help="implies --secure; repeat each stage in a plain fleet, and compare idle",
+        help="implies --secure; repeat each stage in a plain fleet, and compare growth and idle",
     )
     add("--turns", metavar="N", type=positive, default=3, help="of that comparison; default: %(default)s")
     add("--agents", metavar="N", type=positive, default=300, help="default: %(default)s")
@@ -57,7 +57,7 @@ def parse(words: Sequence[str]) -> argparse.Namespace:
     add("--churn", metavar="S", type=positive, default=600, help="the seconds of churn; default: %(default)s")
     add("--percent", metavar="P", type=positive, default=100, help="shortens long waits and loads to P percent")
     add("--patience", metavar="S", type=positive, help="seconds to wait for a recovery; default: 45, or 180 if untimed")
-    add("--untimed", action="store_true", help="require only that the fleet recovers, and loses no write")
+    add("--untimed", action="store_true", help="drop the limits that depend on the machine's speed")
     add("--logs", metavar="DIR", type=Path, help="keep timelines and logs here, also if all stages pass")
     add("stages", metavar="STAGE", nargs="*", default=list(STAGES), help="default: all")
     options = parser.parse_intermixed_args(words)
@@ -69,6 +69,24 @@ def parse(words: Sequence[str]) -> argparse.Namespace:
     if options.agents < 2 * len(SEEDS):
         parser.error(f"--agents must be at least {2 * len(SEEDS)}")
     return options
+
+
+def run_stages(
+    options: argparse.Namespace, plan: Plan, baseline: Baseline | None, pace: Pace, logs: Path
+) -> list[tuple[str, str]]:
+    """Returns the outcome of each stage. The plain fleet grows first, because its time is the secure one's limit."""
+    plain, is_timed, outcomes = replace(plan, is_secure=False), not options.untimed, []
+    if options.beside_plain and "growth" in options.stages:
+        with closing(Run(plain, pace, logs, is_timed)) as run:
+            outcomes.append(("growth(plain)", run.stage("growth")))
+        pace = replace(pace, plain_growth=run.growth_seconds)
+    with closing(Run(plan, pace, logs, is_timed)) as run:
+        outcomes += [(name, run.stage(name, baseline, options.turns)) for name in options.stages]
+    if options.beside_plain:
+        with closing(Run(plain, pace, logs, is_timed)) as run:
+            names = (name for name in options.stages if name not in ("growth", "idle"))
+            outcomes += [(f"{name}(plain)", run.stage(name)) for name in names]
+    return outcomes
 
 
 def main(words: Sequence[str]) -> int:
@@ -88,11 +106,7 @@ def main(words: Sequence[str]) -> int:
         baseline = Baseline(against.name, replace(plan, host=against), RELEASE_CPU_RATIO) if against else None
         if options.beside_plain:
             baseline = Baseline("plain", replace(plan, is_secure=False), SECURE_CPU_RATIO, GREETING_SECONDS)
-        with closing(Run(plan, pace, logs, not options.untimed)) as run:
-            outcomes = [(name, run.stage(name, baseline, options.turns)) for name in options.stages]
-        if options.beside_plain and baseline:
-            with closing(Run(baseline.plan, pace, logs, not options.untimed)) as run:
-                outcomes += [(f"{name}(plain)", run.stage(name)) for name in options.stages if name != "idle"]
+        outcomes = run_stages(options, plan, baseline, pace, logs)
     for outcome in "passed", "skipped", "FAILED":
         if names := [name for name, actual in outcomes if actual == outcome]:
             print(f"{outcome}: {' '.join(names)}")

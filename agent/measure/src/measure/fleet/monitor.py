@@ -68,8 +68,13 @@ class Extremes:
 
     def deaths_logged(self) -> int:
         """Counts lines. They also show a death that is refuted between two samples. A refused report is none."""
-        logs = (log.read_bytes()[size:] for log, size in self.log_sizes.items())
-        return sum(len(re.findall(rb" (?:is|are) dead\b(?! or has left)", log)) for log in logs)
+        return self.logged(rb" (?:is|are) dead\b(?! or has left)")
+
+    def elections_logged(self) -> int:
+        return self.logged(rb"this agent leads (?:level \d+ )?group ")
+
+    def logged(self, pattern: bytes) -> int:
+        return sum(len(re.findall(pattern, log.read_bytes()[size:])) for log, size in self.log_sizes.items())
 
 
 class Monitor:

@@ -33,8 +33,12 @@ class Run:
         self.trial: Trial | None = None
         self.folders = (logs / f"fleet-{number}" for number in itertools.count(1))
         self.folder = logs
+        self.growth_seconds: float | None = None
+        """That of the last fleet that was closed, if it became healthy."""
 
     def close(self) -> None:
+        if self.trial:
+            self.growth_seconds = self.trial.growth_seconds
         self.trial = None
         self.resources.close()
 

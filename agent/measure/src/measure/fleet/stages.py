@@ -4,7 +4,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 from functools import partial
 
-from measure.fleet import calm, changes, faults, halves
+from measure.fleet import calm, changes, faults, growth, halves
 from measure.fleet.fleet import SEEDS, Plan
 from measure.fleet.trial import Trial
 from measure.fleet.verdict import Verdict
@@ -26,7 +26,7 @@ def distant(plan: Plan, round_trip: float) -> Plan:
 
 
 STAGES = {
-    "growth": Stage("agents start in cold JVMs", calm.growth),
+    "growth": Stage("agents start in cold JVMs", growth.growth),
     "write": Stage("small writes", calm.write),
     "idle": Stage("nothing happens", calm.idle),
     "pause-3": Stage("half are paused for 3 s", partial(faults.pause, seconds=3)),

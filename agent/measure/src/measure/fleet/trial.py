@@ -12,7 +12,8 @@ from measure.fleet.monitor import Extremes, Monitor, Span
 from measure.fleet.verdict import Verdict
 from measure.fleet.writes import Writes
 
-GROWTH_SECONDS = 180
+GROWTH_PATIENCE = 120
+"""The least number of seconds to wait for the next admission, and for health after the last."""
 TRAFFIC_FACTOR = 4
 LEADERLESS_SECONDS = 5
 LARGE = 300
@@ -29,6 +30,8 @@ class Pace:
     """Multiplies the long durations."""
     patience: float
     """How long to wait for a recovery. It exceeds the limits, so that a late recovery gets its figure."""
+    plain_growth: float | None = None
+    """The seconds in which a plain fleet formed in this run."""
 
 
 class Trial:
@@ -38,6 +41,7 @@ class Trial:
         self.monitor = Monitor(self.fleet, resources)
         self.writes = Writes(self.fleet)
         self.idle_datagrams: float | None = None
+        self.growth_seconds: float | None = None
 
     def grow(self) -> float:
         """Starts all agents at a fixed rate, however the swarm fares. Returns the time until it is healthy."""
@@ -47,9 +51,20 @@ class Trial:
         for agent in range(1, fleet.plan.agents):
             sleep_until(founded + agent / self.pace.starts)
             starts.append(fleet.start(agent))
-        results(starts)
-        started = time.monotonic() - began
-        return started + self.await_health("the last start", max(self.pace.patience, GROWTH_SECONDS - started))
+        for start in starts:
+            results([start])  # a JVM starts one at a time
+        patience = max(self.pace.patience, GROWTH_PATIENCE)
+        self.await_admissions(patience)
+        admitted = time.monotonic() - began
+        self.growth_seconds = admitted + self.await_health("the last admission", patience)
+        return self.growth_seconds
+
+    def await_admissions(self, patience: float) -> None:
+        """Waits until every agent has had its leaders once, for as long as their number rises."""
+        admitted = self.monitor.extremes.once_led
+        while (count := len(admitted)) < self.fleet.plan.agents:
+            if not self.fleet.wait_for(lambda: len(admitted) > count, patience):
+                raise Unmeasured(f"no agent admitted for {patience:.0f} s: {self.monitor.faults(time.monotonic() - 2)}")
 
     def await_health(self, after: str, seconds: float | None = None) -> float:
         seconds = seconds or self.pace.patience

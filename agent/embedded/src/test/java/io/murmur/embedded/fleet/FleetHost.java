@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToIntFunction;
 
 /**
  * Runs embedded agents on request, until its input ends. Each line of input or output has words that tabs separate.
@@ -29,6 +30,7 @@ import java.util.concurrent.TimeUnit;
  * ID put NAME KEY BYTES              whether the agent accepted the write, and when it began
  * ID delete NAME KEY                 whether the agent accepted the deletion
  * ID holders KEY=BYTES...            the number of agents, and how many of them have each entry
+ * ID counters                        the key agreements, splits and failed probes of all running agents
  *
  * unrequested
  * state NAME ...                     an agent's state, whenever it has changed
@@ -76,6 +78,10 @@ public final class FleetHost {
         if (command.equals("holders")) {
             return holders(words);
         }
+        if (command.equals("counters")) {
+            return total(AgentCounters::keyAgreements) + "\t" + total(AgentCounters::splits) + "\t"
+                    + total(AgentCounters::failedProbes);
+        }
         String name = words.getFirst();
         switch (command) {
             case "start" -> start(name, words.subList(1, words.size()));
@@ -105,6 +111,13 @@ public final class FleetHost {
 
     private HostedAgent agent(String name) {
         return Objects.requireNonNull(agents.get(name), name + " is not running");
+    }
+
+    private int total(ToIntFunction<AgentCounters> counter) {
+        return agents.values().stream()
+                .map(HostedAgent::counters)
+                .mapToInt(counter)
+                .sum();
     }
 
     private String holders(List<String> entries) {

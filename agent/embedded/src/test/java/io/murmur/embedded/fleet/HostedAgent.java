@@ -12,7 +12,6 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.View;
 import io.murmur.sidecar.run.Sidecar;
-import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -28,19 +27,15 @@ import java.util.function.ObjIntConsumer;
 final class HostedAgent {
     private final EmbeddedAgent agent;
     private final Node node;
+    private final AgentCounters counters;
 
     /** Confined to the sampling thread. */
     private String reported = "";
 
     private HostedAgent(EmbeddedAgent agent) {
         this.agent = agent;
-        try {
-            Field sidecar = EmbeddedAgent.class.getDeclaredField("sidecar");
-            sidecar.setAccessible(true);
-            node = ((Sidecar) sidecar.get(agent)).node();
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("cannot reach the node of an embedded agent", e);
-        }
+        node = ((Sidecar) Fields.get(agent, "sidecar")).node();
+        counters = AgentCounters.attachTo(node);
     }
 
     /** Starts an agent, which passes each key below {@code timed/} to {@code onTimed} when it arrives. */
@@ -73,6 +68,10 @@ final class HostedAgent {
 
     boolean delete(String key) throws InterruptedException {
         return agent.call(context -> context.delete(key));
+    }
+
+    AgentCounters counters() {
+        return counters;
     }
 
     void leave() {
