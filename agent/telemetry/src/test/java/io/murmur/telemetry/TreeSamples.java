@@ -27,7 +27,7 @@ final class TreeSamples {
                 new ElectionEvent.BecamePreCandidate(2),
                 new ElectionEvent.BecameCandidate(2),
                 new ElectionEvent.BecameLeader(2, 30_000_000),
-                new ElectionEvent.LeaseAcquired(2),
+                new ElectionEvent.LeaseAcquired(2, false),
                 new ElectionEvent.LeadershipTransferred(2, EventSamples.PEER),
                 new ElectionEvent.Followed(2, EventSamples.PEER),
                 new ElectionEvent.Voted(2, EventSamples.PEER),

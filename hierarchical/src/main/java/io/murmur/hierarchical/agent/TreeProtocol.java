@@ -119,7 +119,7 @@ final class TreeProtocol {
             groups.leaveUnits(level + 1);
             return;
         }
-        boolean vanished = membership.leaderlessNanos() > settings.formation().vanishedNanos();
+        boolean vanished = membership.isLeaderlessFor(settings.formation().vanishedNanos());
         if (membership.election().leader() != HardState.NO_MEMBER || vanished) {
             groups.retire(level + 1);
         }

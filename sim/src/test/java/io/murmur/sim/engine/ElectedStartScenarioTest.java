@@ -119,7 +119,7 @@ class ElectedStartScenarioTest {
             List<Long> terms = changes.stream()
                     .flatMap(change -> change instanceof TreeEvent.Elected(int level, long _, var event)
                                     && level == 0
-                                    && event instanceof ElectionEvent.LeaseAcquired(long term)
+                                    && event instanceof ElectionEvent.LeaseAcquired(long term, boolean _)
                             ? Stream.of(term)
                             : Stream.<Long>empty())
                     .toList();

@@ -27,9 +27,9 @@ final class RoundTrips {
         return smoothedNanos + Math.max(4 * variationNanos, smoothedNanos / 4);
     }
 
-    /** Returns the timeout of a request by an agent that is itself late by {@code lagNanos}. */
-    static long timeoutNanos(@Nullable RoundTrips estimate, long lagNanos, long floorNanos) {
-        long delayNanos = lagNanos + (estimate == null ? 0 : estimate.timeoutNanos());
+    /** Returns the timeout of a request by an agent that is itself late by {@code latenessNanos}. */
+    static long timeoutNanos(@Nullable RoundTrips estimate, long latenessNanos, long floorNanos) {
+        long delayNanos = latenessNanos + (estimate == null ? 0 : estimate.timeoutNanos());
         return Math.max(floorNanos, Math.min(delayNanos, TIMEOUT_NANOS_MAX));
     }
 

@@ -189,7 +189,7 @@ final class ClaimVerifier {
 
     /** Starts the timeout of a member that has just become a suspect. */
     void suspect(Member suspect, long accuser) {
-        Suspicion suspicion = new Suspicion(suspect, accuser, local, settings);
+        Suspicion suspicion = new Suspicion(suspect, membership.hasJustArrived(suspect), accuser, local, settings);
         suspicion.probeNanos = probeNanos(suspicion);
         checks.add(suspicion);
     }

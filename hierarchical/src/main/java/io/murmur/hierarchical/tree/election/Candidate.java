@@ -31,6 +31,13 @@ final class Candidate implements Role, Poll.Requester {
         this(context, term, preVote.granted(), preVote.relays());
     }
 
+    /** Campaigns for the first term of a group whose founders vote as they receive the order that founds it. */
+    static Candidate ordered(ElectionContext context) {
+        Candidate candidate = new Candidate(context, 1);
+        candidate.poll.awaitFounders();
+        return candidate;
+    }
+
     @Override
     public ElectionContext context() {
         return context;

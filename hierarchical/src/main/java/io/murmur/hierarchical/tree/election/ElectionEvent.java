@@ -18,8 +18,12 @@ public sealed interface ElectionEvent {
      */
     record BecameLeader(long term, long candidacyNanos) implements ElectionEvent {}
 
-    /** A quorum granted this leader its first lease of the term, so it may act. */
-    record LeaseAcquired(long term) implements ElectionEvent {}
+    /**
+     * A quorum granted this leader a lease, so it may act.
+     *
+     * @param again whether it had stepped down in this term, because its lease expired
+     */
+    record LeaseAcquired(long term, boolean again) implements ElectionEvent {}
 
     /** This member stopped leading. */
     record SteppedDown(long term, Reason reason) implements ElectionEvent {}

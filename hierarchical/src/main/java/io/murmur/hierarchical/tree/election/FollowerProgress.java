@@ -13,6 +13,7 @@ final class FollowerProgress {
     /** The number of its configuration; 0 if that is from another term. */
     int number;
 
+    /** The priority with which it acknowledged its latest heartbeat. */
     byte priority;
     /**
      * Whether it did not vote for this leader, or has not responded since it was chosen as a relay. Such members relay
@@ -31,11 +32,18 @@ final class FollowerProgress {
     }
 
     void acknowledged(long heartbeatNanos, int configurationNumber, int reportedPriority) {
-        sentNanos = Math.max(sentNanos, heartbeatNanos);
+        if (heartbeatNanos >= sentNanos) {
+            sentNanos = heartbeatNanos;
+            priority = (byte) reportedPriority;
+        }
         number = configurationNumber;
-        priority = (byte) reportedPriority;
         unresponsive = false;
         justRelayed = false;
+    }
+
+    /** A member that has lost its hard state reports priority 0. */
+    boolean mayHaveLostState() {
+        return priority == 0 && sentNanos != NEVER;
     }
 
     boolean respondedSince(long nanos) {

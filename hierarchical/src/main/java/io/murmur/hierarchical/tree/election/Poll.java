@@ -22,6 +22,8 @@ final class Poll {
     /** How many members beyond a quorum get the first request, if the live members are known. */
     private static final int SPARE = 2;
 
+    private static final long NEVER = Long.MIN_VALUE;
+
     private final ElectionContext context;
     private final Configuration configuration;
     private final Requester requester;
@@ -32,6 +34,9 @@ final class Poll {
     private int attempts;
     /** The number of grants when the latest attempt started. */
     private int grantedBefore;
+
+    /** When the wait for the founders' unrequested votes began, or {@link #NEVER} in any other poll. */
+    private long orderedNanos = NEVER;
 
     /** The highest term in a denial. */
     private long higherTerm;
@@ -61,9 +66,18 @@ final class Poll {
         void onQuorum();
     }
 
+    /** Skips the first attempt, and keeps the votes for a lease, because the founders enter the group one by one. */
+    void awaitFounders() {
+        orderedNanos = context.nowNanos;
+    }
+
     /** Sends the requests and counts this member's own vote. */
     void start() {
-        sendRequests();
+        if (orderedNanos == NEVER) {
+            sendRequests();
+        } else {
+            context.setTimer(context.measuredCandidacyNanos());
+        }
         add(context.id);
     }
 
@@ -108,7 +122,8 @@ final class Poll {
 
     /** Retries, or gives up. */
     void fire() {
-        if (attempts < (granted.size() > grantedBefore ? ATTEMPTS_MAX : ATTEMPTS_MIN)) {
+        boolean awaits = context.nowNanos < orderedNanos + context.settings.leaseNanos() + context.host.patienceNanos();
+        if (awaits || attempts < (granted.size() > grantedBefore ? ATTEMPTS_MAX : ATTEMPTS_MIN)) {
             sendRequests();
         } else {
             context.failures++;

@@ -39,9 +39,6 @@ final class Refounding {
 
     private int searches;
 
-    /** Whether this agent has run late. Silence then proves little, and regrouping would add to its load. */
-    private boolean late;
-
     Refounding(AgentContext local, FormationSettings settings, LocalGroup group) {
         this.local = local;
         this.settings = settings;
@@ -64,7 +61,6 @@ final class Refounding {
                 && isAlivePeer(member)) {
             vouchedNanos.put(member, local.nowNanos());
         }
-        late |= local.lagNanos() > settings.reportNanos() / 2;
         if (local.roster().find(member) != null) {
             heard.add(member);
         }
@@ -108,7 +104,8 @@ final class Refounding {
 
     private boolean seemsCutOff() {
         int voters = group.election().configuration().members().size();
-        return (late || heard.isEmpty()) && Math.max(voters, local.roster().live()) > SMALL_GROUP;
+        return (local.patienceNanos() > 0 || heard.isEmpty())
+                && Math.max(voters, local.roster().live()) > SMALL_GROUP;
     }
 
     /** Returns whether this agent is the next to found a group. */
@@ -119,7 +116,7 @@ final class Refounding {
     /** Runs once per report interval. Returns whether to found a group now. The members take turns, by their ids. */
     boolean tick() {
         long leaderlessNanos = group.leaderlessNanos();
-        searches = leaderlessNanos > settings.orphanNanos()
+        searches = group.isLeaderlessFor(settings.orphanNanos())
                         && !mayElect()
                         && (local.connectivity().isAssumed() || !hasLeaderElsewhere())
                 ? searches + 1

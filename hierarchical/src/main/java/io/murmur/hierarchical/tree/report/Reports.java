@@ -142,7 +142,7 @@ public final class Reports {
     public void report(LocalGroup membership) {
         Contact leader = leader(membership);
         if (leader == null) {
-            reach = (byte) (membership.level() - 1);
+            reach = membership.isSettling() ? reach : (byte) (membership.level() - 1);
             absentNanos = local.nowNanos();
             return;
         }
@@ -209,9 +209,10 @@ public final class Reports {
 
     /**
      * Caps the reach below a leaderless group. Otherwise members could repeat a stale reach to each other indefinitely.
+     * A split keeps the reach, because its order came from an acting leader.
      */
     private static int cappedReach(LocalGroup membership, int reach) {
-        return membership.isLed() ? reach : Math.min(reach, membership.level() - 1);
+        return membership.isLed() || membership.isSettling() ? reach : Math.min(reach, membership.level() - 1);
     }
 
     /**

@@ -160,7 +160,7 @@ public final class Summaries {
         if (below != null) {
             reports.forget(below.group());
         }
-        return reports.expire(now - settings.formation().vanishedNanos());
+        return reports.expire(now - settings.formation().vanishedNanos() - local.patienceNanos());
     }
 
     /** Returns whether a group was recently ordered to merge, which explains its silence. */

@@ -140,8 +140,10 @@ public final class ReshapeOrders {
             groups.enterUnit(level, founded, order.group(), initial);
             groups.expedite();
         }
-        Objects.requireNonNull(groups.at(level)).setSibling(order.other().group());
+        LocalGroup half = Objects.requireNonNull(groups.at(level));
+        half.setSibling(order.other().group());
         local.observe(new TreeEvent.Regrouped(level, order.group(), founded));
+        half.election().onFoundingOrder(local.nowNanos());
     }
 
     /** Returns the known members on one side, including dead and departed ones. */

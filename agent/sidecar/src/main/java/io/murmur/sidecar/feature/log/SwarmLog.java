@@ -128,6 +128,13 @@ public final class SwarmLog implements Observer, AutoCloseable {
         switch (elected.event()) {
             case ElectionEvent.BecameLeader(long term, long _) ->
                 logAsync(Level.INFO, "this agent leads {0} in term {1}", group, String.valueOf(term));
+            case ElectionEvent.LeaseAcquired(long term, boolean again)
+            when again ->
+                logAsync(
+                        Level.INFO,
+                        "this agent has renewed its lease, and still leads {0} in term {1}",
+                        group,
+                        String.valueOf(term));
             case ElectionEvent.Followed(long term, long leader) ->
                 after(
                         COALESCE_NANOS,

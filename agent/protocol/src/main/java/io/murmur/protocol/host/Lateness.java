@@ -1,0 +1,55 @@
+package io.murmur.protocol.host;
+
+/**
+ * How late an agent runs: the longest recent lag of its inputs. Its peers often share the cause, so a late agent waits
+ * longer for them, and admits newcomers more slowly.
+ */
+final class Lateness {
+    /** A shorter lag is the scheduler's usual one. */
+    static final long NEGLIGIBLE_NANOS = 10_000_000L;
+
+    private static final long HALF_LIFE_NANOS = 2_000_000_000L;
+
+    /** A lateness up to this, as from a garbage collection, delays no failover. */
+    private static final long PATIENCE_FROM_NANOS = 40_000_000L;
+
+    /** About the hops of an election in which each new pair must greet first. */
+    private static final int PATIENCE_FACTOR = 32;
+
+    private static final long PATIENCE_NANOS_MAX = 8_000_000_000L;
+
+    /** The lateness that heartbeats and probes tolerate. */
+    private static final long PACE_FROM_NANOS = 100_000_000L;
+
+    private static final int PACE_FACTOR = 4;
+
+    private long peakNanos;
+    private long peakedNanos;
+    private long arrivedNanos = Long.MIN_VALUE / 2;
+
+    /** Records the lag of an input. A long pause says no more about the next seconds than a short one. */
+    void onLag(long lagNanos, long nowNanos) {
+        long cappedNanos = Math.min(lagNanos, AgentContext.STALE_NANOS);
+        if (cappedNanos >= nanos(nowNanos)) {
+            peakNanos = cappedNanos;
+            peakedNanos = nowNanos;
+        }
+    }
+
+    long nanos(long nowNanos) {
+        long nanos = peakNanos >> Math.min((nowNanos - peakedNanos) / HALF_LIFE_NANOS, Long.SIZE - 1);
+        return nanos < NEGLIGIBLE_NANOS ? 0 : nanos;
+    }
+
+    static long patienceNanos(long latenessNanos) {
+        return Math.clamp(PATIENCE_FACTOR * (latenessNanos - PATIENCE_FROM_NANOS), 0, PATIENCE_NANOS_MAX);
+    }
+
+    void onArrival(long nowNanos) {
+        arrivedNanos = nowNanos;
+    }
+
+    boolean mayAdmit(long nowNanos) {
+        return nowNanos - arrivedNanos >= PACE_FACTOR * (nanos(nowNanos) - PACE_FROM_NANOS);
+    }
+}
