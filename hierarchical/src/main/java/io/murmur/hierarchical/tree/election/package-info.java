@@ -13,7 +13,8 @@
  * address {@link Slices} of the members, each through a {@link Relay}. {@link ElectionQueue} enforces the send limit.
  *
  * <p><b>States.</b> A follower becomes a pre-candidate after its election timeout, a candidate with a quorum of
- * pre-votes, and the leader with a quorum of votes. A leader steps down when its lease expires.
+ * pre-votes, and the leader with a quorum of votes. A leader stops acting when its lease expires. A late one
+ * keeps its term for some seconds, in which a quorum may renew the lease.
  *
  * <p><b>Invariants.</b>
  * <ol>
@@ -21,7 +22,9 @@
  *     One that has lost its hard state abstains ({@code ElectionSafetyScenarioTest}, {@code ElectionDiskTest}).
  * <li>At most one leader acts at a time: a quorum votes for no rival during the lease, and the leader's own count ends
  *     first, because it starts when the heartbeat is sent and is shortened for drift ({@code ElectionLeaseTest}).
- * <li>Reconfiguration preserves both: consecutive quorums intersect ({@code ElectorateProperties}), a step begins only
+ * <li>A lapsed lease is renewed only if no successor was elected: the quorum consists of members that remember their
+ *     votes ({@code ElectionLatenessTest}).
+ * <li>Reconfiguration preserves these: consecutive quorums intersect ({@code ElectorateProperties}), a step begins only
  *     once a quorum has the previous one, and voters reject a candidate with an older configuration.
  * </ol>
  *

@@ -10,10 +10,14 @@ import io.murmur.hierarchical.tree.group.LocalGroups;
 import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.model.KnownTree;
+import io.murmur.hierarchical.tree.wire.TreeCodec;
 import io.murmur.hierarchical.tree.wire.TreeMessage;
+import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.ValueInterner;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.testing.TestContext;
+import io.murmur.protocol.wire.Message;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +54,30 @@ class GroupFinderTest {
             }
         }
         throw new AssertionError("no probe was sent");
+    }
+
+    /** Returns how many of 100 requests in 10 s get an offer. All must get a response. */
+    private long admitted(long lagNanos) {
+        bench.host.lagNanos(lagNanos);
+        for (int request = 0; request < 100; request++) {
+            bench.pass(100 * Swarm.MILLI);
+            Reply reply = new Reply().reset(bench.local, OUTSIDER.address(), Scope.SWARM);
+            finder.onSeek(new TreeMessage.Seek(OUTSIDER, Swarm.member(9).zone()), reply);
+            reply.flush();
+        }
+        List<Message> responses = bench.host.takeSent().stream()
+                .flatMap(sent -> sent.messages().stream())
+                .toList();
+        assertEquals(100, responses.size());
+        Message wait = TreeCodec.wrap(new TreeMessage.Referral(0, List.of()));
+        return responses.stream().filter(response -> !response.equals(wait)).count();
+    }
+
+    @Test
+    void theLaterAMemberRunsTheFewerNewcomersItAdmitsButNeverNone() {
+        assertEquals(100, admitted(100 * Swarm.MILLI));
+        assertEquals(10, admitted(350 * Swarm.MILLI));
+        assertEquals(2, admitted(60 * Swarm.SECOND));
     }
 
     @Test
