@@ -227,6 +227,8 @@ public final class Murmur implements Runnable {
             return code != null ? code : parseAndRun(out, err, ownsProcess, arguments);
         } catch (Failure failure) {
             return failed(err, failure);
+        } catch (BlsUnavailableException e) {
+            return failed(err, new Failure(Failure.MISUSE, String.valueOf(e.getMessage())));
         } catch (OutputException e) {
             return unwritable(err, e);
         } catch (IOException e) {

@@ -124,7 +124,7 @@ class HttpIT {
             Reply reply = wire.reply(row.line.startsWith("HEAD"));
             assertEquals(row.code, reply.code(), reply.toString());
             assertTrue(reply.toString().contains(row.expected), reply.toString());
-            assertTrue(reply.header("Date").endsWith(" GMT"), reply.toString());
+            assertTrue(reply.header("Date").matches("\\w{3}, \\d\\d \\w{3} \\d{4} [\\d:]{8} GMT"), reply.toString());
             if (row.code >= 400) {
                 assertEquals("application/problem+json", reply.header("Content-Type"));
             }
