@@ -23,7 +23,6 @@ final class StoredMembers {
     /** A larger roster changes with every save while a swarm grows, and each change costs a sync. */
     private static final int SMALL_ROSTER = 12;
 
-    /** Shorter than the time for which a saver keeps running after a change, so a postponed write needs no timer. */
     private static final long POSTPONED_NANOS = 3_000_000_000L;
 
     private final MVStore file;
@@ -36,6 +35,7 @@ final class StoredMembers {
     private List<Member> awaited = List.of();
     private Set<Address> savedPeers = Set.of();
     private long changedNanos;
+    private boolean postponed;
 
     StoredMembers(MVStore file) {
         this.file = file;
@@ -68,11 +68,18 @@ final class StoredMembers {
 
     /** Returns whether to write the members now. A death, a dismissal or the agent's own leave is never postponed. */
     boolean isDue(SavedState held, long nowNanos) {
-        return roster == null
+        boolean due = roster == null
                 || roster.size() <= SMALL_ROSTER
                 || roster.dead() != held.roster().dead()
                 || held.keepsPeers()
                 || nowNanos - changedNanos >= POSTPONED_NANOS;
+        postponed = !due;
+        return due;
+    }
+
+    /** Returns whether the last save has left the members out, so that another must follow. */
+    boolean isPostponed() {
+        return postponed;
     }
 
     /** @param self the agent's own id */
