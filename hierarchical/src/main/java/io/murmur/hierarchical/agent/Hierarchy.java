@@ -118,7 +118,7 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
 
     /** Returns a snapshot of the agent's position and roles in the tree. */
     public TreeView view() {
-        return TreeView.of(local, groups, treeProtocol);
+        return TreeView.of(local, groups, treeProtocol, startup != null && startup.isWaiting());
     }
 
     /**

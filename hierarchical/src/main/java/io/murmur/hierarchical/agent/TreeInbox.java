@@ -90,6 +90,8 @@ record TreeInbox(
         }
         if (!treeProtocol.moves().finder().onReferral(referral, from, reply.to())) {
             reject(from, TreeEvent.Reason.UNASKED);
+        } else if (startup != null && referral.contacts().isEmpty()) {
+            startup.onDeferred(reply.to());
         }
     }
 

@@ -20,9 +20,15 @@ import java.util.List;
  * @param reach the highest level with a reachable leader, or -1; the agent is cut off if this is below the top
  * @param leader the leader of the swarm
  * @param lost the lost groups and units of the whole swarm, oldest first
+ * @param waiting whether the agent has no group, and a member has recently told it to retry later
  */
 public record TreeView(
-        KnownTree tree, List<GroupView> memberships, int reach, SwarmLeader leader, List<MissingGroup> lost) {
+        KnownTree tree,
+        List<GroupView> memberships,
+        int reach,
+        SwarmLeader leader,
+        List<MissingGroup> lost,
+        boolean waiting) {
     public TreeView {
         memberships = List.copyOf(memberships);
         lost = List.copyOf(lost);
@@ -30,7 +36,7 @@ public record TreeView(
 
     /** A view without a leader of the swarm or lost groups. */
     public TreeView(KnownTree tree, List<GroupView> memberships, int reach) {
-        this(tree, memberships, reach, SwarmLeader.NONE, List.of());
+        this(tree, memberships, reach, SwarmLeader.NONE, List.of(), false);
     }
 
     /**
@@ -68,7 +74,7 @@ public record TreeView(
         return tree.chain().get(level);
     }
 
-    public static TreeView of(AgentContext local, LocalGroups groups, TreeProtocol formation) {
+    public static TreeView of(AgentContext local, LocalGroups groups, TreeProtocol formation, boolean waiting) {
         List<GroupView> memberships = new ArrayList<>();
         for (int level = 0; level <= groups.highest(); level++) {
             LocalGroup membership = groups.at(level);
@@ -92,6 +98,7 @@ public record TreeView(
                 memberships,
                 formation.reach(),
                 SwarmLeader.of(local, groups, formation.reach()),
-                groups.lost());
+                groups.lost(),
+                waiting);
     }
 }

@@ -15,6 +15,7 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Message;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gets an agent that starts without an initial tree into its first group, in one of three ways.
@@ -22,7 +23,8 @@ import java.util.List;
  * <li>Resume: an agent with a persisted group re-enters it immediately and waits for a leader. If the group was
  *     dissolved, former members redirect the agent. If no leader appears, the agent eventually abandons the group.
  *     An only voter {@linkplain Renewal renews} it instead.
- * <li>Join: an agent with seeds requests a group from them, and joins the first that responds.
+ * <li>Join: an agent with seeds requests a group from them, and joins the first that responds. An empty referral
+ *     tells it to wait and retry.
  * <li>Found (bootstrap): an agent without seeds founds the first group immediately. If all agents have seeds, one that
  *     receives requests founds it after a delay, unless one of its own seeds with a lower id is searching too. If two
  *     agents still both found a group, their trees merge later. An agent whose configuration names no other agent also
@@ -34,6 +36,10 @@ public final class Startup {
     private static final int SEARCH_REPORTS = 2;
     /** The maximum number of seeds that it asks in one interval. */
     private static final int SEEDS_MAX = 16;
+    /** How long an empty referral counts. It outlasts several lost or late responses. */
+    private static final long WAIT_NANOS = 30_000_000_000L;
+    /** The silence after which its sender is asked again. Longer than the default back-off of join attempts. */
+    private static final long SILENCE_NANOS = 7_000_000_000L;
 
     private final AgentContext local;
     private final HierarchySettings settings;
@@ -54,6 +60,11 @@ public final class Startup {
     private boolean contacted;
     /** The intervals in which it has asked all seeds since. Counted in ticks, because a stalled agent asks nobody. */
     private int asked;
+    /** The sender of the last empty referral. */
+    private @Nullable Address deferredBy;
+
+    private long deferredNanos;
+    private long retryNanos;
 
     public Startup(AgentContext local, HierarchySettings settings, LocalGroups groups, GroupMoves moves) {
         this.local = local;
@@ -93,6 +104,9 @@ public final class Startup {
 
     /** Handles a search or join request while this agent has no group. If the sender has one, requests to join it. */
     public void onJoinRequest(Contact by, long group, Reply reply) {
+        if (group == 0 && by.address().equals(deferredBy)) {
+            deferredBy = null; // it has no group to wait for any more
+        }
         if (searches) {
             contacted = true;
             if (moves.seeds().contains(by.address()) && Long.compareUnsigned(by.id(), local.id()) < 0) {
@@ -107,6 +121,26 @@ public final class Startup {
     /** Resets the bootstrap delay, because a swarm already exists. */
     public void onReferral() {
         restartWait();
+    }
+
+    /** Handles an empty referral, with which a busy member tells this agent to retry later. */
+    public void onDeferred(Address by) {
+        deferredBy = by;
+        deferredNanos = local.nowNanos();
+        retryNanos = deferredNanos + SILENCE_NANOS;
+    }
+
+    /** Returns whether the agent waits for a swarm that has responded. It founds no group meanwhile. */
+    public boolean isWaiting() {
+        return deferredBy != null && local.group() == 0 && local.nowNanos() - deferredNanos < WAIT_NANOS;
+    }
+
+    /** Join attempts go to random seeds, of which most may be down or waiting too. */
+    private void retryIfSilent() {
+        if (deferredBy != null && local.nowNanos() >= retryNanos && local.lifecycle() == Lifecycle.JOINING) {
+            retryNanos = local.nowNanos() + SILENCE_NANOS;
+            moves.finder().seek(deferredBy);
+        }
     }
 
     private void restartWait() {
@@ -138,6 +172,8 @@ public final class Startup {
     public boolean tick() {
         if (resumes) {
             resume();
+        } else if (isWaiting()) {
+            retryIfSilent();
         } else if (searches && local.group() == 0) {
             foundIfDue();
         }

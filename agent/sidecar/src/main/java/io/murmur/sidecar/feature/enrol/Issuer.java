@@ -31,8 +31,14 @@ final class Issuer {
     private final Trust trust;
     private final Duration returnWithin;
     private final Consumer<Refusal> refusals;
-    private final Consumer<Enrollee> enrolled;
+    private final Log enrolled;
     private final Map<Denial, Long> loggedMillis = new EnumMap<>(Denial.class);
+
+    /** Saves an enrolment durably. */
+    @FunctionalInterface
+    interface Log {
+        void add(Enrollee enrollee) throws IOException;
+    }
 
     Issuer(
             OwnerKey key,
@@ -41,7 +47,7 @@ final class Issuer {
             Trust trust,
             Duration returnWithin,
             Consumer<Refusal> refusals,
-            Consumer<Enrollee> enrolled) {
+            Log enrolled) {
         this.key = key;
         this.delegation = delegation;
         this.tokens = tokens;
@@ -81,7 +87,7 @@ final class Issuer {
             return null;
         }
         Delegation current = delegation.current();
-        Denial denial = current == null ? Denial.NO_DELEGATION : check(request, current);
+        Denial denial = current == null ? Denial.NO_DELEGATION : check(from, request, current);
         if (current != null && denial == null) {
             return new EnrolmentResponse.Granted(request.nonce(), issue(from, request, current));
         }
@@ -89,16 +95,16 @@ final class Issuer {
         return new EnrolmentResponse.Denied(request.nonce(), denial);
     }
 
-    private @Nullable Denial check(EnrolmentRequest request, Delegation current) {
+    private @Nullable Denial check(Address from, EnrolmentRequest request, Delegation current) {
         if (!trust.authorities().anySigned(authority -> OwnerKey.idOf(authority) == request.authority())) {
             // The agent would reject the passport, and a use of the token would be lost.
             return Denial.OTHER_AUTHORITY;
         }
         Credential renewed = request.renewed();
         if (renewed == null) {
-            return tokenOf(request) == null ? Denial.UNKNOWN_TOKEN : admit(request, current);
+            return tokenOf(request) == null ? Denial.UNKNOWN_TOKEN : admit(from, request, current);
         }
-        Denial denial = admit(request, current);
+        Denial denial = admit(from, request, current);
         boolean futile = denial == null
                 && current.untilMillis() <= renewed.passport().untilMillis()
                 && trust.clock().millis() >= renewed.passport().fromMillis()
@@ -114,12 +120,12 @@ final class Issuer {
                 : null;
     }
 
-    /** Returns why a request with valid signatures is denied. If it is not, takes a use of its token. */
+    /** Returns why a request with valid signatures is denied. If it is not, saves the enrolment and its use. */
     @Nullable
-    Denial admit(Application request, Delegation current) {
+    Denial admit(Address from, Application request, Delegation current) {
         Credential renewed = request.renewed();
         if (renewed == null) {
-            return trust.revoked().test(request.key()) ? Denial.REVOKED : redeem(request);
+            return trust.revoked().test(request.key()) ? Denial.REVOKED : redeem(from, request);
         }
         Passport passport = renewed.passport();
         return passport.key().equals(request.key()) && passport.principal().equals(current.principal())
@@ -127,10 +133,15 @@ final class Issuer {
                 : Denial.INVALID_PASSPORT;
     }
 
-    private @Nullable Denial redeem(Application request) {
+    private @Nullable Denial redeem(Address from, Application request) {
         try {
-            return tokens.use(
-                    request.token(), OwnerKey.idOf(request.key()), trust.clock().millis());
+            long agent = OwnerKey.idOf(request.key());
+            long nowMillis = trust.clock().millis();
+            Denial denial = tokens.use(request.token(), agent, nowMillis);
+            if (denial == null) {
+                enrolled.add(new Enrollee(agent, request.token(), nowMillis, from, request.name()));
+            }
+            return denial;
         } catch (IOException e) {
             if (isLogDue(Denial.DISK)) {
                 LOG.log(Logger.Level.ERROR, "cannot record the use of a join token, so no agent can enrol: " + e);
@@ -145,10 +156,6 @@ final class Issuer {
         LOG.log(
                 renewed == null || trust.hasLapsed(renewed) ? Logger.Level.INFO : Logger.Level.DEBUG,
                 "issued a passport to " + describe(from, request));
-        if (renewed == null) {
-            enrolled.accept(new Enrollee(
-                    OwnerKey.idOf(request.key()), request.token(), trust.clock().millis(), from, request.name()));
-        }
         List<Bytes> issuers = renewed == null ? List.of() : renewed.issuers();
         return Credential.issue(
                 key,

@@ -54,7 +54,7 @@ record KeyDelivery(
         long skewMillis = Authority.CLOCK_SKEW.toMillis();
         Denial denial = request.millis() < nowMillis - skewMillis || request.millis() > nowMillis + skewMillis
                 ? Denial.CLOCK
-                : issuer.admit(request, delegation);
+                : issuer.admit(from, request, delegation);
         if (denial != null) {
             issuer.deny(from, request, denial);
             return new JoinResponse.Denied(denial, nowMillis, authority, delegation);

@@ -110,6 +110,11 @@ public record View(
         return lifecycle == Lifecycle.READY && !synchronised ? Lifecycle.JOINING : lifecycle;
     }
 
+    /** Returns whether the agent has found its swarm, which has told it to retry its join later. */
+    public boolean isWaiting() {
+        return lifecycle == Lifecycle.JOINING && tree != null && tree.waiting();
+    }
+
     /** Returns whether a member of the previous run is not in the roster yet, not even as dead. */
     public boolean awaitsMembers() {
         return awaited.stream().anyMatch(member -> roster.find(member.id()) == null);

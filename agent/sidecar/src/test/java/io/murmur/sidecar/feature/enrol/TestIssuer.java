@@ -60,6 +60,7 @@ final class TestIssuer {
     final OwnerKey key = newKey();
     final Troubles troubles = new Troubles();
     final List<Refusal> refusals = new ArrayList<>();
+    final List<Enrollee> enrolled = new ArrayList<>();
     final Path tokenDirectory;
     final Path delegationFile;
     final OwnDelegation delegation;
@@ -77,7 +78,7 @@ final class TestIssuer {
         delegationFile = own.resolve("issuer.delegation");
         delegation = new OwnDelegation(delegationFile, key.publicKey(), world.trust, troubles);
         tokens = new JoinTokens(tokenDirectory, key.id(), world.trust::authority);
-        issuer = new Issuer(key, delegation, tokens, world.trust, world.returnWithin, refusals::add, _ -> {});
+        issuer = new Issuer(key, delegation, tokens, world.trust, world.returnWithin, refusals::add, enrolled::add);
         delegate("fleet", 365);
     }
 
@@ -99,7 +100,7 @@ final class TestIssuer {
 
     void restart() {
         tokens = new JoinTokens(tokenDirectory, key.id(), world.trust::authority);
-        issuer = new Issuer(key, delegation, tokens, world.trust, world.returnWithin, refusals::add, _ -> {});
+        issuer = new Issuer(key, delegation, tokens, world.trust, world.returnWithin, refusals::add, enrolled::add);
     }
 
     /** Creates a token that is valid for a day. */
