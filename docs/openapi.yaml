@@ -7732,6 +7732,10 @@ components:
         truncated:
           type: boolean
           description: "whether an issuer's log is full, so that earlier ones may be missing"
+        pendingMillis:
+          type: integer
+          format: int64
+          description: "if another issuer may have enrolled agents that it has not published yet: how long to wait for them"
     Entries:
       description: A page of entries.
       type: object
@@ -8431,6 +8435,10 @@ components:
           items:
             $ref: "#/components/schemas/JoinToken"
           description: the first to expire first. Expired ones stay for 30 days
+        pendingMillis:
+          type: integer
+          format: int64
+          description: "if another issuer may have enrolled agents that it has not published yet: how long to wait for them"
     KeyHolder:
       description: The keys of one agent.
       type: object

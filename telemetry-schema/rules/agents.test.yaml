@@ -87,6 +87,19 @@ tests:
           - {labels: 'ALERTS{alertname="MurmurSeedsSilent", alertstate="firing", severity="warning", job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 17m30s, exp_samples: []}
 
+  - name: an agent that a busy swarm keeps waiting
+    interval: 15s
+    input_series:
+      - {series: 'murmur_agent_troubles{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_agent_trouble="waiting"}', values: "1x128 stale"}
+      - {series: 'murmur_membership_size{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_member_state="alive"}', values: "1x132"}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 29m, exp_samples: []}
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 31m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="MurmurAgentWaiting", alertstate="firing", severity="warning", job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada"}', value: 1}
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 32m30s, exp_samples: []}
+
   - name: an agent whose members are all dead
     interval: 15s
     input_series:

@@ -38,7 +38,7 @@ groups:
           summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) is running but partitioned from members that consider it dead. Live members in its view, including itself: {{ $value }}."
           description: "Compare `./murmur members` on both sides, and check firewalls, routes and `agent.advertise`. The agents reconnect automatically."
       - alert: MurmurMembershipDisagrees
-        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name, murmur_group_id) (murmur_membership_size{murmur_member_state=\"alive\"}) - on (job, murmur_swarm_name, murmur_group_id) group_left floor(quantile by (job, murmur_swarm_name, murmur_group_id) (0.5, murmur_membership_size{murmur_member_state=\"alive\"})) != 0 unless on (job, instance) murmur_agent_troubles{murmur_agent_trouble=\"seeds\"} > 0"
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name, murmur_group_id) (murmur_membership_size{murmur_member_state=\"alive\"}) - on (job, murmur_swarm_name, murmur_group_id) group_left floor(quantile by (job, murmur_swarm_name, murmur_group_id) (0.5, murmur_membership_size{murmur_member_state=\"alive\"})) != 0 unless on (job, instance) murmur_agent_troubles{murmur_agent_trouble=\"seeds\"} > 0 unless on (job, instance) murmur_agent_troubles{murmur_agent_trouble=\"waiting\"} > 0"
         for: 10m
         labels:
           severity: warning
@@ -173,6 +173,14 @@ groups:
         annotations:
           summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) cannot join its swarm: no seed responds, or not at the agent's advertised address."
           description: "`./murmur health` on this agent shows the seeds and the cause. At least one seed must be running, be reachable over UDP, and have the same `security.keys` and `swarm.id`."
+      - alert: MurmurAgentWaiting
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"waiting\"}) > 0"
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) is still waiting for a busy swarm to admit it."
+          description: "Its seeds respond, but run late. Give the members more CPU, or start fewer agents at once."
       - alert: MurmurAgentIsolated
         expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"isolated\"}) > 0"
         for: 5m

@@ -98,6 +98,7 @@ params:
         max by (AGENT, murmur.group.id) (murmur.membership.size{murmur.member.state="alive"})
         - on (GROUP) group_left floor(quantile by (GROUP) (0.5, murmur.membership.size{murmur.member.state="alive"})) != 0
         unless on (job, instance) murmur.agent.troubles{murmur.agent.trouble="seeds"} > 0
+        unless on (job, instance) murmur.agent.troubles{murmur.agent.trouble="waiting"} > 0
       for: 10m
       severity: warning
       summary: "The live member count of agent AGENT differs by {{ $value }} from the median of its group."
@@ -236,6 +237,13 @@ params:
       severity: warning
       summary: "Agent AGENT cannot join its swarm: no seed responds, or not at the agent's advertised address."
       description: "`./murmur health` on this agent shows the seeds and the cause. At least one seed must be running, be reachable over UDP, and have the same `security.keys` and `swarm.id`."
+
+    - alert: MurmurAgentWaiting
+      expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="waiting"}) > 0
+      for: 30m
+      severity: warning
+      summary: "Agent AGENT is still waiting for a busy swarm to admit it."
+      description: "Its seeds respond, but run late. Give the members more CPU, or start fewer agents at once."
 
     - alert: MurmurAgentIsolated
       expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="isolated"}) > 0

@@ -41,6 +41,8 @@ final class Rejoin implements Supplier<State> {
 
     private static final long STALL_NANOS = 15_000_000_000L;
 
+    private static final int DOUBLINGS_MAX = 3;
+
     private final Gossip gossip;
     private final AgentContext local;
     private final Retention retention;
@@ -50,7 +52,11 @@ final class Rejoin implements Supplier<State> {
 
     private History peers = History.NONE;
     private long watermark;
-    private long requestedNanos = Long.MIN_VALUE / 2;
+    private long retryNanos = Long.MIN_VALUE;
+
+    /** The requests before the first usable history. */
+    private int unanswered;
+
     private long progressNanos;
 
     /** The last sender of a history if it is in another group, which gossip rounds do not reach. */
@@ -101,8 +107,12 @@ final class Rejoin implements Supplier<State> {
     void onWatermark(long theirs, Reply reply) {
         if (local.isRejoining()) {
             replica = get().collect(theirs);
-        } else if (local.nowNanos() - requestedNanos >= gossip.settings().intervalNanos()) {
-            requestedNanos = local.nowNanos();
+        } else if (local.nowNanos() >= retryNanos) {
+            // Once it has a history, the search ends in a decision, for which it should have asked many peers.
+            int doublings = watermark == Version.NEVER ? Math.min(unanswered++, DOUBLINGS_MAX) : 0;
+            long delayNanos = gossip.settings().intervalNanos() << doublings;
+            retryNanos = local.nowNanos()
+                    + (doublings == 0 ? delayNanos : local.random().jittered(delayNanos));
             local.send(reply.to(), new Message.Fetch(History.CONTENT, 0), reply.reach());
         }
     }
@@ -117,6 +127,10 @@ final class Rejoin implements Supplier<State> {
         if (absence.ended && theirs.endOfPeriodAt(millis) < millis) {
             retention.raise(header.watermark());
             return false;
+        }
+        if (watermark == Version.NEVER && unanswered > 1) { // the back-off must not shorten the search
+            progressNanos = local.nowNanos();
+            retryNanos = local.nowNanos();
         }
         peers = peers.union(theirs.upTo(local.nowMillis()));
         watermark = Math.max(watermark, header.watermark());

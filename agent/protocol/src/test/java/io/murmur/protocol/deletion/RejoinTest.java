@@ -16,9 +16,11 @@ import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
+import io.murmur.protocol.testing.Datagram;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.testing.TestSettings;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.Message;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -376,6 +378,33 @@ class RejoinTest {
         assertTrue(swarm.until(swarm::agrees, 10 * SECOND));
         assertEquals("value", read(swarm, 2, "new"));
         assertEquals("value", read(swarm, 2, "old"));
+    }
+
+    @Test
+    void requestsForAHistoryBackOffWhileNoneArrives() {
+        Swarm swarm = Swarm.of(3, BRIEF, 45);
+        swarm.put(0, "key", "value");
+        swarm.run(5 * SECOND);
+        swarm.crash(2);
+        swarm.delete(0, "key");
+        collect(swarm, 0);
+        swarm.rewriting((_, _, bytes) -> fetches(Datagram.decoded(bytes)) ? Bytes.NONE : bytes);
+        swarm.reboot(2, true, 0);
+        swarm.history().clear();
+
+        swarm.run(30 * SECOND);
+        long requests = swarm.history().sendings().stream()
+                .filter(sent -> sent.from() == 2 && fetches(sent.datagram()))
+                .count();
+        assertTrue(requests > 0 && requests <= 40, requests + " requests");
+
+        swarm.rewriting((_, _, bytes) -> bytes);
+        assertTrue(swarm.until(swarm::agrees, 30 * SECOND));
+        assertNull(read(swarm, 2, "key"));
+    }
+
+    private static boolean fetches(Datagram datagram) {
+        return datagram.messages().stream().anyMatch(Message.Fetch.class::isInstance);
     }
 
     private static void setClocks(Swarm swarm, long aheadNanos) {

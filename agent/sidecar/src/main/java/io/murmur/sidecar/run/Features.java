@@ -262,7 +262,9 @@ final class Features {
 
     private void startHealthChecks(Node node) {
         OverloadTrouble overload = new OverloadTrouble(node.troubles());
-        add(Feature.every(1, () -> isolation.tick(node.config().agent().join())));
+        add(Feature.every(
+                1,
+                () -> isolation.tick(node.config().agent().join(), node.view().isWaiting())));
         add(Feature.every(1, () -> memory.check(node.view())));
         add(Feature.every(1, () -> overload.tick(node.takeStallNanos())));
         add(Feature.every(1, () -> refusals.tick(node.view().roster())));

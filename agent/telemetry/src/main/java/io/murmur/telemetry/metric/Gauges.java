@@ -123,8 +123,17 @@ public final class Gauges implements AutoCloseable {
             // Rare troubles do not add to the series of every agent.
             boolean exported = switch (trouble) {
                 case QUORUM -> hasVoters.getAsBoolean();
-                case KEYRING, CENSUS, ENROLMENT, RENEWAL, TREE, ISOLATED, ADMISSION, PROGRAM, OVERLOAD, DISCARDED ->
-                    now.contains(trouble);
+                case KEYRING,
+                        CENSUS,
+                        ENROLMENT,
+                        RENEWAL,
+                        TREE,
+                        ISOLATED,
+                        ADMISSION,
+                        PROGRAM,
+                        OVERLOAD,
+                        DISCARDED,
+                        WAITING -> now.contains(trouble);
                 default -> true;
             };
             if (exported) {

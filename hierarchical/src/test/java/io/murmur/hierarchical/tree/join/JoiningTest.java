@@ -6,6 +6,7 @@ import static io.murmur.hierarchical.testing.Scene.UNIT_MEMBER;
 import static io.murmur.hierarchical.testing.Scene.contact;
 import static io.murmur.hierarchical.testing.Scene.id;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.testing.Scene;
@@ -146,6 +147,45 @@ class JoiningTest {
         scene.rig.run(30 * SECOND);
 
         assertTrue(scene.sentTo(UNIT_MEMBER).stream().anyMatch(TreeMessage.Discovery.class::isInstance));
+    }
+
+    @Test
+    void anAgentThatIsToldToWaitRetriesSeldomAndFoundsNoTreeUntilItsSeedIsGone() {
+        // Remembered peers, of which two are down: without a response, it would soon continue alone.
+        List<Address> peers = List.of(Swarm.address(UNIT_LEADER), Swarm.address(1), Swarm.address(2));
+        Scene scene = Scene.started(new SeedList(List.of(), false, peers));
+        TreeMessage wait = new TreeMessage.Referral(0, List.of());
+        scene.receive(UNIT_LEADER, wait);
+        int seeks = 0;
+        for (int second = 0; second < 600; second++) {
+            scene.receive(
+                    Scene.OUTSIDER,
+                    new TreeMessage.Seek(
+                            contact(Scene.OUTSIDER), Swarm.member(0).zone()));
+            scene.rig.run(SECOND);
+            int sent = scene.sentTo(UNIT_LEADER).size();
+            seeks += sent;
+            if (sent > 0 && seeks % 3 != 0) {
+                scene.receive(UNIT_LEADER, wait);
+            }
+            assertTrue(scene.view().waiting(), "in second " + second);
+        }
+        assertTrue(seeks < 600 / 4, seeks + " requests");
+
+        scene.rig.run(40 * SECOND);
+        assertFalse(scene.view().waiting());
+        assertEquals(Lifecycle.READY, scene.rig.agent().lifecycle());
+    }
+
+    @Test
+    void onlyAnAgentThatWasAskedStartsTheWaitAndAGroupEndsIt() {
+        Scene scene = Scene.seeker(UNIT_LEADER);
+        scene.receive(Scene.OUTSIDER, new TreeMessage.Referral(0, List.of()));
+        assertFalse(scene.view().waiting());
+        scene.receive(UNIT_LEADER, new TreeMessage.Referral(0, List.of()));
+        assertTrue(scene.view().waiting());
+        respond(scene, GROUP);
+        assertFalse(scene.view().waiting());
     }
 
     private static void respond(Scene scene, long group) {

@@ -134,7 +134,9 @@ public final class DoctorCommand extends ApiCommand {
             case "ready" -> "";
             case "new", "joining" ->
                 "joining: " + agent.name()
-                        + (health.progress() != null && health.progress().startsWith(HealthDocument.SYNCHRONISING)
+                        + (health.progress() != null
+                                        && (health.progress().startsWith(HealthDocument.SYNCHRONISING)
+                                                || health.progress().equals(HealthDocument.WAITING))
                                 ? " is " + health.progress()
                                 : " has not found its swarm yet. Other agents must be able to reach it over UDP at "
                                         + agent.address() + " (agent.advertise)");

@@ -79,14 +79,14 @@ public final class ExpelCommand extends RotatingCommand {
             throw new Failure(Failure.MISUSE, "--dry-run prints no JSON: use `murmur invite enrolled --json`");
         }
         moreTokens.forEach(id -> tokens.add(Enrolments.tokenId(id)));
-        List<EnrolmentDocument> enrolled = Enrolments.read(client()).enrolments();
+        List<EnrolmentDocument> enrolled = enrolments();
         List<String> ids = members.stream().map(member -> id(member, enrolled)).toList();
         plan(ids, enrolled);
         for (String id : ids) {
             revoke(id, "agent " + id);
         }
         tokens.forEach(this::delete);
-        var _ = revokeSpares();
+        var _ = revokeSpares(Enrolments.read(client()));
         if (dryRun) {
             say("would replace the swarm's key");
         } else {
@@ -94,10 +94,11 @@ public final class ExpelCommand extends RotatingCommand {
             do {
                 await(this::stillLive);
                 rotate(key, pause);
-            } while (revokeSpares());
+            } while (revokeSpares(Enrolments.readAll(client(), this::warn)));
         }
-        List<EnrolmentDocument> staying =
-                ofTokens(enrolled).filter(each -> kept.contains(each.agentId())).toList();
+        List<EnrolmentDocument> staying = ofTokens(Enrolments.read(client()).enrolments())
+                .filter(each -> kept.contains(each.agentId()))
+                .toList();
         if (!staying.isEmpty()) {
             warn("these agents of the same token stay, so expel any that you do not know: "
                     + Enrolments.names(staying));
@@ -117,6 +118,21 @@ public final class ExpelCommand extends RotatingCommand {
             }
         }
         return 0;
+    }
+
+    /** Waits for the other issuers, unless that would only delay the revocation. */
+    private List<EnrolmentDocument> enrolments() throws InterruptedException {
+        List<EnrolmentDocument> known = Enrolments.read(client()).enrolments();
+        boolean suffices;
+        try {
+            suffices = !dryRun
+                    && Stream.concat(members.stream().map(member -> id(member, known)), trusted.stream())
+                            .allMatch(id -> known.stream()
+                                    .anyMatch(each -> each.agentId().equals(id)));
+        } catch (Failure unknownMember) {
+            suffices = false;
+        }
+        return suffices ? known : Enrolments.readAll(client(), this::warn).enrolments();
     }
 
     private List<IssuerDocument> issuers() {
@@ -174,8 +190,7 @@ public final class ExpelCommand extends RotatingCommand {
     }
 
     /** Returns whether it has revoked any. */
-    private boolean revokeSpares() throws IOException, InterruptedException {
-        EnrolmentsDocument log = Enrolments.read(client());
+    private boolean revokeSpares(EnrolmentsDocument log) throws IOException, InterruptedException {
         List<EnrolmentDocument> spares = ofTokens(log.enrolments())
                 .filter(each -> !kept.contains(each.agentId()))
                 .toList();

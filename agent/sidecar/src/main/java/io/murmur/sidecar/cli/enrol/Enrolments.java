@@ -29,6 +29,25 @@ public final class Enrolments {
         return Json.read(client.get("/v1/enrolments"), EnrolmentsDocument.class);
     }
 
+    /** Reads the enrolments up to now, and waits for those that another issuer has not published yet. */
+    public static EnrolmentsDocument readAll(Client client, Consumer<String> progress) throws InterruptedException {
+        EnrolmentsDocument known = read(client);
+        Long millis = known.pendingMillis();
+        if (millis == null) {
+            return known;
+        }
+        progress.accept("waiting " + Math.ceilDiv(millis, 1_000) + " s for the latest enrolments of other issuers");
+        Thread.sleep(millis);
+        return read(client);
+    }
+
+    static void warnIfPending(@Nullable Long millis, Consumer<String> warn) {
+        if (millis != null) {
+            warn.accept("the latest enrolments of other issuers may be missing for another "
+                    + Math.ceilDiv(millis, 1_000) + " s");
+        }
+    }
+
     /** Returns the ids of the live members. {@code coverage} receives how much of the swarm has responded. */
     public static Set<String> live(Client client, Consumer<@Nullable CoverageDocument> coverage) {
         MembersDocument found = new MemberPages(client, "&status=live", Duration.ZERO).readAll(Integer.MAX_VALUE);

@@ -102,6 +102,7 @@ public final class InviteCommand extends ApiCommand {
                                     : Display.time(token.untilMillis()));
                 }
                 table.print(out);
+                Enrolments.warnIfPending(all.pendingMillis(), this::warn);
             });
             return 0;
         }
@@ -132,7 +133,9 @@ public final class InviteCommand extends ApiCommand {
         private void warnOfAbsent(String token) {
             try {
                 Set<String> live = Enrolments.live(client(), _ -> {});
-                List<EnrolmentDocument> absent = Enrolments.read(client()).enrolments().stream()
+                EnrolmentsDocument log = Enrolments.read(client());
+                Enrolments.warnIfPending(json() ? null : log.pendingMillis(), this::warn);
+                List<EnrolmentDocument> absent = log.enrolments().stream()
                         .filter(each ->
                                 each.tokenId().equals(token) && !each.revoked() && !live.contains(each.agentId()))
                         .toList();
@@ -164,7 +167,7 @@ public final class InviteCommand extends ApiCommand {
                     .filter(each -> token == null || each.tokenId().equals(token))
                     .toList();
             if (json()) {
-                out().println(Json.text(new EnrolmentsDocument(chosen, all.truncated())));
+                out().println(Json.text(new EnrolmentsDocument(chosen, all.truncated(), all.pendingMillis())));
                 return 0;
             }
             Set<String> live = Enrolments.live(client(), this::warnIfPartial);
@@ -180,6 +183,7 @@ public final class InviteCommand extends ApiCommand {
                         Display.time(each.atMillis()));
             }
             table.print(out());
+            Enrolments.warnIfPending(all.pendingMillis(), this::warn);
             if (all.truncated()) {
                 warn("an issuer's log is full, so earlier enrolments may be missing");
             }

@@ -39,6 +39,9 @@ public final class HealthDocuments {
             @Nullable String progress) {
         /** How {@code progress} begins once the agent has found its swarm. */
         public static final String SYNCHRONISING = "synchronising with its peers";
+
+        /** The {@code progress} of an agent that a member has told to retry later. */
+        public static final String WAITING = "waiting for a busy swarm to admit it";
     }
 
     /**

@@ -75,7 +75,7 @@ public final class HealthRoutes {
 
     private String progress(View view) {
         if (view.lifecycle() == Lifecycle.JOINING) {
-            return "waiting for a seed to respond";
+            return view.isWaiting() ? HealthDocument.WAITING : "waiting for a seed to respond";
         }
         String held = HealthDocument.SYNCHRONISING + ": " + view.state().size() + " entries so far";
         if (!node.troubles().reason(Trouble.MEMORY).isEmpty()) {

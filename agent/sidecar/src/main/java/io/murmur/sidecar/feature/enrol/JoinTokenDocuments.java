@@ -43,8 +43,10 @@ public final class JoinTokenDocuments {
      * The join tokens that an issuer redeems.
      *
      * @param tokens the first to expire first. Expired ones stay for 30 days
+     * @param pendingMillis if another issuer may have enrolled agents that it has not published yet: how long to wait for them
      */
-    public record JoinTokensDocument(List<JoinTokenDocument> tokens) {}
+    public record JoinTokensDocument(
+            List<JoinTokenDocument> tokens, @Nullable Long pendingMillis) {}
 
     /**
      * An agent that has exchanged a join token for a passport. It may never have started.
@@ -71,6 +73,10 @@ public final class JoinTokenDocuments {
      *
      * @param enrolments the oldest first
      * @param truncated whether an issuer's log is full, so that earlier ones may be missing
+     * @param pendingMillis if another issuer may have enrolled agents that it has not published yet: how long to wait for them
      */
-    public record EnrolmentsDocument(List<EnrolmentDocument> enrolments, boolean truncated) {}
+    public record EnrolmentsDocument(
+            List<EnrolmentDocument> enrolments,
+            boolean truncated,
+            @Nullable Long pendingMillis) {}
 }

@@ -154,9 +154,11 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
     private ApiResponse list() throws ApiException {
         return ApiResponse.json(
                 200,
-                new JoinTokensDocument(issuer().tokens().list().stream()
-                        .map(token -> JoinTokenDocument.of(token, null))
-                        .toList()));
+                new JoinTokensDocument(
+                        issuer().tokens().list().stream()
+                                .map(token -> JoinTokenDocument.of(token, null))
+                                .toList(),
+                        issuer().pendingMillis()));
     }
 
     private ApiResponse delete(ApiRequest request) throws ApiException {

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reports that an agent cannot find its swarm: its seeds do not respond, or it receives datagrams under another key.
+ * It also reports that the swarm keeps the agent waiting.
  * The host calls {@link #tick} periodically.
  */
 public final class IsolationWatch implements Observer {
@@ -32,8 +33,12 @@ public final class IsolationWatch implements Observer {
     private final Troubles troubles;
     private final LongSupplier nanos;
 
+    private volatile boolean waiting;
     private boolean joining;
     private long joiningNanos;
+    /** When the seeds' silence becomes a trouble. */
+    private long deadlineNanos;
+
     private int rejections;
     private long rejectedNanos;
     private @Nullable Rejection last;
@@ -69,6 +74,7 @@ public final class IsolationWatch implements Observer {
         if (event instanceof Event.LifecycleChanged(Lifecycle lifecycle)) {
             joining = lifecycle == Lifecycle.JOINING;
             joiningNanos = nanos.getAsLong();
+            deadlineNanos = joiningNanos + SEED_TIMEOUT_NANOS;
         }
     }
 
@@ -82,8 +88,9 @@ public final class IsolationWatch implements Observer {
         }
     }
 
-    /** Updates the seeds, which a reload may have changed, and calls {@link #tick()}. */
-    public void tick(List<HostPort> currentSeeds) {
+    /** Updates the seeds, which a reload may have changed, and whether the agent is told to wait. Then calls {@link #tick()}. */
+    public void tick(List<HostPort> currentSeeds, boolean isWaiting) {
+        waiting = isWaiting;
         seeds = currentSeeds;
         tick();
     }
@@ -91,22 +98,35 @@ public final class IsolationWatch implements Observer {
     /** Raises or clears the troubles whose timeouts have passed. */
     public void tick() {
         long now = nanos.getAsLong();
+        boolean refused = !troubles.reason(Trouble.ADMISSION).isEmpty();
+        boolean waitsLong;
         boolean timedOut;
         boolean joined;
         @Nullable Rejection rejection;
         synchronized (this) {
-            timedOut = joining && now - joiningNanos >= SEED_TIMEOUT_NANOS;
+            if (refused || waiting) {
+                deadlineNanos = now + 2 * SEED_TIMEOUT_NANOS; // its attempts have backed off meanwhile
+            }
+            waitsLong = waiting && now - joiningNanos >= SEED_TIMEOUT_NANOS;
+            timedOut = joining && now - deadlineNanos >= 0;
             joined = !joining;
             if (now - rejectedNanos >= QUIET_NANOS) {
                 rejections = 0;
             }
             rejection = rejections >= REJECTIONS_MIN ? last : null;
         }
-        if (!troubles.reason(Trouble.ADMISSION).isEmpty()) {
+        if (waitsLong) {
+            troubles.raise(
+                    Trouble.WAITING,
+                    "waiting to join: the swarm is busy, and admits new agents gradually. The agent keeps retrying; if this lasts, give the members more CPU");
+        } else {
+            troubles.clear(Trouble.WAITING, "the swarm no longer tells this agent to wait");
+        }
+        if (refused) {
             troubles.clear(Trouble.SEEDS, "the agent cannot join until it is admitted");
         } else if (timedOut) {
             troubles.raise(Trouble.SEEDS, seedsReason());
-        } else if (joined) {
+        } else if (joined || waiting) {
             troubles.clear(Trouble.SEEDS, "a seed has responded, or none is left to wait for");
         }
         if (rejection != null) {

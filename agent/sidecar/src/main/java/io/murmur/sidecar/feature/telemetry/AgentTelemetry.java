@@ -191,6 +191,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
             case KEY -> AgentTrouble.KEY;
             case CENSUS -> AgentTrouble.CENSUS;
             case KEYRING, AUTHORITY -> AgentTrouble.KEYRING;
+            case WAITING -> AgentTrouble.WAITING;
             case ISOLATED -> AgentTrouble.ISOLATED;
             case SEEDS, ADDRESS -> AgentTrouble.SEEDS;
             case TELEMETRY -> AgentTrouble.TELEMETRY;

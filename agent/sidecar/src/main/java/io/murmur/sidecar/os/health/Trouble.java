@@ -20,7 +20,8 @@ public enum Trouble {
     KEY(true),
     /** No seed has responded yet. */
     SEEDS(true),
-
+    /** The swarm is busy, and has told this new agent to retry its join later. */
+    WAITING(true),
     /** All other members that the agent knows are dead. */
     ISOLATED(true),
     /** Members cannot reach the advertised address, and none relays. */

@@ -357,4 +357,14 @@ class ApplicantTest extends ApplicantFixture {
             assertTrouble("is not for this agent");
         }
     }
+
+    @Test
+    void anAgentThatHasJustEnrolledHasTimeToJoinBeforeItDoubtsItsKeys() {
+        deliversKeys = true;
+        cutOff = true;
+        run(15);
+        assertEquals(1, requests);
+        run(10);
+        assertTrue(requests > 1);
+    }
 }

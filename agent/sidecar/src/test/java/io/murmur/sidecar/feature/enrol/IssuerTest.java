@@ -67,6 +67,7 @@ class IssuerTest {
         assertEquals(Denial.EXHAUSTED_TOKEN, denied(issuer.enrol(newKey(), token)));
         granted(issuer.enrol(agent, token));
         assertEquals(List.of(Refusal.JOIN_TOKEN), issuer.refusals);
+        assertEquals(2, issuer.enrolled.stream().map(Enrollee::id).distinct().count());
     }
 
     private Path file(JoinToken token) {

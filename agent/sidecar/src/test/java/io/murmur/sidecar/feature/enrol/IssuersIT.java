@@ -5,10 +5,12 @@ import static io.murmur.sidecar.testing.TestSwarm.awaitTrouble;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.HostPort;
 import io.murmur.protocol.expiry.Lifetime;
+import io.murmur.protocol.host.Event;
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.protocol.testing.Ports;
 import io.murmur.protocol.wire.Bytes;
@@ -20,6 +22,7 @@ import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokensDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.VoterDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.VotersDocument;
 import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.host.publish.Publisher;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.transport.Addresses;
@@ -40,7 +43,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -64,16 +69,16 @@ class IssuersIT {
         this.key = authority.keyOption();
     }
 
-    private Sidecar start(String name, String token) {
+    private Sidecar start(String name, String token, Observer... observers) {
         String security =
                 "security: {envelopeMin: 3, admission: passport, passport: '%s', joinToken: '%s', deliverKey: true}"
                         .formatted(folder.resolve(name + "/agent.passport"), token);
         String bind = "agent: {bind: '127.0.0.1:%d'}".formatted(Ports.free());
-        return swarm.start(swarm.config(settings, authority.settings(name), security, bind));
+        return swarm.start(swarm.config(settings, authority.settings(name), security, bind), observers);
     }
 
-    private Sidecar startFirst() {
-        Sidecar first = start("first", "");
+    private Sidecar startFirst(Observer... observers) {
+        Sidecar first = start("first", "", observers);
         at(first, "delegate", "--member=self", "--days=100", key).assertSuccess();
         return first;
     }
@@ -132,6 +137,71 @@ class IssuersIT {
         at(second, "delegate", key).assertSuccess();
         assertTrue(DelegationFile.read(saved).delegation().untilMillis() > before);
         assertNotNull(DelegationFile.read(saved).permit());
+    }
+
+    /** Enrols a machine that never starts, and returns its id. */
+    private static String enrol(JoinTokenDocument token, Duration timeout) throws IOException {
+        OwnerKey agent = TestIssuer.newKey();
+        var _ = Joining.enrol(
+                JoinToken.parse(String.valueOf(token.token())), agent, "machine", List.of(), timeout, _ -> {});
+        return Encodings.hex(agent.id());
+    }
+
+    private static String enrol(JoinTokenDocument token) throws IOException {
+        return enrol(token, Duration.ofMinutes(1));
+    }
+
+    @Test
+    void anEnrolmentIsRefusedUnlessItSurvivesACrash() throws IOException {
+        Sidecar first = startFirst();
+        JoinTokenDocument token = invite(first, "1000");
+        JoinTokenDocument other = invite(first, "unlimited");
+        Path pages = Files.createFile(folder.resolve("first").resolve(EnrolmentLog.DIRECTORY));
+        JoinException refusal = assertThrows(JoinException.class, () -> enrol(other, Duration.ofSeconds(3)));
+        assertTrue(refusal.toString().contains("cannot write to its disk"), refusal.toString());
+        Files.delete(pages);
+
+        List<String> ids = List.of(enrol(token), enrol(token), enrol(token));
+        assertTrue(at(first, "invite", "enrolled").assertSuccess().contains(ids.getLast()));
+        swarm.kill(List.of(first));
+        Sidecar restarted = swarm.restart("first");
+
+        String listed = at(restarted, "invite", "enrolled").assertSuccess();
+        assertTrue(ids.stream().allMatch(listed::contains), listed);
+        assertEquals(3, used(restarted, token));
+        Eventually.until(() -> Objects.requireNonNull(pages.toFile().list()).length == 0);
+    }
+
+    @Test
+    @Tag("slow")
+    void aFleetEnrolsWithFewWritesAndAnotherIssuerWaitsForTheLast() throws Exception {
+        AtomicInteger writes = new AtomicInteger();
+        Sidecar first = startFirst(new Observer() {
+            @Override
+            public void event(Event event) {
+                writes.addAndGet(event instanceof Event.EntryWritten ? 1 : 0);
+            }
+        });
+        JoinTokenDocument token = invite(first, "10000");
+        Sidecar second = start("second", only(first, token));
+        swarm.awaitMembers();
+        at(first, "delegate", "--member=second", key).assertSuccess();
+        writes.set(0);
+        String last = "";
+        for (int i = 0; i < 300; i++) {
+            last = enrol(token);
+        }
+
+        assertTrue(at(second, "invite", "list").err().contains("may be missing"));
+        String plan = at(second, "expel", last, "--dry-run").assertSuccess();
+        assertEquals(
+                300, plan.lines().filter(line -> line.contains("would revoke")).count());
+        Eventually.until(() -> used(second, token) == 301);
+        assertTrue(writes.get() <= 60, writes + " writes");
+
+        String beforeLeave = enrol(token);
+        swarm.leave(first);
+        Eventually.until(() -> Requests.to(second).get("/v1/enrolments").body().contains(beforeLeave));
     }
 
     private void shareBetween(Sidecar first, Sidecar second, JoinTokenDocument token) throws JoinException {

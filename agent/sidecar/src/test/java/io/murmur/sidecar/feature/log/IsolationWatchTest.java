@@ -50,6 +50,22 @@ class IsolationWatchTest {
         assertEquals(List.of(Trouble.ADMISSION), kinds());
 
         troubles.clear(Trouble.ADMISSION, "it has one");
+        assertEquals(List.of(), kinds(), "it has not asked them yet");
+        now += 2 * IsolationWatch.SEED_TIMEOUT_NANOS;
+        assertEquals(List.of(Trouble.SEEDS), kinds());
+    }
+
+    @Test
+    void anAgentThatIsToldToWaitSaysSoAndBlamesNoSeed() {
+        watch.event(new Event.LifecycleChanged(Lifecycle.JOINING));
+        watch.tick(List.of(), true);
+        assertEquals(List.of(), kinds(), "a short wait is usual");
+        now += 100 * IsolationWatch.SEED_TIMEOUT_NANOS;
+        assertEquals(List.of(Trouble.WAITING), kinds());
+
+        watch.tick(List.of(), false);
+        assertEquals(List.of(), kinds());
+        now += 2 * IsolationWatch.SEED_TIMEOUT_NANOS;
         assertEquals(List.of(Trouble.SEEDS), kinds());
     }
 

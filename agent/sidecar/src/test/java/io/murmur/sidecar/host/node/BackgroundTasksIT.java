@@ -1,5 +1,7 @@
 package io.murmur.sidecar.host.node;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config;
@@ -7,6 +9,7 @@ import io.murmur.config.Sockets;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.host.store.DiskStore;
+import io.murmur.sidecar.host.store.EphemeralStore;
 import io.murmur.sidecar.host.store.SavedState;
 import io.murmur.sidecar.host.store.StoreException;
 import io.murmur.sidecar.os.health.Troubles;
@@ -15,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +87,19 @@ class BackgroundTasksIT {
                     state -> state != null && state.state().equals(node.view().state()));
             tasks.stop();
         }
+    }
+
+    @Test
+    void aChangedEntryDoesNotWaitForAMinorSave() {
+        ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1, _ -> null);
+        thread.setRemoveOnCancelPolicy(true);
+        SaveSchedule schedule = new SaveSchedule(new EphemeralStore(0), thread, 1, () -> {});
+        schedule.onMinorChange();
+        schedule.onChange();
+        schedule.onMinorChange();
+
+        assertEquals(1, thread.getQueue().size());
+        assertNotNull(thread.getQueue().poll(), "the save is due");
     }
 
     private void start(BackgroundTasks tasks, Node node) {

@@ -28,7 +28,9 @@ class StoredMembersTest {
 
             Roster grown = roster.with(member(21));
             assertFalse(stored.isDue(saved(grown, false), SECOND));
+            assertTrue(stored.isPostponed());
             assertTrue(stored.isDue(saved(grown, false), 3 * SECOND));
+            assertFalse(stored.isPostponed());
             assertTrue(stored.isDue(saved(grown, true), SECOND));
             assertTrue(stored.isDue(saved(roster.with(member(2).with(Status.DEAD)), false), SECOND));
         }
