@@ -33,6 +33,7 @@ class ResultFieldsScenarioTest {
             "treeSettings",
             "faults",
             "load",
+            "availability",
             "operations",
             "footprints",
             "tracing.metrics.attributes");

@@ -7,6 +7,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.sim.engine.Swarm;
+import io.murmur.sim.engine.Tenure;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +104,9 @@ public interface ObservedSwarm {
 
     /** Returns the groups and units for which an agent may currently act as leader. */
     List<Long> led(int agent);
+
+    /** Returns when agents could act as leaders, since the previous call. Only known for agents on machines. */
+    List<Tenure> takeTenures();
 
     /** Returns whether an entry carries a valid seal of its owner. */
     boolean genuine(Entry entry);

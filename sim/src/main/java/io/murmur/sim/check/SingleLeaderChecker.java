@@ -1,5 +1,8 @@
 package io.murmur.sim.check;
 
+import io.murmur.sim.engine.Tenure;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,11 +23,29 @@ public final class SingleLeaderChecker implements Checker {
             for (long group : view.led(agent)) {
                 Integer other = leaders.putIfAbsent(group, agent);
                 if (other != null) {
-                    String what = "agents " + other + " and " + agent + " both act as leaders of group ";
-                    findings.add(view.round(), what + Long.toHexString(group));
+                    report(view, other, agent, group);
                 }
             }
         }
+        checkTenures(view);
+    }
+
+    /** Finds the overlaps that begin and end within a round. */
+    private void checkTenures(ObservedSwarm view) {
+        List<Tenure> tenures = new ArrayList<>(view.takeTenures());
+        tenures.sort(Comparator.comparingLong(Tenure::fromNanos).thenComparingLong(Tenure::untilNanos));
+        Map<Long, Tenure> latest = new HashMap<>();
+        for (Tenure tenure : tenures) {
+            Tenure before = latest.put(tenure.group(), tenure);
+            if (before != null && tenure.fromNanos() < before.untilNanos()) {
+                report(view, before.agent(), tenure.agent(), tenure.group());
+            }
+        }
+    }
+
+    private void report(ObservedSwarm view, int one, int other, long group) {
+        String what = "agents " + one + " and " + other + " both act as leaders of group ";
+        findings.add(view.round(), what + Long.toHexString(group));
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.State;
 import io.murmur.sim.engine.Population;
 import io.murmur.sim.engine.Swarm;
+import io.murmur.sim.engine.Tenure;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -179,6 +180,11 @@ public sealed class SwarmView implements ObservedSwarm {
         return seen != null && seen.extension() instanceof Hierarchy hierarchy
                 ? hierarchy.led(swarm.nowNanos())
                 : List.of();
+    }
+
+    @Override
+    public List<Tenure> takeTenures() {
+        return swarm.takeTenures();
     }
 
     @Override

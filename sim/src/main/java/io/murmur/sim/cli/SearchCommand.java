@@ -85,6 +85,9 @@ final class SearchCommand implements Callable<Integer> {
     @Option(names = "--agents-max", paramLabel = "N", description = "The largest swarm. Default 400.")
     int agentsMax = Space.AGENTS_MAX;
 
+    @Option(names = "--late", description = "Draws only trees that combine limited CPU, pauses and lost disks.")
+    boolean late;
+
     @Option(
             names = "--config",
             paramLabel = "FILE",
@@ -189,7 +192,7 @@ final class SearchCommand implements Callable<Integer> {
         Map<String, String> overrides = new LinkedHashMap<>();
         with.forEach((key, value) -> overrides.put(KeyOverrides.path(key.strip()), value.strip()));
         if (config == null) {
-            return new Space(agentsMin, agentsMax, null, null, overrides);
+            return new Space(agentsMin, agentsMax, null, late, null, overrides);
         }
         try {
             Config read = ConfigReader.read(config, Map.of(), Map.of());
@@ -203,7 +206,8 @@ final class SearchCommand implements Callable<Integer> {
             if (read.hierarchical()) {
                 settings.put("groupMax", read.hierarchy().formation().groupMax());
             }
-            return new Space(agentsMin, agentsMax, read.hierarchical(), settings, overrides);
+            require(!late || read.hierarchical(), "--late draws only trees, but --config has a flat swarm");
+            return new Space(agentsMin, agentsMax, read.hierarchical(), late, settings, overrides);
         } catch (ConfigException e) {
             throw new ParameterException(command(), "--config: " + e.getMessage(), e);
         }

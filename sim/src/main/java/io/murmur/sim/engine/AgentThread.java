@@ -15,7 +15,7 @@ final class AgentThread {
     boolean awake;
     /** Whether it has run since it woke. */
     boolean warm;
-    /** The CPU time that counts towards its fair share. */
+    /** The CPU time that counts towards its fair share; on shared loops, its place in the queue. */
     long virtualNanos;
     /** When it releases its core. */
     long busyUntilNanos;
@@ -49,9 +49,14 @@ final class AgentThread {
         return !timers.isEmpty() || !datagrams.isEmpty();
     }
 
+    /** Returns whether it has handled its batch of datagrams and timers. */
+    boolean isTurnOver() {
+        return readsLeft == 0 && timersLeft == 0;
+    }
+
     /** Removes the next input, which must exist. */
     WaitingInput take() {
-        if (readsLeft == 0 && timersLeft == 0) {
+        if (isTurnOver()) {
             readsLeft = Math.min(READS_MAX, datagrams.size());
             timersLeft = timers.size();
         }

@@ -5,10 +5,12 @@ import java.util.PriorityQueue;
 
 /**
  * The scheduler of one machine. Whenever a core is free, the waiting thread that has used the least CPU time handles
- * one input. A thread saves up no time while it is idle.
+ * one input. A thread saves up no time while it is idle. On shared event loops, agents instead take turns in the order
+ * in which they woke, and each handles a whole batch.
  */
 final class Machine {
     private final int cores;
+    private final boolean sharedLoops;
     /** The inputs of the current step that have not arrived yet. */
     private final PriorityQueue<Arrival> arrivals = new PriorityQueue<>();
 
@@ -44,8 +46,9 @@ final class Machine {
         }
     }
 
-    Machine(int cores) {
+    Machine(int cores, boolean sharedLoops) {
         this.cores = cores;
+        this.sharedLoops = sharedLoops;
     }
 
     /** Adds an input that arrives in the current step. */
@@ -58,7 +61,7 @@ final class Machine {
         if (!thread.awake) {
             thread.awake = true;
             thread.warm = false;
-            thread.virtualNanos = Math.max(thread.virtualNanos, virtualNanos);
+            thread.virtualNanos = sharedLoops ? sequence++ : Math.max(thread.virtualNanos, virtualNanos);
             waiting.add(thread);
         }
     }
@@ -92,7 +95,11 @@ final class Machine {
                 virtualNanos = Math.max(virtualNanos, thread.virtualNanos);
                 long busyNanos = machines.handle(shard, thread, now, 1 - taken);
                 thread.warm = true;
-                thread.virtualNanos += busyNanos;
+                if (!sharedLoops) {
+                    thread.virtualNanos += busyNanos;
+                } else if (thread.isTurnOver()) {
+                    thread.virtualNanos = sequence++;
+                }
                 thread.busyUntilNanos = now + busyNanos;
                 running.add(thread);
             }

@@ -5,6 +5,7 @@ package io.murmur.sim.engine;
  *
  * @param agents the number of consecutive agents that share a machine; 0 if inputs take no time
  * @param cores the cores of each machine
+ * @param sharedLoops whether agents take turns on one event loop for each core, instead of having a thread each
  * @param receiveBuffer the size of each agent's receive buffer, in bytes
  * @param slowdown the factor on all CPU times
  * @param wakeMicros waking an idle agent's thread
@@ -17,6 +18,7 @@ package io.murmur.sim.engine;
 public record MachinePlan(
         int agents,
         int cores,
+        boolean sharedLoops,
         int receiveBuffer,
         double slowdown,
         int wakeMicros,
@@ -25,8 +27,8 @@ public record MachinePlan(
         int sendMicros,
         int verifyMicros,
         int greetMicros) {
-    /** No machines. The other components are the defaults: calibrated on real agents, or estimated for greetings. */
-    public static final MachinePlan NONE = new MachinePlan(0, 2, 4 << 20, 1, 130, 15, 30, 33, 160, 1_000);
+    /** No machines. The other components are the defaults: measured on real agents in warm JVMs. */
+    public static final MachinePlan NONE = new MachinePlan(0, 2, false, 4 << 20, 1, 130, 15, 30, 33, 160, 470);
 
     public MachinePlan {
         if (slowdown <= 0) {

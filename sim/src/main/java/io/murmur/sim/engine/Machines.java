@@ -11,6 +11,9 @@ import java.util.List;
 final class Machines {
     private static final double NANOS_PER_MICRO = 1e3;
 
+    final Greetings greetings;
+    final TenureLog tenures = new TenureLog();
+
     private final MachinePlan plan;
     private final Machine[] machines;
     private final AgentThread[] threads;
@@ -25,8 +28,9 @@ final class Machines {
 
     Machines(MachinePlan plan, int agents) {
         this.plan = plan;
+        greetings = new Greetings(agents);
         machines = new Machine[Math.ceilDiv(agents, plan.agents())];
-        Arrays.setAll(machines, _ -> new Machine(plan.cores()));
+        Arrays.setAll(machines, _ -> new Machine(plan.cores(), plan.sharedLoops()));
         threads = new AgentThread[agents];
         Arrays.setAll(threads, AgentThread::new);
     }
@@ -87,7 +91,9 @@ final class Machines {
         scale = NANOS_PER_MICRO * plan.slowdown() / speed;
         spentMicros = input instanceof WaitingInput.Timer ? plan.timerMicros() : plan.receiveMicros();
         spentMicros += thread.warm ? 0 : plan.wakeMicros();
+        tenures.update(shard, thread.local, nowNanos);
         shard.handle(thread.local, input, nowNanos);
+        tenures.update(shard, thread.local, nowNanos);
         long busyNanos = spentNanos();
         scale = 0;
         load.input(nowNanos - input.sinceNanos(), busyNanos);

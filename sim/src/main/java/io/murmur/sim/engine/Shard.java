@@ -240,12 +240,15 @@ final class Shard implements ShardPrograms.Shard {
         running[local] = false;
         if (machines != null) {
             machines.discard(local);
+            machines.greetings.discard(first + local);
         }
     }
 
     /** Returns how many datagrams an agent has sent so far, within its send budget. */
     int sent(int local) {
-        return sent[local] - (paths == null ? 0 : paths.served(local));
+        return sent[local]
+                - (paths == null ? 0 : paths.served(local))
+                - (machines == null ? 0 : machines.greetings.posted(local));
     }
 
     /** Returns how many datagrams with entries an agent has sent so far. */
@@ -266,6 +269,9 @@ final class Shard implements ShardPrograms.Shard {
             counters.commands++;
             command.accept(agent);
             settleProgram();
+            if (machines != null) {
+                machines.tenures.update(this, local, now);
+            }
         }
     }
 
@@ -381,17 +387,27 @@ final class Shard implements ShardPrograms.Shard {
 
     private void receive(int local, int sender, long sentMillis, byte[] bytes, int length, long now) {
         select(local, now);
+        if (machines != null && Greetings.isGreeting(bytes, length)) {
+            machines.greetings.receive(this, sender, length);
+            return;
+        }
         counters.datagram(first + local, sender, bytes, 0, length);
         if (datagrams != null) {
             datagrams.received(first + local, length);
         }
-        if (pairs != null && pairs.onReceived(first + local, sender) && machines != null) {
-            machines.chargeGreeting();
-        }
+        pair(sender);
         if (paths == null) {
             pass(sender, source.of(sender), sentMillis, bytes, length);
         } else {
             paths.receive(this, sender, sentMillis, bytes, length);
+        }
+    }
+
+    /** Gives the current agent a key for a peer, if it needs one. */
+    void pair(int peer) {
+        if (pairs != null && pairs.onReceived(current(), peer) && machines != null) {
+            machines.chargeGreeting();
+            machines.greetings.release(this, peer);
         }
     }
 
@@ -540,13 +556,16 @@ final class Shard implements ShardPrograms.Shard {
 
     /** Sends a packet of the current agent, or loses it if there is no such receiver. */
     void post(int receiver, byte[] bytes, int offset, int length, boolean hasUpdates) {
+        boolean exists = receiver >= 0 && receiver < layout.agents();
+        if (machines != null && pairs != null && exists && !pairs.has(current(), receiver)) {
+            machines.greetings.await(this, receiver, Bytes.copyOf(bytes, offset, length));
+            sent[current]++;
+            return;
+        }
         long waitNanos = machines == null ? 0 : machines.chargeSend();
-        if (receiver >= 0 && receiver < layout.agents()) {
+        if (exists) {
             PairKeys.Handshake handshake =
                     pairs == null ? null : pairs.greet(current(), receiver, sequence(), timing.conditions());
-            if (handshake != null && handshake.completed() && machines != null) {
-                machines.chargeGreeting();
-            }
             if (handshake == null || counters.handshake(handshake)) {
                 timing.send(
                         this,
@@ -557,6 +576,13 @@ final class Shard implements ShardPrograms.Shard {
                 lose(receiver);
             }
         }
+        sent[current]++;
+    }
+
+    /** Sends a packet of the current agent on a machine, whether or not it has a key for the receiver. */
+    void postAtOnce(int receiver, byte[] bytes, int length) {
+        long waitNanos = Objects.requireNonNull(machines).chargeSend();
+        timing.send(this, receiver, packet.of(bytes, 0, length, false), waitNanos);
         sent[current]++;
     }
 

@@ -45,6 +45,13 @@ final class ShardCounters {
         return handshake.completed();
     }
 
+    void greeting(int bytes) {
+        sent++;
+        bytesSent += bytes;
+        greetings++;
+        greetingBytes += bytes;
+    }
+
     void timer(int agent, long token, long now) {
         timers++;
         fingerprint += mix(agent * 31L + token, now);

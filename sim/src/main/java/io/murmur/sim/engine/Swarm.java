@@ -20,6 +20,7 @@ import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.network.Obstacles;
 import io.murmur.sim.network.ZoneRange;
 import io.murmur.sim.snapshot.ObjectGraph;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -241,6 +242,18 @@ public final class Swarm implements AutoCloseable {
             }
         }
         return sum;
+    }
+
+    /** Returns when agents on machines could act as leaders, since the previous call. */
+    public List<Tenure> takeTenures() {
+        List<Tenure> all = new ArrayList<>();
+        for (Shard shard : shards) {
+            Machines machines = shard.machines();
+            if (machines != null) {
+                all.addAll(machines.tenures.take(shard, nowNanos()));
+            }
+        }
+        return all;
     }
 
     /** Makes an agent Byzantine or, with null, lets it follow the protocol again. */

@@ -14,8 +14,12 @@ import org.jspecify.annotations.Nullable;
  * their cache holds. Those pairs take no memory.
  */
 public final class PairKeys {
-    /** The sizes of hello, response and confirm. Like all sizes here they exclude the envelope; there is no passport. */
-    private static final List<Integer> GREETING_BYTES = List.of(41, 113, 129);
+    // Like all sizes here, these exclude the envelope; there is no passport.
+    public static final int HELLO_BYTES = 41;
+    public static final int RESPONSE_BYTES = 113;
+    public static final int CONFIRM_BYTES = 129;
+
+    private static final List<Integer> GREETING_BYTES = List.of(HELLO_BYTES, RESPONSE_BYTES, CONFIRM_BYTES);
     /** The agents of a level-1 unit, any of which may contact a group's nodes. */
     private static final int UNIT_AGENTS = 10_000;
 

@@ -176,6 +176,9 @@ public final class JsonResults {
         if (!result.load().isEmpty()) {
             node.set("load", MAPPER.valueToTree(result.load()));
         }
+        if (result.availability() != null) {
+            node.set("availability", MAPPER.valueToTree(result.availability()));
+        }
         OperationTable.put(result.operations(), node);
         ProgramTable.put(result.program(), node);
         node.set("tracing", object(result.tracing()));

@@ -1,11 +1,13 @@
 package io.murmur.sim.report;
 
 import io.murmur.sim.load.LoadSample;
+import io.murmur.sim.run.Availability;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
-/** Prints the load of the machines over time. */
+/** Prints the load of the machines over time, and what it cost the swarm. */
 final class LoadTable {
     /** A longer run has several seconds in each row. */
     private static final int ROWS_MAX = 40;
@@ -16,8 +18,8 @@ final class LoadTable {
         this.out = out;
     }
 
-    void print(List<LoadSample> samples) {
-        if (samples.isEmpty()) {
+    void print(List<LoadSample> samples, @Nullable Availability availability) {
+        if (samples.isEmpty() || availability == null) {
             return;
         }
         out.println();
@@ -27,6 +29,15 @@ final class LoadTable {
         for (int from = 0; from < samples.size(); from += seconds) {
             row(samples.subList(from, Math.min(from + seconds, samples.size())));
         }
+        out.printf(
+                Locale.ROOT,
+                "%n  %s; false deaths: %,d; longest without a leader: %.1f s; elections won: %,d%n",
+                availability.healthySeconds() < 0
+                        ? "not healthy at the end"
+                        : String.format(Locale.ROOT, "healthy from %.1f s", availability.healthySeconds()),
+                availability.falseDeaths(),
+                availability.leaderlessSeconds(),
+                availability.electionsWon());
     }
 
     private void row(List<LoadSample> part) {

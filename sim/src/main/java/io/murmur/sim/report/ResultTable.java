@@ -71,7 +71,7 @@ public final class ResultTable {
         row("run hash", JsonResults.hash(result.runHash()), "independent of the number of threads");
         new TracingTable(out).print(result.tracing(), result.swarmSeconds());
         new OperationTable(out).print(result);
-        new LoadTable(out).print(result.load());
+        new LoadTable(out).print(result.load(), result.availability());
         new FaultTable(out).incidents(result);
         new ProgramTable(out).print(result.program());
         out.println();

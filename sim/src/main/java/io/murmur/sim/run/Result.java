@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param tracing the tracing outcome of every operation
  * @param aftermath the outcome of faults and writes
  * @param load the load of the machines in each second; empty if there are none
+ * @param availability what the load cost the swarm; null if there are no machines
  * @param operations the results of gathers, lookups and measurements
  * @param program what the agents' programs did; null if there were none
  * @param violations the violated invariants and expectations
@@ -76,6 +77,7 @@ public record Result(
         TracingResult tracing,
         FaultSummary aftermath,
         List<LoadSample> load,
+        @Nullable Availability availability,
         OperationSummary operations,
         @Nullable ProgramSummary program,
         List<Violation> violations) {

@@ -24,6 +24,7 @@ record RunMonitors(
         HarmMonitor harms,
         PatternChecker patterns,
         OperationEvents operations,
+        AvailabilityMonitor availability,
         Removals removals) {
     /** Creates the monitors for a new run. */
     static RunMonitors of(Scenario scenario, Plan plan, UpdateTracker tracker) {
@@ -34,6 +35,7 @@ record RunMonitors(
                 new HarmMonitor(),
                 new PatternChecker(scenario.expectations()),
                 new OperationEvents(),
+                new AvailabilityMonitor(),
                 new Removals());
     }
 
@@ -41,6 +43,7 @@ record RunMonitors(
     void attach(Swarm swarm) {
         patterns.attach(swarm);
         harms.attach(swarm);
+        availability.attach(swarm);
     }
 
     /** Returns the false verdicts of honest agents. */
@@ -57,7 +60,8 @@ record RunMonitors(
         boolean liars = scenario.faults().stream().anyMatch(Fault.Lie.class::isInstance);
         EventSink.Factory standard = patterns.wrap(standard(telemetry, Simulation.checksEveryRound(scenario)));
         EventSink.Factory judged = scenario.hasOperations() ? both(standard, operations) : standard;
-        EventSink.Factory counted = liars ? both(judged, lies) : judged;
+        EventSink.Factory loaded = scenario.machines().isSet() ? both(judged, availability) : judged;
+        EventSink.Factory counted = liars ? both(loaded, lies) : loaded;
         EventSink.Factory all =
                 scenario.hasDishonestMembers() || scenario.tuning().pairKeys() ? both(counted, harms) : counted;
         return observer.equals(RunObserver.NONE) ? all : both(all, observer);

@@ -300,6 +300,9 @@ public final class Simulation {
             disturbed = checks.wrote() ? swarm.rounds() : disturbed;
             recordGrowth();
             load.onRound();
+            if (scenario.machines().isSet()) {
+                watchers.availability().onRound(view, injector);
+            }
             check();
             observer.onRound(swarm);
             telemetry.onRound(swarm);
@@ -427,6 +430,7 @@ public final class Simulation {
                 tracing,
                 faultSummary(),
                 load.samples(),
+                scenario.machines().isSet() ? watchers.availability().result() : null,
                 answers,
                 program,
                 withDiscrepancies(found, tracing));

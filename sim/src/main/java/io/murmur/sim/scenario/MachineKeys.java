@@ -23,6 +23,10 @@ final class MachineKeys {
                     AGENTS_MAX,
                     "the number of consecutive agents on each machine; 0 for unlimited CPU"),
             Key.integer("cores", NONE.cores(), 1, CORES_MAX, "the cores of each machine"),
+            Key.flag(
+                    "sharedLoops",
+                    NONE.sharedLoops(),
+                    "whether agents share event loops, as embedded agents of one JVM do, and so are equally late"),
             Key.integer(
                     "receiveBuffer",
                     NONE.receiveBuffer(),

@@ -56,6 +56,7 @@ public final class ScenarioReader {
             "tree-lossy-minute",
             "tree-overload",
             "tree-newcomers",
+            "tree-busy-growth",
             "tree-lossy-5",
             "tree-behind-nat",
             "tree-leaders-crash",

@@ -32,6 +32,11 @@ final class RandomFaults {
             "disk",
             "lie",
             "load");
+
+    /** What else happens to late agents. Joins and leaves make their groups split and merge. */
+    private static final List<String> KINDS_WHILE_LATE =
+            List.of("join", "join", "reshape", "rolling", "crash", "pause", "partition", "oneWay");
+
     private static final List<String> BEHAVIOURS = List.of(
             "tampering",
             "silent",
@@ -57,6 +62,9 @@ final class RandomFaults {
     /** By then the swarm has noticed every absence. */
     private static final int FORGET_AFTER_ROUNDS = 400;
 
+    /** Lateness outlasts the pauses and lost disks, and the elections that follow them. */
+    private static final int LATE_ROUNDS = 100;
+
     private static final int NEVER = 1_000_000;
 
     private final Draws draws;
@@ -76,6 +84,7 @@ final class RandomFaults {
      * What the faults apply to.
      *
      * @param regions the names of the regions; may be empty
+     * @param late whether to combine lateness, pauses and lost disks; needs regions, and a machine for each agent
      * @param ages whether dead members are forgotten within the run
      * @param crowded whether agents collect tombstones for lack of room
      * @param mayLie whether pair keys may be used, without which nothing is promised against liars
@@ -85,6 +94,7 @@ final class RandomFaults {
             boolean tree,
             List<String> regions,
             boolean machines,
+            boolean late,
             boolean ages,
             boolean crowded,
             boolean mayLie,
@@ -96,8 +106,15 @@ final class RandomFaults {
     RandomFaults(Draws draws, Shape shape, int start, int span) {
         this.draws = draws;
         this.shape = shape;
-        for (int left = draws.oneOf(1, 2, 2, 3, 3, 4, 5); left > 0; left--) {
-            String kind = draws.oneOf(shape.obstacles && draws.chance(0.2) ? List.of("lie", "sleep") : KINDS);
+        if (shape.late) {
+            delay(start, start + span + LATE_ROUNDS);
+            for (int left = draws.oneOf(1, 2, 3); left > 0; left--) {
+                pauseAndLoseDisk(start + draws.below(span));
+            }
+        }
+        List<String> usual = shape.late ? KINDS_WHILE_LATE : KINDS;
+        for (int left = shape.late ? draws.below(3) : draws.oneOf(1, 2, 2, 3, 3, 4, 5); left > 0; left--) {
+            String kind = draws.oneOf(shape.obstacles && draws.chance(0.2) ? List.of("lie", "sleep") : usual);
             if ((shape.machines || !kind.equals("load")) && (shape.mayLie || !kind.equals("lie"))) {
                 kinds.add(kind);
                 // both sides of a partition must remember each other, or nothing reunites them
@@ -175,6 +192,37 @@ final class RandomFaults {
                         "moved",
                         shape.obstacles && draws.chance(0.7));
             default -> during(kind, from, to, "count", count);
+        }
+    }
+
+    /** Makes the agents of one, two or all regions late by about 50 ms to 1 s. The others stay punctual. */
+    private void delay(int from, int to) {
+        for (String region : shape.regions.subList(0, draws.oneOf(1, 2, 2, 3))) {
+            if (draws.chance(0.5)) {
+                during("load", from, to, "region", region, "share", draws.oneOf(990, 995, 997) / 1_000.0);
+            } else {
+                during("slow", from, to, "region", region, "oneRoundIn", draws.oneOf(2, 2, 3, 4, 6));
+            }
+        }
+        kinds.add("slow");
+    }
+
+    /** A voter forgets its vote while a leader may be paused or cut off, and returns before that leader gives up. */
+    private void pauseAndLoseDisk(int from) {
+        kinds.addAll(List.of("pause", "crash"));
+        int count = Math.max(1, shape.agents / draws.oneOf(2, 3, 10));
+        during("pause", from, from + draws.oneOf(3, 8, 15, 30, 50), "count", count);
+        int crash = from + draws.below(30);
+        int back = crash + draws.oneOf(1, 3, 10);
+        at("crash", crash, "count", draws.oneOf(1, Math.max(1, shape.agents / 10)));
+        at("restart", back, "kept", false, "renewed", draws.chance(0.3));
+        lastCrash = Math.max(lastCrash, crash);
+        lastRestart = Math.max(lastRestart, back);
+        losesDisks = true;
+        if (draws.chance(0.5)) {
+            kinds.add("partition");
+            inRegionOr(during("partition", from, back), "share", 0.33);
+            inRegionOr(during("partition", back, back + draws.oneOf(10, 30)), "share", 0.33);
         }
     }
 

@@ -47,6 +47,9 @@ public final class RandomScenario {
     private final int agents;
     private final boolean tree;
 
+    /** Whether agents are late, are paused and lose disks, all at once. */
+    private final boolean late;
+
     /** Whether tombstones put the agents under pressure. Other entries would fill them. */
     private boolean crowded;
 
@@ -56,11 +59,14 @@ public final class RandomScenario {
         Map<String, Object> given = space.settings();
         boolean relays = (given == null || Boolean.TRUE.equals(given.get("pairKeys")))
                 && !space.overrides().containsKey("settings.pairKeys");
-        obstacles = (other.chance(0.2) && relays)
+        // an override may contradict what such a scenario needs
+        boolean mayBeLate = space.overrides().isEmpty() && !Boolean.FALSE.equals(space.tree());
+        late = space.late() || (mayBeLate && new Draws(Long.reverse(seed)).chance(0.1));
+        obstacles = (other.chance(0.2) && relays && !late)
                         || space.overrides().keySet().stream().anyMatch(key -> key.startsWith("network.obstacles"))
                 ? other
                 : null;
-        tree = Objects.requireNonNullElse(space.tree(), draws.chance(0.7));
+        tree = late || Objects.requireNonNullElse(space.tree(), draws.chance(0.7));
         // most swarms are small, because they run faster and their faults are easier to read
         agents = draws.size(
                 space.agentsMin(), draws.size(Math.min(8 * space.agentsMin(), space.agentsMax()), space.agentsMax()));
@@ -81,17 +87,17 @@ public final class RandomScenario {
                         || draws.chance(0.2)
                         || obstacles != null;
         root.put("bootstrap", forms ? "seeds" : "resting");
-        boolean timed = draws.chance(0.5);
+        boolean timed = late || draws.chance(0.5);
         root.put("timing", timed ? "network" : "lockstep");
-        boolean machines = timed && draws.chance(0.3);
+        boolean machines = late || (timed && draws.chance(0.3));
         if (machines) {
-            root.put("machines", keys("agents", draws.oneOf(10, 50), "cores", draws.oneOf(1, 2)));
+            root.put("machines", keys("agents", late ? 1 : draws.oneOf(10, 50), "cores", draws.oneOf(1, 2)));
         }
         crowded = given == null && draws.chance(0.2);
         boolean mayLie = given == null || Boolean.TRUE.equals(given.get("pairKeys"));
         boolean ages = Objects.equals(settings.get("forgetMillis"), FORGET_MILLIS);
         RandomFaults.Shape shape = new RandomFaults.Shape(
-                agents, tree, network(timed), machines, ages, crowded, mayLie, obstacles != null);
+                agents, tree, network(timed), machines, late, ages, crowded, mayLie, obstacles != null);
         int start = forms ? FORM_ROUNDS : 10;
         int span = draws.oneOf(20, 100, 200);
         RandomFaults faults = new RandomFaults(draws, shape, start, span);
@@ -128,7 +134,7 @@ public final class RandomScenario {
     }
 
     private Map<String, Object> settings() {
-        Map<String, Object> drawn = keys("pairKeys", draws.chance(0.25));
+        Map<String, Object> drawn = keys("pairKeys", draws.chance(late ? 0.5 : 0.25));
         if (tree) {
             drawn.put(
                     "groupMax",
@@ -149,6 +155,9 @@ public final class RandomScenario {
     private List<String> network(boolean timed) {
         Map<String, Object> network = draws.chance(0.15) ? keys("duplication", 0.05) : keys();
         root.put("network", network);
+        if (late) { // a busy machine is visited in every step, and the least latency is the length of a step
+            network.put("latency", keys("kind", "uniform", "leastMillis", 1, "mostMillis", 3));
+        }
         if (obstacles != null) {
             double links = obstacles.oneOf(0, 0, 1, 5) / 100.0;
             network.put(
@@ -165,7 +174,7 @@ public final class RandomScenario {
                             "oneWayLinks",
                             links));
         }
-        if (!draws.chance(0.45)) {
+        if (!late && !draws.chance(0.45)) {
             return List.of();
         }
         List<String> names = List.of("a", "b", "c");

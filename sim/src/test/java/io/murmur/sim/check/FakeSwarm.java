@@ -12,6 +12,7 @@ import io.murmur.protocol.state.Origin;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
+import io.murmur.sim.engine.Tenure;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class FakeSwarm implements ObservedSwarm {
     static final int AGENTS = 3;
 
+    final List<Tenure> tenures = new ArrayList<>();
     final Hasher hasher = new Hasher();
     final @Nullable Object[] lives = {"a", "b", "c"};
     final boolean[] running = {true, true, true};
@@ -149,6 +151,11 @@ final class FakeSwarm implements ObservedSwarm {
     @Override
     public List<Long> led(int agent) {
         return led.get(agent);
+    }
+
+    @Override
+    public List<Tenure> takeTenures() {
+        return tenures;
     }
 
     @Override

@@ -65,7 +65,7 @@ final class LagTest {
                 Plan.Start.FORMED,
                 FactPlan.NONE,
                 0,
-                new MachinePlan(perMachine, 2, 1 << 20, 1, 10, 10, 10, 10, 10, 10),
+                new MachinePlan(perMachine, 2, false, 1 << 20, 1, 10, 10, 10, 10, 10, 10),
                 null);
     }
 }

@@ -7,6 +7,7 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.api.http.PageFrames;
 import io.murmur.sidecar.api.http.PageLoad;
 import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.trust.pair.GreetingCost;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ import java.util.Random;
  * Runs the benchmarks of docs/reference/benchmarks.md: {@code join N}, {@code update N}, {@code death N}, {@code load N
  * SECONDS}, {@code rate N PER_SECOND SECONDS none|ed25519|batch}, {@code idle N SECONDS}, {@code leader N},
  * {@code stall N PER_SECOND SECONDS}, {@code services N}, {@code dns INSTANCES}, {@code lookups INSTANCES SECONDS}, {@code counter N SECONDS}, {@code choose N}, {@code page N
- * SECONDS}, {@code page-load N RUNS}, {@code unused N OTHER_CHECKOUT}, {@code jmh REGEX}.
+ * SECONDS}, {@code page-load N RUNS}, {@code unused N OTHER_CHECKOUT}, {@code greeting N}, {@code jmh REGEX}.
  */
 public final class Measure {
     private static final Random RANDOM = new Random(7);
@@ -45,6 +46,7 @@ public final class Measure {
             case "dns" -> new DnsRace(agents).measure();
             case "lookups" -> LookupRace.measure(agents, Integer.parseInt(args[2]));
             case "counter" -> CounterRace.measure(agents, Integer.parseInt(args[2]));
+            case "greeting" -> GreetingCost.measure(agents);
             case "choose" -> Choosing.measure(agents);
             case "page" -> PageFrames.measure(agents, Integer.parseInt(args[2]));
             case "page-load" -> PageLoad.measure(agents, Integer.parseInt(args[2]));
