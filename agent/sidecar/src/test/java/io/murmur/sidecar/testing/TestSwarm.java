@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -252,6 +253,15 @@ public class TestSwarm implements AutoCloseable {
     /** Blocks until every group has a leader, none is due to split or merge, and every agent can gather all agents. */
     public void awaitTree() {
         Eventually.until(() -> new TreeCheck(all()).isSettled());
+    }
+
+    /** Blocks until all agents are admitted. It times out only if their number stops rising, as admission is paced. */
+    public void awaitAdmissions(Predicate<Sidecar> isAdmitted) {
+        long admitted = 0;
+        while (admitted < agents.size()) {
+            long before = admitted;
+            admitted = Eventually.read(() -> agents.stream().filter(isAdmitted).count(), count -> count > before);
+        }
     }
 
     /** Returns the running agents by group. */

@@ -11,6 +11,8 @@ import io.murmur.telemetry.rollup.RolledUpMetrics;
 import io.opentelemetry.sdk.common.Clock;
 import io.opentelemetry.sdk.metrics.export.MetricReader;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -26,6 +28,9 @@ final class RollupExport {
     private final boolean scraped;
 
     private final RolledUpMetrics metrics;
+    /** The counts that have not reached the kernel. Guarded by {@link #metrics}. */
+    private final Map<String, Long> withheld = new HashMap<>();
+
     private volatile @Nullable Node node;
     private volatile @Nullable MappingReader reader;
 
@@ -80,11 +85,13 @@ final class RollupExport {
         }
     }
 
-    /** An agent that is starting, or whose event loop is stuck, exports its own figures. */
+    /** An agent that is starting, or whose event loop is stuck, exports its own gauges. */
     private @Nullable Figures flush(Figures own, boolean alone, boolean last) {
+        withheld.forEach((series, count) -> own.counts().merge(series, count, Figures::sum));
+        withheld.clear();
         Node running = node;
         if (running == null) {
-            return own;
+            return withholdCounts(own, last);
         }
         if (!running.running()) {
             return null;
@@ -98,6 +105,15 @@ final class RollupExport {
                 .completeOnTimeout(null, TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .exceptionally(_ -> null)
                 .join();
-        return claimed.compareAndSet(false, true) ? own : flushed.join();
+        return claimed.compareAndSet(false, true) ? withholdCounts(own, last) : flushed.join();
+    }
+
+    /** Keeps the counts for the next flush, because a rate misses whatever the first sample of a series holds. */
+    private Figures withholdCounts(Figures own, boolean last) {
+        if (!last) {
+            withheld.putAll(own.counts());
+            own.counts().clear();
+        }
+        return own;
     }
 }

@@ -35,6 +35,11 @@ final class RollupBackend {
         return writes;
     }
 
+    /** Returns the count in an agent's latest export. */
+    synchronized long writesOf(String agent) {
+        return writes(latest.getOrDefault(agent, Map.of()));
+    }
+
     /** Returns the latest export of each agent that has exported recently. */
     synchronized Map<String, Map<String, Metric>> current(long withinNanos) {
         Map<String, Map<String, Metric>> current = new HashMap<>(latest);

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.hierarchical.agent.TreeView;
+import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.host.node.Observer;
@@ -18,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.logging.Level;
@@ -52,13 +56,23 @@ class RollupIT {
         assertEquals(written, Eventually.read(backend::writes, count -> count >= written));
     }
 
+    /** Returns the agents that lead this many levels, or all levels of a lower tree. */
     private static List<Sidecar> leaders(TestSwarm swarm, int levels) {
-        return swarm.agents().stream()
-                .filter(agent -> Objects.requireNonNull(agent.node().view().tree()).memberships().stream()
-                                .filter(group -> group.holdsLease(agent.node().nowNanos()))
-                                .count()
-                        >= levels)
-                .toList();
+        return swarm.agents().stream().filter(agent -> leads(agent, levels)).toList();
+    }
+
+    private static boolean leads(Sidecar agent, int levels) {
+        TreeView view = Objects.requireNonNull(agent.node().view().tree());
+        long leases = view.memberships().stream()
+                .filter(group -> group.holdsLease(agent.node().nowNanos()))
+                .count();
+        return leases >= Math.clamp(view.tree().top() + 1L, 1, levels);
+    }
+
+    /** A stall can end a lease for a moment. */
+    private static Sidecar awaitLeader(TestSwarm swarm, int levels) {
+        return Eventually.read(() -> leaders(swarm, levels), found -> !found.isEmpty())
+                .getFirst();
     }
 
     private static Set<String> ids(List<Sidecar> agents) {
@@ -95,9 +109,7 @@ class RollupIT {
             write(swarm.agents());
             awaitWrites();
 
-            // a stall can end the lease for a moment
-            Sidecar leader = Eventually.read(() -> leaders(swarm, 2), found -> !found.isEmpty())
-                    .getFirst();
+            Sidecar leader = awaitLeader(swarm, 2);
             receiver.setMode(OtlpReceiver.Mode.TRACES_ONLY);
             Eventually.until(
                     () -> leader.node().troubles().reason(Trouble.TELEMETRY).contains("no metrics"));
@@ -134,6 +146,38 @@ class RollupIT {
         }
     }
 
+    @Test
+    @Tag("slow")
+    @Timeout(180)
+    void aMemberWhoseEventLoopStallsLosesNoCount() throws Exception {
+        Duration recently = Duration.ofSeconds(1);
+        try (OtlpReceiver receiver = new OtlpReceiver();
+                TestSwarm swarm = new TestSwarm()) {
+            receiver.onMetrics(backend::add);
+            swarm.startTree(
+                    3, "telemetry: {endpoint: '%s', interval: 400ms, rollup: unit}".formatted(receiver.endpoint()));
+            Eventually.until(() -> onlyLeadersExport(swarm, 2, recently));
+            Sidecar member = swarm.agents().stream()
+                    .filter(agent -> !leads(agent, 1))
+                    .findAny()
+                    .orElseThrow();
+            CompletableFuture<Long> exportedWrites = new CompletableFuture<Long>().orTimeout(1, TimeUnit.MINUTES);
+            receiver.onMetrics((agent, metrics) -> {
+                backend.add(agent, metrics);
+                if (ids(List.of(member)).contains(agent)) {
+                    exportedWrites.complete(backend.writesOf(agent));
+                }
+            });
+
+            write(List.of(member));
+            long duringStall =
+                    member.node().execute((_, _) -> exportedWrites.join()).join();
+
+            assertEquals(0, duringStall, "a rate misses what the first sample holds");
+            awaitWrites();
+        }
+    }
+
     private static Set<String> names(Stream<NumberDataPoint> points) {
         return points.map(point -> OtlpReceiver.text(point.getAttributesList(), "murmur.peer.name"))
                 .collect(Collectors.toSet());
@@ -167,7 +211,7 @@ class RollupIT {
             for (int second = 1; second <= 180; second++) {
                 write(swarm.agents());
                 if (second % 45 == 20) { // the leader of the unit and of a group in turns
-                    swarm.kill(leaders(swarm, second % 90 == 20 ? 2 : 1).subList(0, 1));
+                    swarm.kill(List.of(awaitLeader(swarm, second % 90 == 20 ? 2 : 1)));
                 }
                 pace(Duration.ofSeconds(1));
             }
@@ -203,6 +247,7 @@ class RollupIT {
                         """.formatted(i, seed, receiver.endpoint(), rollup)), counter);
             pace(Duration.ofMillis(100));
         }
+        swarm.awaitAdmissions(agent -> agent.node().view().stage() == Lifecycle.READY);
         swarm.awaitTree();
         pace(Duration.ofSeconds(45));
         return swarm;
