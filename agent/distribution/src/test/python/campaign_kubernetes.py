@@ -1,9 +1,14 @@
-"""Rollouts, an upgrade and the loss of issuers on a real node: `.ci/run assemble rollouts`. Times are printed."""
+"""Rollouts, an upgrade and the loss of issuers on a real node: `.ci/run assemble rollouts`.
+
+Limits of time are ratios to a control in the same run. PATIENCE only ends a run that hangs.
+"""
 
 import http.client
 import itertools
 import json
+import os
 import random
+import re
 import subprocess
 import threading
 import time
@@ -12,6 +17,8 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager, suppress
 from datetime import datetime
 from pathlib import Path
+from statistics import mean
+from typing import TextIO
 from urllib.parse import quote
 
 from cluster import CHART, PATIENCE, ROOT, ClusterTest, Pod, bearer, network_of
@@ -19,6 +26,10 @@ from measure.system import request, stop, write
 from support import folder_in, program, until
 
 SIDECARS = "--selector=murmur/sidecar"
+# Beside starting all sidecars at once. A Deployment replaces at least a quarter of its pods at a time.
+ROLLOUT_RATIO_MAX = 4
+# Beside a start without a limit, which can use two cores instead of a tenth of one.
+THROTTLED_RATIO_MAX = 20
 # A worker over plain HTTP, which records each run as a key. On SIGTERM it drains.
 WORKER = r"""
 api=http://127.0.0.1:7947/v1
@@ -83,13 +94,14 @@ def keys(pod: Pod, route: str = "entries") -> set[str]:
 class RolloutsTest(ClusterTest):
     @classmethod
     def images(cls) -> list[Path]:
-        return [*super().images(), folder_in("EARLIER_IMAGE")]
+        return super().images() + ([folder_in("EARLIER_IMAGE")] if "EARLIER_IMAGE" in os.environ else [])
 
     def setUp(self) -> None:
         super().setUp()
         self.acknowledged: list[str] = []
         self.names = (f"write{number}" for number in itertools.count())
         self.sidecars: list[Pod] = []
+        self.logs: dict[str, TextIO] = {}
 
     def start_prometheus(self) -> None:
         config = {
@@ -110,6 +122,27 @@ class RolloutsTest(ClusterTest):
         self.sidecars = [pod for pod in pods if pod.ready and "initContainers" in pod.spec]
         targets = [{"targets": [f"{pod.address}:9464" for pod in pods if pod.address]}]
         write(Path("pods.new"), json.dumps(targets)).replace("pods.json")
+        # The kubelet deletes a pod's logs with it, but an open file stays readable.
+        for link in self.node_file("/var/log/containers").glob(f"*_{self.namespace}_*"):
+            if link.name not in self.logs:
+                with suppress(FileNotFoundError):
+                    self.logs[link.name] = self.enterContext(self.node_file(os.readlink(link)).open(errors="replace"))
+
+    def assert_no_death_and_no_alert(self, agents: int) -> None:
+        """No agent has crashed, so each death is false. Requires the logs and metrics of so many agents."""
+        lines = [f"{name.split('_')[0]}: {line}" for name, log in list(self.logs.items()) for line in log]
+        with self.subTest("no false death"):
+            self.assertGreaterEqual(sum("API at" in line for line in lines), agents)
+            deaths = [line for line in lines if re.search(" (is|are) dead", line)]
+            self.assertFalse(deaths)
+        with self.subTest("no alert"):
+            self.assertGreaterEqual(len({each["instance"] for each in self.series("murmur_membership_size")}), agents)
+            self.assertFalse(self.series('ALERTS{alertstate="firing"}'))
+
+    def assert_ratio(self, what: str, seconds: float, control: float, limit: float) -> None:
+        print(f"{what} {seconds:.0f} s, {seconds / control:.1f} times the control; ", end="", flush=True)
+        with self.subTest(what):
+            self.assertLessEqual(seconds / control, limit)
 
     def put(self) -> None:
         name, pods = next(self.names), self.sidecars
@@ -127,9 +160,28 @@ class RolloutsTest(ClusterTest):
 
     def settle(self, sidecars: int) -> None:
         until(lambda: self.kubectl("rollout", "status", "deployment", "--timeout=2m"), PATIENCE)
-        self.assert_kept(self.swarm(2 + sidecars), set(self.acknowledged))
+        self.assert_kept(self.swarm(2 + sidecars), set(until(lambda: self.acknowledged)))
         with self.subTest("no failed liveness probe"):
             self.assert_always_live()
+
+    def roll_out(self, sidecars: int, *command: str) -> float:
+        """Returns the seconds from a command of kubectl until the swarm is healthy and has all writes."""
+        began = time.monotonic()
+        self.kubectl(*command)
+        self.settle(sidecars)
+        return time.monotonic() - began
+
+    def start_one_by_one(self, deployment: str, count: int) -> list[float]:
+        """Returns the seconds for which each application waited for its sidecar."""
+        for replicas in range(1, count + 1):
+            self.kubectl("scale", "deployment", deployment, f"--replicas={replicas}")
+            self.swarm(2 + replicas)
+        waits = []
+        for pod in self.items("pods", SIDECARS):
+            containers = pod["status"]["initContainerStatuses"] + pod["status"]["containerStatuses"]
+            agent, app = (datetime.fromisoformat(each["state"]["running"]["startedAt"]) for each in containers)
+            waits.append((app - agent).total_seconds())
+        return waits
 
     def forget_lost_groups(self, issuer: Pod) -> None:
         """The manual's step: issuers that were down cannot know that the former sidecars have stopped."""
@@ -137,26 +189,22 @@ class RolloutsTest(ClusterTest):
             self.murmur(issuer, "forget", "--group", lost["group"])
             print("a lost group forgotten; ", end="")
 
-    def test_twenty_sidecars_lose_no_write(self) -> None:
-        with timed("installed"):
-            issuer, *_ = self.install_sidecars(10, "--set metrics=true")
+    def test_twenty_sidecars_roll_without_a_lost_write_a_false_death_or_an_alert(self) -> None:
+        issuer, *_ = self.install_sidecars(0, "--set metrics=true")
         self.start_prometheus()
         with repeating(self.discover, 3), repeating(self.put, 0.5):
+            control = self.roll_out(20, "scale", "deployment", "--all", "--replicas=10")
             for _ in range(3):
-                with timed("rolling update"):
-                    self.kubectl("rollout", "restart", "deployment")
-                    self.settle(20)
+                seconds = self.roll_out(20, "rollout", "restart", "deployment")
+                self.assert_ratio("rolling update", seconds, control, ROLLOUT_RATIO_MAX)
             for replicas in 1, 10:
-                with timed(f"scaled to {2 * replicas}"):
-                    self.kubectl("scale", "deployment", "--all", f"--replicas={replicas}")
-                    self.settle(2 * replicas)
+                seconds = self.roll_out(2 * replicas, "scale", "deployment", "--all", f"--replicas={replicas}")
+                self.assert_ratio(f"scaled to {2 * replicas}", seconds, control, ROLLOUT_RATIO_MAX)
             with timed("kubelet restarted"):
                 self.restart_kubelet()
                 until(lambda: self.murmur(issuer, "health"))
                 self.settle(20)
-            self.assertGreater(len(self.series("murmur_membership_size")), 20)
-            with self.subTest("no alert"):
-                self.assertEqual([], self.series('ALERTS{alertstate="firing"}'))
+            self.assert_no_death_and_no_alert(22)
             with timed("all deleted"):
                 held = keys(issuer)
                 self.kubectl("delete", "pods", "--all")
@@ -193,24 +241,25 @@ class RolloutsTest(ClusterTest):
         self.assertEqual((len(responses), len(responses)), (len(runs), len(set(runs))))
         print(f"{len(responses)} calls; ", end="")
 
-    def test_sidecars_with_a_tenth_of_a_core_cause_no_false_death(self) -> None:
-        self.install_sidecars(0, "--set agent.resources.limits.cpu=100m")
-        for replicas in range(1, 6):
-            self.kubectl("scale", "deployment", "shop", f"--replicas={replicas}")
-            pods = self.swarm(2 + replicas)
-        for pod in self.items("pods", SIDECARS):
-            containers = pod["status"]["initContainerStatuses"] + pod["status"]["containerStatuses"]
-            agent, app = (datetime.fromisoformat(each["state"]["running"]["startedAt"]) for each in containers)
-            print(f"an application waited {(app - agent).seconds} s; ", end="", flush=True)
-        self.discover()
-        with repeating(self.put, 2):
-            until(lambda: len(self.acknowledged) >= 300, 2 * PATIENCE)  # ten minutes
-        self.assert_kept(pods, set(self.acknowledged))
-        for each in pods:
-            self.assertNotRegex(self.kubectl("logs", each.name, "-c", each.agent["name"]), " (is|are) dead")
+    def test_sidecars_with_a_tenth_of_a_core_cause_no_false_death_and_no_alert(self) -> None:
+        self.install_sidecars(0, "--set metrics=true,agent.resources.limits.cpu=100m")
+        unlimited = [{"op": "remove", "path": "/spec/template/spec/initContainers/0/resources/limits/cpu"}]
+        self.kubectl("patch", "deployment", "stock", "--type=json", "--patch", json.dumps(unlimited))
+        control = mean(self.start_one_by_one("stock", 3))
+        self.kubectl("scale", "deployment", "stock", "--replicas=0")
+        self.swarm(2)
+        self.start_prometheus()
+        with repeating(self.discover, 3):
+            for seconds in self.start_one_by_one("shop", 5):
+                self.assert_ratio("an application waited", seconds, control, THROTTLED_RATIO_MAX)
+            with repeating(self.put, 2):
+                until(lambda: len(self.acknowledged) >= 300, 2 * PATIENCE)  # ten minutes
+        self.assert_kept(self.pods(), set(self.acknowledged))
+        self.assert_no_death_and_no_alert(7)
         self.assert_always_live()
 
     def test_an_upgrade_from_the_last_release_loses_no_write_and_doubles_no_lock(self) -> None:
+        folder_in("EARLIER_IMAGE")
         self.add_volumes("issuer", 2)
         self.add_volumes("ledger", 3)
         self.sh("\n".join(self.manual("Install")[:3]))
