@@ -18,11 +18,13 @@ def idle(build: Build, size: int, scale: float) -> Sample:
     with swarm(build, size) as agents:
         time.sleep(60 * scale)
         resident = median(agent.resident_mb() for agent in agents)
+        private = median(agent.private_mb() for agent in agents)
         before = [(agent, agent.cpu_seconds(), agent.wake_ups()) for agent in agents]
         seconds = 30 * scale
         time.sleep(seconds)
         return {
             f"RSS after {60 * scale:g} s, MB": resident,
+            "of that private, MB": private,
             f"CPU in the next {seconds:g} s, % of a core": median(
                 100 * (agent.cpu_seconds() - cpu) / seconds for agent, cpu, _ in before
             ),

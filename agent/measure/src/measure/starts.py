@@ -15,7 +15,7 @@ def starts(build: Build) -> Sample:
         began = time.monotonic()
         agent = host.launch(name, [*words, f"--bind={free_address()}"], variables)
         wait_for("becoming ready", lambda: request(f"{agent.api}/v1/health/ready")[0] == 200, pause=0.05)
-        figures[f"{label}: CPU, s"] = agent.cpu_seconds()
+        figures[f"{label}: CPU, s"] = agent.cpu_seconds() + agent.children_cpu_seconds()
         figures[f"{label}: time, s"] = time.monotonic() - began
         figures[f"{label}: RSS, MB"] = agent.resident_mb()
         return agent

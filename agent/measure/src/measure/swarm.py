@@ -61,6 +61,15 @@ class Agent:
     def resident_mb(self) -> float:
         return total("VmRSS", Path(f"/proc/{self.process.pid}/status")) / 1024
 
+    def private_mb(self) -> float:
+        """Leaves out the clean pages of files, which agents share and the kernel can reclaim."""
+        return total("RssAnon", Path(f"/proc/{self.process.pid}/status")) / 1024
+
+    def children_cpu_seconds(self) -> float:
+        """That of the programs that the launcher has run."""
+        fields = Path(f"/proc/{self.process.pid}/stat").read_text().rpartition(")")[2].split()
+        return (int(fields[13]) + int(fields[14])) / os.sysconf("SC_CLK_TCK")
+
     def cpu_seconds(self) -> float:
         # The id that clock_getcpuclockid(3) returns. /proc has only hundredths of a second.
         return time.clock_gettime(~self.process.pid << 3 | 2)

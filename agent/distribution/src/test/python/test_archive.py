@@ -283,11 +283,12 @@ class ArchiveTest(WorkspaceTest):
             for collector in "G1", "Serial", "Parallel":
                 env = settings | {"MURMUR_JAVA_OPTS": f"-XX:+Use{collector}GC"}
                 run(launcher, "agent", "--check-config", "--data-dir", "unused", env=env)
+                run(launcher, "init", "--help", env=env)
 
     def test_no_cache_holds_machine_code_for_the_builders_cpu(self) -> None:
         # The launcher would not load such code, so ask for it.
         env = {"MURMUR_JAVA_OPTS": "-XX:+AOTAdapterCaching -Xlog:aot+codecache+init=debug"}
-        for command in ["get"], ["sim"], ["agent"], ["with-ledger", "agent"]:
+        for command in ["get"], ["sim"], ["init"], ["agent"], ["with-ledger", "agent"]:
             self.assertIn("AOT Code Cache is empty", run(self.launcher, *command, "--help", env=env), command)
 
     def test_the_simulator_runs_in_a_small_heap(self) -> None:

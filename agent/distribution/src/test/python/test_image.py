@@ -40,6 +40,10 @@ class ImageTest(WorkspaceTest):
         values = yaml.safe_load((SOURCES / "helm/murmur/values.yaml").read_text())
         self.assertEqual(name, f"{values['image']['repository']}:{chart['appVersion']}")
 
+    def test_it_has_no_cache_that_only_the_launcher_uses(self) -> None:
+        caches = {cache.stem for cache in self.image.root.glob("usr/lib/murmur/lib/*.aot")}
+        self.assertEqual({"agent", "command", "ledger", "sim"}, caches)
+
     def test_an_agent_preserves_non_ascii_arguments_and_stops_with_0(self) -> None:
         container = self.container(MURMUR_AGENT_ZONE="zürich")
         agent = self.start("agent", *container.entry_point(), env=container.env)

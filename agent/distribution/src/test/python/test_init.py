@@ -61,6 +61,8 @@ class InitTest(WorkspaceTest):
         members = json.loads(self.murmur(cleo, "members", "--json"))["members"]
         self.assertEqual(["ada", "ben", "cleo"], sorted(member["name"] for member in members))
         self.assertNotIn(join[1], Path(f"/proc/{ben.pid}/cmdline").read_text())
+        for host in ada, ben:
+            self.assertIn("/lib/agent.aot", Path(f"/proc/{host.pid}/maps").read_text())
 
     def test_a_wrong_token_gets_one_line_that_says_why_and_leaves_no_files(self) -> None:
         issuer = self.host("issuer", "init", address=ISSUER)

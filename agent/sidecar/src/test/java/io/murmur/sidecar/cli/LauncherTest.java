@@ -204,6 +204,22 @@ class LauncherTest {
         assertTrue(launched(root, "demo exchange", Map.of("MURMUR_JAVA_OPTS", "-Xmx200m"))
                 .contains("-Xms50m"));
         assertTrue(launched(root, "dev", Map.of("MURMUR_JAVA_OPTS", "-Xmx80m")).contains("-Xms10m"));
+        String initial = "-XX:InitialHeapSize=20m";
+        assertTrue(launched(root, "agent", Map.of()).contains(initial));
+        assertFalse(
+                launched(root, "agent", Map.of("MURMUR_JAVA_OPTS", "-Xmx16m")).contains(initial));
+    }
+
+    @Test
+    void runsNoAgentWithTheOptionsForItsSetup(@TempDir Path root) throws Exception {
+        for (String replaced : List.of("init", "init --ledger", "join TOKEN --dir d")) {
+            String words = output(root, "bin/murmur", replaced, Map.of());
+            assertTrue(words.contains("UseSerialGC") && words.contains("-Dmurmur.launcher="), words);
+        }
+        for (String staying :
+                List.of("init --voters 4", "init --voters=4", "join", "join --token-file f", "words init")) {
+            assertTrue(output(root, "bin/murmur", staying, Map.of()).contains("UseG1GC"), staying);
+        }
     }
 
     @Test
