@@ -36,6 +36,7 @@ final class Deployment implements AutoCloseable {
     private final Collector collector;
     private @Nullable Program collecting;
     private @Nullable Prometheus prometheus;
+    private Duration startTime = Duration.ZERO;
 
     Deployment(Path directory, Layout layout, Speedup speedup) {
         this.directory = directory;
@@ -46,6 +47,7 @@ final class Deployment implements AutoCloseable {
 
     /** Starts everything, and waits until membership has converged and Prometheus sees every agent. */
     void start() throws Exception {
+        long startNanos = System.nanoTime();
         if (layout.collected()) {
             startCollector();
         }
@@ -74,6 +76,12 @@ final class Deployment implements AutoCloseable {
                         () -> !prometheus().query(all).isEmpty());
         // Until its first scrape Prometheus rightly misses all agents, and an alert ends only at the next evaluation.
         prometheus.program().await("the alerts of the start-up end", this::isQuiet);
+        startTime = Duration.ofNanos(System.nanoTime() - startNanos);
+    }
+
+    /** Returns how long {@link #start} took, which measures the machine. */
+    Duration startTime() {
+        return startTime;
     }
 
     private boolean isQuiet() throws Exception {

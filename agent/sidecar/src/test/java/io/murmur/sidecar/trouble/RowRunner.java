@@ -9,13 +9,16 @@ import java.util.TreeSet;
 
 /** Runs a row of the matrix, and compares the alerts that fire with those that it expects. */
 final class RowRunner {
-    /** Added to shortened deadlines, because agents do not speed up by the same factor. */
-    private static final Duration GRACE = Duration.ofSeconds(75);
+    /** Added to shortened deadlines, for the agents' timeouts that are not shortened. */
+    private static final Duration TIMEOUTS = Duration.ofSeconds(45);
 
     private static final Duration QUIET = Duration.ofSeconds(30);
 
     private final Row row;
     private final Speedup speedup;
+    /** Added too, for the machine's speed: the time in which the healthy deployment started. */
+    private final Duration control;
+
     private final List<String> faults = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
 
@@ -27,9 +30,10 @@ final class RowRunner {
      */
     record Report(List<String> faults, List<String> lines) {}
 
-    private RowRunner(Row row, Speedup speedup) {
+    private RowRunner(Row row, Speedup speedup, Duration control) {
         this.row = row;
         this.speedup = speedup;
+        this.control = control;
     }
 
     /**
@@ -38,7 +42,7 @@ final class RowRunner {
      * @param hold the failure's minimum duration at the shipped intervals, which gives unexpected alerts time to fire
      */
     static Report run(Row row, Deployment deployment, Speedup speedup, Duration hold) throws Exception {
-        RowRunner trial = new RowRunner(row, speedup);
+        RowRunner trial = new RowRunner(row, speedup, deployment.startTime());
         trial.run(deployment, hold);
         return new Report(trial.faults, trial.lines);
     }
@@ -68,7 +72,7 @@ final class RowRunner {
     private Duration limit(Duration shipped) {
         return speedup.equals(Speedup.NONE)
                 ? shipped.multipliedBy(2)
-                : speedup.of(shipped).plus(GRACE);
+                : speedup.of(shipped).plus(TIMEOUTS).plus(control);
     }
 
     /** Polls for the hold time, then until every expected alert has fired or the timeout passes. */

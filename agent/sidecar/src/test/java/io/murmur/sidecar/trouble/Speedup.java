@@ -22,6 +22,9 @@ record Speedup(int factor) {
 
     private static final Pattern PART = Pattern.compile("(\\d+)(ms|[smhdw])");
 
+    /** An agent reports an overload for this long after its last stall, which alone must not fill a pending period. */
+    private static final Duration OVERLOAD_LINGERS = Duration.ofSeconds(5);
+
     Duration of(Duration shipped) {
         return shipped.dividedBy(factor);
     }
@@ -58,6 +61,10 @@ record Speedup(int factor) {
                 divide((ObjectNode) rule, "expr");
                 divide((ObjectNode) rule, "for");
                 divide((ObjectNode) rule, "keep_firing_for");
+                if (factor > 1 && rule.path("alert").asText().equals("MurmurAgentOverloaded")) {
+                    Duration pending = parsed(rule.get("for").asText()).plus(OVERLOAD_LINGERS);
+                    ((ObjectNode) rule).put("for", pending.toMillis() + "ms");
+                }
             }
         }
         File file = directory.resolve("rules.yaml").toFile();
