@@ -1,6 +1,7 @@
 package io.murmur.hierarchical.agent;
 
 import io.murmur.hierarchical.tree.election.ElectionState;
+import io.murmur.hierarchical.tree.election.HardState;
 import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
 import io.murmur.hierarchical.tree.model.Descriptor;
@@ -79,13 +80,15 @@ public record TreeView(
         for (int level = 0; level <= groups.highest(); level++) {
             LocalGroup membership = groups.at(level);
             if (membership != null) {
-                boolean leads = membership.leads();
+                // a leader whose lease has lapsed has stepped down, as far as users can tell
+                boolean lapsed = membership.leads() && !membership.isLed();
+                boolean leads = membership.leads() && !lapsed;
                 memberships.add(new GroupView(
                         level,
                         membership.group(),
-                        membership.election().state(),
+                        lapsed ? ElectionState.FOLLOWER : membership.election().state(),
                         membership.election().term(),
-                        membership.election().leader(),
+                        lapsed ? HardState.NO_MEMBER : membership.election().leader(),
                         membership.isLed(),
                         membership.election().actsUntilNanos(),
                         membership.election().deputies(),
