@@ -2,6 +2,8 @@ package io.murmur.hierarchical.query.rollup;
 
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.wire.DatagramWriter;
+import io.murmur.protocol.wire.Message;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,15 @@ final class Receipts {
             sent.put(receipt.report(), new Sent(receipt, flushes));
             to.forEach(address -> local.send(address, receipt.wrap()));
         }
+    }
+
+    /** Sends a receipt in one datagram with a message that it must not overtake. */
+    void sendAfter(Message first, RollupMessage.Receipt receipt, Address to) {
+        sent.put(receipt.report(), new Sent(receipt, flushes));
+        DatagramWriter datagram = local.open(to);
+        datagram.write(first);
+        datagram.write(receipt.wrap());
+        local.send(to, datagram);
     }
 
     RollupMessage.@Nullable Receipt find(long report) {

@@ -155,7 +155,8 @@ public final class Rollup {
         if (kept) {
             backlog.add(report.counts(), 0);
         } else if (failing) { // or all members would come to export for themselves, to the same receiver
-            local.send(report.from(), held(report.id()));
+            receipts.sendAfter(held(report.id()), new RollupMessage.Verdict(report.id(), false), report.from());
+            return;
         }
         judge(report, kept);
     }
