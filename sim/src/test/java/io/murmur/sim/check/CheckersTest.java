@@ -20,6 +20,7 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.sim.engine.Swarm;
+import io.murmur.sim.engine.Tenure;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -317,6 +318,15 @@ class CheckersTest {
         swarm.led.set(1, List.of(7L));
         assertEquals(List.of(), check(checker));
         swarm.led.set(1, List.of(6L));
+        assertEquals(1, check(checker).size());
+    }
+
+    @Test
+    void twoLeadersMustNotOverlapEvenBetweenRounds() {
+        Checker checker = new SingleLeaderChecker();
+        swarm.tenures.addAll(List.of(new Tenure(1, 5, 20, 30), new Tenure(0, 5, 10, 20), new Tenure(2, 6, 0, 40)));
+        assertEquals(List.of(), check(checker));
+        swarm.tenures.add(new Tenure(2, 5, 29, 40));
         assertEquals(1, check(checker).size());
     }
 
