@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -220,10 +221,18 @@ final class Truth {
 
     /** Returns an agent's index for each former identity that an answer may still count beside its successor. */
     int[] replaced(long asked) {
-        return renewals.stream()
+        IntStream ready = renewals.stream()
                 .filter(renewal -> mayBeUndetected(renewal.round(), asked))
-                .mapToInt(Renewal::index)
-                .toArray();
+                .mapToInt(Renewal::index);
+        IntStream joining = IntStream.range(0, processes.length)
+                .filter(index -> mayBeUndetected(downRounds[index], asked) && hasJoiningSuccessor(index));
+        return IntStream.concat(ready, joining).toArray();
+    }
+
+    /** A late successor is in its group's roster for some rounds before it is ready. */
+    private boolean hasJoiningSuccessor(int index) {
+        Agent before = processes[index];
+        return before != null && before.id() != swarm.population().id(index) && isJoining(index);
     }
 
     boolean isLive(int index) {
