@@ -32,6 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real agents in this JVM get the swarm's keys from two issuers. */
 class KeyDeliveryIT {
+    private static final int SECURE_TIME_RATIO = 2;
+
     private final TestSwarm swarm = new TestSwarm().withSharedThreads();
     private final List<Integer> ports = Ports.free(2);
     private final Path folder;
@@ -49,7 +51,7 @@ class KeyDeliveryIT {
     @AfterEach
     void stop() {
         swarm.agents().forEach(agent -> agent.node().kill());
-        swarm.agents().parallelStream().forEach(Sidecar::close);
+        swarm.agents().parallelStream().forEach(swarm::stop);
     }
 
     private CommandRun join(String name, int port, String token) {
@@ -116,42 +118,78 @@ class KeyDeliveryIT {
     }
 
     @Tag("campaign")
-    @Timeout(600)
+    @Timeout(1_800)
     @Test
     void aFleetEnrolsWithOneTokenWhileOneOfTwoIssuersIsKilled() throws Exception {
         int agents = Integer.getInteger("enrol.agents", 300);
+        Duration plain = formPlainFleet(agents);
+        stop();
+        Duration secure = enrolFleet(agents);
+        assertTrue(secure.compareTo(plain.multipliedBy(SECURE_TIME_RATIO)) <= 0, secure + ", and plain " + plain);
+    }
+
+    /** The control: agents that have the key start at once, and one of their two seeds is killed. */
+    private Duration formPlainFleet(int agents) throws Exception {
+        Sidecar doomed = startPlain("seed-0", "");
+        String first = "'" + TestSwarm.address(doomed) + "'";
+        String seeds = first + ", '" + TestSwarm.address(startPlain("seed-1", first)) + "'";
+        swarm.awaitTree();
+        return form("plain", agents, doomed, (name, hasKey) -> {
+            hasKey.run();
+            return startPlain(name, seeds);
+        });
+    }
+
+    private Sidecar startPlain(String name, String seeds) {
+        return swarm.start("""
+                swarm: {topology: hierarchical}
+                agent: {name: %s, join: [%s]}
+                api: {enabled: false}
+                store: {dataDir: '%s'}
+                """.formatted(name, seeds, folder.resolve("plain-" + name)));
+    }
+
+    private Duration enrolFleet(int agents) throws Exception {
         Sidecar doomed = startIssuer(0);
         Sidecar survivor = startIssuer(1);
         Eventually.until(() -> at(doomed, "delegate", "--list").out().contains("issuer-1"));
         String token = CommandRun.soon(doomed, "invite", "--uses=" + agents).strip();
         String id = String.format("%016x", JoinToken.parse(token).id());
         Eventually.until(() -> at(survivor, "invite", "list").out().contains(id));
+        return form("secure", agents, doomed, (name, hasKey) -> {
+            join(name, 0, token).assertSuccess();
+            hasKey.run();
+            return start(name);
+        });
+    }
 
+    /** Starts agents at once, and kills a seed when the first has the key. Returns the time until all are admitted. */
+    private Duration form(String kind, int agents, Sidecar doomed, Starter starter) throws Exception {
         long startNanos = System.nanoTime();
         AtomicInteger enrolled = new AtomicInteger();
         List<Future<Sidecar>> fleet = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int number = 0; number < agents; number++) {
                 String name = "agent-" + number;
-                fleet.add(threads.submit(() -> {
-                    join(name, 0, token).assertSuccess();
-                    enrolled.incrementAndGet();
-                    return start(name);
-                }));
+                fleet.add(threads.submit(() -> starter.start(name, enrolled::incrementAndGet)));
             }
             // The issuer's count is ahead of the commands, which then still write their files.
             Eventually.until(() -> enrolled.get() > 0);
             swarm.kill(List.of(doomed));
-            System.out.println("killed an issuer after " + enrolled.get() + " agents had enrolled");
+            System.out.println("killed a seed after " + enrolled.get() + " agents had the key");
         }
         for (Future<Sidecar> agent : fleet) {
             var _ = agent.get();
         }
         Duration enrolling = Duration.ofNanos(System.nanoTime() - startNanos);
-        Eventually.until(() -> swarm.agents().stream().allMatch(KeyDeliveryIT::isAdmitted));
+        swarm.awaitAdmissions(KeyDeliveryIT::isAdmitted);
         Duration taken = Duration.ofNanos(System.nanoTime() - startNanos);
-        System.out.println(agents + " agents had started after " + enrolling.toMillis()
+        System.out.println(agents + " " + kind + " agents had started after " + enrolling.toMillis()
                 + " ms, and were admitted after " + taken.toMillis() + " ms");
-        assertTrue(taken.compareTo(Duration.ofMinutes(2)) <= 0, taken.toString());
+        return taken;
+    }
+
+    private interface Starter {
+        Sidecar start(String name, Runnable hasKey) throws Exception;
     }
 }
