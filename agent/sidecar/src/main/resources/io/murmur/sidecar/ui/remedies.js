@@ -7,6 +7,7 @@ export const REMEDIES = {
   memory: ['Delete unneeded entries, or give all agents more memory (-Xmx in MURMUR_JAVA_OPTS).', ['list']],
   retention: ['Forget the members and groups that are gone for good, or give all agents more memory.', ['members']],
   discarded: ['List the values before the deadline. Restore those that were not deleted, and drop the rest.', ['discarded']],
+  waiting: ['Wait for the swarm to admit this agent. If that lasts, give the members more CPU.', ['doctor']],
   key: ['If the sender is one of your agents, give both the same security.keys and swarm.id.', ['doctor']],
   keyring: ['Make the key file writable, or copy the key file of another agent, and reload.', ['keys', 'reload']],
   seeds: ['At least one seed must be running, be reachable over UDP, and have the same security.keys and swarm.id.', ['doctor']],
