@@ -115,7 +115,9 @@ final class TreeChanges {
         if (!hasLeftDissolved(founding.group())
                 && accepts(checks.validate(founding, from), from)
                 && checks.authorise(founding, from) instanceof TreeMessage.Split order) {
+            int top = groups.tree().top();
             orders().receive(order);
+            reports.extendReach(top);
         }
     }
 

@@ -12,6 +12,7 @@ import io.murmur.hierarchical.tree.report.DirectorySync;
 import io.murmur.hierarchical.tree.report.Hellos;
 import io.murmur.hierarchical.tree.report.Reports;
 import io.murmur.hierarchical.tree.report.Summaries;
+import io.murmur.hierarchical.tree.reshape.SplitPreparation;
 import io.murmur.hierarchical.tree.spread.LongLinkSchedule;
 import io.murmur.hierarchical.tree.top.SeedHints;
 import io.murmur.hierarchical.tree.top.TopProtocol;
@@ -77,6 +78,9 @@ final class TreeProtocol {
         } else {
             SeedHints.tick(local, groups.tree(), reports.reach(), seeds(), settings.formation());
         }
+        if (SplitPreparation.isNeeded(local, groups)) {
+            SplitPreparation.tick(local, groups, reports.summaries());
+        }
         groups.updateMembers();
         reports.tick();
         if (reports.reach() >= 0) {
@@ -105,7 +109,9 @@ final class TreeProtocol {
                 follow(level, membership);
                 return;
             }
+            int top = groups.tree().top();
             changes().duties().lead(membership);
+            reports.extendReach(top);
         }
         reports.leadsUpTo(groups.highest());
     }

@@ -125,6 +125,13 @@ public final class Reports {
         whole = local.nowNanos() - absentNanos >= groups.settings().formation().holdDownNanos();
     }
 
+    /** Extends the reach to the new top if the former has just split. Its leader founds and leads the new one. */
+    public void extendReach(int formerTop) {
+        if (reach >= formerTop && groups.tree().top() > formerTop) {
+            reach = (byte) groups.tree().top();
+        }
+    }
+
     /** Assumes that every leader is reachable, and has been for the hold-down period, and has this agent's report. */
     public void assumeWhole() {
         reach = (byte) groups.tree().top();

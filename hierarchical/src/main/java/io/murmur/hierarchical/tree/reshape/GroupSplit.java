@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -131,14 +132,17 @@ final class GroupSplit {
 
     /** Chooses a half's initial leader: this agent, else a deputy, else a voter, else the half's first member. */
     private Contact first(List<Contact> members) {
-        LongStream named = LongStream.concat(
-                LongStream.of(groups.self().id()),
-                Arrays.stream(membership.election().deputies().toArray()));
-        return named.boxed()
-                .flatMap(id -> members.stream().filter(member -> member.id() == id))
-                .findFirst()
+        return firstNode(groups.self().id(), membership.election().deputies(), members)
                 .or(() -> members.stream().filter(this::knowsPeers).findFirst())
                 .orElseGet(members::getFirst);
+    }
+
+    /** Returns the leader if it is in a half, or else the first deputy that is. */
+    static Optional<Contact> firstNode(long leader, Ids deputies, List<Contact> half) {
+        return LongStream.concat(LongStream.of(leader), Arrays.stream(deputies.toArray()))
+                .boxed()
+                .flatMap(id -> half.stream().filter(member -> member.id() == id))
+                .findFirst();
     }
 
     /** Returns whether a member knows its peers. A non-voter in a unit may know only the leader. */
