@@ -472,7 +472,9 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
         }
         dissemination.release();
         local.limiter().reserveForElection(!groups.areLed());
-        scheduleTick(local.random().jittered(groups.settings().formation().reportNanos()));
+        int backoff = groups.areLed() || groups.leadsAny() ? 1 : local.backoff(); // nobody waits for its reports
+        scheduleTick(
+                local.random().jittered(backoff * groups.settings().formation().reportNanos()));
     }
 
     private void scheduleTick(long delayNanos) {

@@ -28,6 +28,31 @@ class LatenessScenarioTest {
     }
 
     @Test
+    @Tag("slow")
+    void aSaturatedFleetRecoversFromALongPauseWhileTheLoadLasts() {
+        Availability availability = availability(run(ScenarioReader.parse("pause", "pause.yaml", """
+                agents: 3
+                places: 301
+                bootstrap: seeds
+                topology: hierarchical
+                fanout: 0
+                timing: network
+                roundsMax: 1000
+                settings: {pairKeys: true}
+                network:
+                  latency: {kind: uniform, leastMillis: 0.1, mostMillis: 0.2}
+                machines: {agents: 301, cores: 2, sharedLoops: true, slowdown: 2.4}
+                workload: {from: 1, to: 150, perRound: 1, keys: 20, valueBytes: 500}
+                faults:
+                  - {kind: join, from: 1, to: 150, perRound: 2, first: true}
+                  - {kind: load, from: 270, to: 900, share: 0.5}
+                  - {kind: pause, from: 300, to: 400, share: 0.5}
+                expectations: {healthyWithinRounds: 25}
+                """)));
+        assertTrue(availability.leaderlessSeconds() <= 90, availability::toString);
+    }
+
+    @Test
     void aGroupKeepsItsLeaderWhileNewcomersOverloadIt() {
         Availability availability = availability(run(ScenarioReader.parse("group", "group.yaml", """
                 agents: 3

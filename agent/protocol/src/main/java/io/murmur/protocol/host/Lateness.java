@@ -23,6 +23,14 @@ final class Lateness {
 
     private static final int PACE_FACTOR = 4;
 
+    /** Where patience has reached its limit, and leases begin to lapse. */
+    private static final long BACKOFF_FROM_NANOS = 300_000_000L;
+
+    private static final long BACKOFF_STEP_NANOS = 100_000_000L;
+
+    /** A smaller group cannot cause enough work to keep itself late. */
+    private static final int BACKOFF_MEMBERS_MIN = 32;
+
     private long peakNanos;
     private long peakedNanos;
     private long arrivedNanos = Long.MIN_VALUE / 2;
@@ -43,6 +51,12 @@ final class Lateness {
 
     static long patienceNanos(long latenessNanos) {
         return Math.clamp(PATIENCE_FACTOR * (latenessNanos - PATIENCE_FROM_NANOS), 0, PATIENCE_NANOS_MAX);
+    }
+
+    static int backoff(long latenessNanos, int members) {
+        return members < BACKOFF_MEMBERS_MIN
+                ? 1
+                : 1 + (int) (Math.max(0, latenessNanos - BACKOFF_FROM_NANOS) / BACKOFF_STEP_NANOS);
     }
 
     void onArrival(long nowNanos) {

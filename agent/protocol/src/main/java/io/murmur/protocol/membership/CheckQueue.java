@@ -151,7 +151,9 @@ final class CheckQueue {
     }
 
     private void start(Check check) {
-        long datagramNanos = NANOS_PER_SECOND / Math.max(RATE, local.roster().live() / RATE);
+        long datagramNanos = local.backoff()
+                * NANOS_PER_SECOND
+                / Math.max(RATE, local.roster().live() / RATE);
         long fullNanos = datagramNanos * (check.usesRelays() ? DATAGRAMS_PER_PROBE : 2);
         check.probing = true;
         check.direct = check.kind != Check.Kind.PRESENCE && (isCrowded() || !budget.holds(local.nowNanos(), fullNanos));

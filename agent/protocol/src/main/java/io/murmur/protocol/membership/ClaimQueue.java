@@ -174,7 +174,9 @@ final class ClaimQueue {
             budget = budget == null ? new TokenBucket() : budget;
 
             budget.take(
-                    local.nowNanos(), CLAIM_NANOS * contacts / Math.max(1, transmitsMax), BURST_CLAIMS * CLAIM_NANOS);
+                    local.nowNanos(),
+                    local.backoff() * CLAIM_NANOS * contacts / Math.max(1, transmitsMax),
+                    BURST_CLAIMS * CLAIM_NANOS);
         }
         pullRounds = Math.max(0, pullRounds - 1);
         for (Iterator<Claim> queued = claims.iterator(); queued.hasNext(); ) {

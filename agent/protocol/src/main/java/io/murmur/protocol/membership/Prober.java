@@ -85,7 +85,9 @@ public final class Prober {
         }
         long intervalNanos =
                 Math.max(scaled(membership.settings().probeIntervalNanos()), ROUND_TRIPS * local.memberTimeoutNanos(0));
-        scheduleNext(local.random().jittered(intervalNanos));
+        scheduleNext(local.random()
+                .jittered(Math.max(
+                        intervalNanos, local.backoff() * membership.settings().probeIntervalNanos())));
     }
 
     private boolean skipsInterval() {
@@ -161,10 +163,12 @@ public final class Prober {
         return odd == 1;
     }
 
-    /** Probes a member out of turn, unless that is under way or many probes are in flight. */
+    /** Probes a member out of turn, unless that is under way, many probes are in flight, or this agent backs off. */
     void probeEagerly(Member suspect) {
         int own = count(probe -> probe.request == null);
-        if (own < EAGER_MAX && count(probe -> probe.request == null && probe.targetId == suspect.id()) == 0) {
+        if (own < EAGER_MAX
+                && local.backoff() == 1
+                && count(probe -> probe.request == null && probe.targetId == suspect.id()) == 0) {
             start(newProbe(suspect));
         }
     }
@@ -305,7 +309,7 @@ public final class Prober {
     }
 
     private void requestRelays(Probe probe) {
-        int wanted = relays();
+        int wanted = Math.ceilDiv(relays(), local.backoff());
         for (int i = 0; probe.relays.length < wanted && i < DRAWS_PER_RELAY * wanted; i++) {
             Member relay = GreetingBudget.affordable(local, local.randomPeer());
             if (relay != null

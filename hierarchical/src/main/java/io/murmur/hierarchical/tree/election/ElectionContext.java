@@ -239,7 +239,7 @@ final class ElectionContext {
      */
     long candidacyNanos() {
         long backoffNanos = (nowNanos - followed.lease.untilNanos()) / BACKOFF_DIVISOR;
-        return Math.max(measuredCandidacyNanos(), Math.min(backoffNanos, settings.leaseNanos()));
+        return host.backoff() * Math.max(measuredCandidacyNanos(), Math.min(backoffNanos, settings.leaseNanos()));
     }
 
     /** Returns the time for two attempts through relays, within the setting and the lease. */
