@@ -54,9 +54,13 @@ def clock() -> str:
 
 
 def results(responses: Iterable[Response]) -> list[list[str]]:
+    """Waits for as long as responses keep arriving, because a JVM starts one agent at a time."""
     awaited = list(responses)
-    if late := wait(awaited, REQUEST_SECONDS).not_done:
-        raise Unmeasured(f"{len(late)} of {len(awaited)} requests to the JVMs took more than {REQUEST_SECONDS} s")
+    late = set(awaited)
+    while late:
+        done, late = wait(late, REQUEST_SECONDS)
+        if not done:
+            raise Unmeasured(f"{len(late)} of {len(awaited)} requests to the JVMs took more than {REQUEST_SECONDS} s")
     return [response.result() for response in awaited]
 
 

@@ -51,8 +51,7 @@ class Trial:
         for agent in range(1, fleet.plan.agents):
             sleep_until(founded + agent / self.pace.starts)
             starts.append(fleet.start(agent))
-        for start in starts:
-            results([start])  # a JVM starts one at a time
+        results(starts)
         patience = max(self.pace.patience, GROWTH_PATIENCE)
         self.await_admissions(patience)
         admitted = time.monotonic() - began
