@@ -29,6 +29,9 @@ final class Absences {
     /** When each agent last was not. */
     private final long[] absentMillis;
 
+    /** When each agent started on its present disk. */
+    private final long[] diskMillis;
+
     private final long[] watermarks;
     private final int[] diskLosses;
     private final BitSet inSync = new BitSet();
@@ -40,6 +43,7 @@ final class Absences {
         this.swarm = swarm;
         connectedMillis = new long[swarm.capacity()];
         absentMillis = new long[swarm.capacity()];
+        diskMillis = new long[swarm.capacity()];
         watermarks = new long[swarm.capacity()];
         diskLosses = new int[swarm.capacity()];
     }
@@ -63,7 +67,11 @@ final class Absences {
 
     private void observe(int index, Agent agent) {
         long nowMillis = swarm.nowNanos() / 1_000_000;
+        if (diskMillis[index] == 0) {
+            diskMillis[index] = nowMillis;
+        }
         if (diskLosses[index] != swarm.diskLosses(index)) {
+            diskMillis[index] = nowMillis;
             diskLosses[index] = swarm.diskLosses(index);
             connectedMillis[index] = agent.sync().history().endMillis(); // its absence began with the copy
         }
@@ -102,11 +110,26 @@ final class Absences {
                     && Version.millis(value.entry.version()) >= connectedMillis[index] - MARGIN_MILLIS) {
                 return Limit.OFFLINE_WRITE;
             }
+            if (deletion <= highestWatermark && isDeletedByNewSwarm(value)) {
+                return Limit.LONG_PARTITION;
+            }
             if (deletion <= highestWatermark && swarm.running(index) && isAnyLying()) {
                 return Limit.LIAR;
             }
         }
         return null;
+    }
+
+    /** Returns whether the disks and the histories of all that had a value's tombstone began after that value. */
+    private boolean isDeletedByNewSwarm(Copies value) {
+        long millis = Version.millis(value.entry.version());
+        BitSet deleters = Objects.requireNonNull(value.deletion).disks;
+        return !deleters.isEmpty() && deleters.stream().allMatch(index -> isNewSince(index, millis));
+    }
+
+    private boolean isNewSince(int index, long millis) {
+        Agent agent = Objects.requireNonNull(swarm.agent(index));
+        return diskMillis[index] > millis && agent.sync().history().endOfPeriodAt(millis) == 0;
     }
 
     private boolean isAnyLying() {

@@ -429,8 +429,8 @@ final class RandomFaults {
                 faults.stream().filter(fault -> "lie".equals(fault.get("kind"))).count();
         int last = rounds("restart").max().orElse(0);
         return faults.stream()
-                        .filter(fault -> "crash".equals(fault.get("kind")) || "leave".equals(fault.get("kind")))
-                        .filter(fault -> (Integer) fault.getOrDefault("at", 0) >= last)
+                        .filter(fault -> leavesForGood(fault)
+                                || ("crash".equals(fault.get("kind")) && (Integer) fault.getOrDefault("at", 0) >= last))
                         .mapToInt(fault -> (Integer) fault.getOrDefault("count", 0))
                         .sum()
                 >= shape.agents - liars;
