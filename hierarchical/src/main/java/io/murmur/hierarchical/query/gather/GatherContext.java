@@ -53,6 +53,7 @@ public record GatherContext(
         if (level == 0) {
             // The members of a group that stays leaderless move to others, and are in no roster on the way.
             changing = membership == null
+                    || local.isStale() // news of a move may be waiting behind this input
                     || groups.isAccounting()
                     || (!membership.isLed() && !AwaitedMembers.list(local).isEmpty())
                     || (membership.leads() && summaries.of(0).missing() > groups.missing(0))

@@ -121,7 +121,9 @@ final class UnitNames {
         if (!next.equals(inputs)) {
             inputs = next;
             table = NameTable.of(InstanceRow.select(group, (_, _) -> true));
-            movedNanos = hasMover(group.roster()) ? context.nowNanos() + context.reportsNanos(1) / 2 : movedNanos;
+            if (hasMover(group.roster())) {
+                movedNanos = context.nowNanos() + context.local().timeoutNanos(context.reportsNanos(1) / 2);
+            }
             roster = group.roster();
         }
         coverage = new Coverage(group.roster().live(), 1, 0, 0, context.nowNanos() < movedNanos);
@@ -135,8 +137,8 @@ final class UnitNames {
     private boolean hasMover(Roster next) {
         Roster before = roster;
         return before != null
-                && next.any(member ->
-                        member.status().live() && member.incarnation() > 0 && before.find(member.id()) == null);
+                && next.any(
+                        member -> member.status().live() && member.incarnation() > 0 && !before.isLive(member.id()));
     }
 
     private void refreshUnit(UnitNames own) {

@@ -27,7 +27,7 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
     private @Nullable FormerGroups former;
 
     private SwarmTerm swarmTerm;
-    /** Whether the agent has joined or resumed a group, and has not heard of the swarm's leader since. */
+    /** Whether the agent has entered a group or dropped its units, and has not heard of the swarm's leader since. */
     private boolean unconfirmed;
 
     private KnownTree tree;
@@ -102,7 +102,8 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
         return interner.intern(value);
     }
 
-    void markUnconfirmed(boolean value) {
+    /** Sets whether the agent must hear of the swarm's leader before it takes its group for the whole tree. */
+    public void markUnconfirmed(boolean value) {
         unconfirmed = value;
     }
 

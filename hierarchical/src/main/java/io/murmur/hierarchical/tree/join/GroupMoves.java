@@ -299,7 +299,8 @@ public final class GroupMoves {
     private void refound(List<Member> survivors) {
         local.observe(new TreeEvent.Abandoned(0, local.group()));
         local.roster().forEach(member -> {
-            if (member.status() == Status.DEAD) {
+            if (member.status() == Status.DEAD
+                    || (member.status() == Status.SUSPECT && !GreetingBudget.covers(local, member))) {
                 // behind a one-way partition, it would otherwise only hear from others that this agent has left
                 local.send(member.address(), TreeCodec.wrap(new TreeMessage.Left(local.group())));
             }
@@ -461,8 +462,8 @@ public final class GroupMoves {
     }
 
     /**
-     * Marks a member as left after its departure notice was lost. Awaits it if either side has dead members, as in
-     * a partition. Returns why the message is rejected, or null.
+     * Marks a member as left after its departure notice was lost. Awaits it if there is any sign of a
+     * partition. Returns why the message is rejected, or null.
      */
     public TreeEvent.@Nullable Reason onLeft(TreeMessage.Left left, long from, Address address) {
         Member member = local.roster().find(from);
@@ -472,7 +473,9 @@ public final class GroupMoves {
         if (member != null && member.status() != Status.LEFT) {
             local.claim(member.with(Status.LEFT));
         }
-        if (member != null && (!member.status().live() || local.roster().dead() > 0)) {
+        LocalGroup own = groups.at(0);
+        boolean intact = own != null && own.isLed() && local.roster().dead() == 0;
+        if (member != null && (member.status() != Status.ALIVE || !intact)) {
             groups.absences().former().onMoved(member.at(address));
         }
         return member == null ? TreeEvent.Reason.STRANGER : null;

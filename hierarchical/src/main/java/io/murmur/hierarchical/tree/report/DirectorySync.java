@@ -118,6 +118,9 @@ public final class DirectorySync {
         // a sender that does not reach its top may have restarted, and not know the units above it
         boolean lower = tree.top() > above.height() && above.reach() >= above.height();
         groups.tree(lower ? tree.upTo(above.height()) : tree);
+        if (lower) {
+            groups.markUnconfirmed(true); // so may a group's leader; only its term shows that it leads the swarm
+        }
         if (membership != null) {
             groups.updateMembers(membership); // the unit may have new members
         }
