@@ -250,7 +250,9 @@ public final class Prober {
         Address to = probe.target.address();
         DatagramWriter datagram = local.open(to);
         datagram.ping(probe.retried ? probe.sequence | Probe.RETRY : probe.sequence, probe.targetId);
-        if (probe.check != null) {
+        // after a split or a move, a claim that a former peer is live would add it to the new group
+        if (probe.check != null
+                && (!probe.check.carried.status().live() || local.roster().find(probe.targetId) != null)) {
             datagram.update(probe.check.carried, local.id());
         } else if (current != null && current.status() == Status.SUSPECT) {
             datagram.update(current, local.id());
@@ -320,8 +322,8 @@ public final class Prober {
                 probe.relays[probe.relays.length - 1] = relay.id();
                 DatagramWriter datagram = local.open(relay.address());
                 datagram.write(new Message.PingRequest(probe.sequence, probe.targetId, probe.target.address()));
-                if (probe.check instanceof Suspicion suspicion) { // so that the relay's ping carries it too
-                    datagram.update(suspicion.claim, suspicion.source);
+                if (probe.check instanceof Suspicion suspicion && suspicion.isCurrent(local.roster())) {
+                    datagram.update(suspicion.claim, suspicion.source); // so that the relay's ping carries it too
                 }
                 local.sendUrgent(relay.address(), datagram);
             }
