@@ -141,7 +141,7 @@ public final class IsolationWatch implements Observer {
                 ? "peers saved by the previous run"
                 : "agent.join: " + seeds.stream().map(HostPort::toString).collect(Collectors.joining(", "));
         return "no response from any seed (" + tried
-                + "), retrying: check that the name resolves, and that an agent is ready there, is reachable over UDP"
+                + "), retrying: check that the name resolves, and that an agent is ready there, has enough CPU, is reachable over UDP"
                 + " and has the same security.keys and swarm.id";
     }
 }

@@ -57,7 +57,8 @@ public final class TreeTroubles implements Feature {
                 : tree.reach() < 0
                         ? "its group has no leader"
                         : "its unit at level " + (tree.reach() + 1) + " has no leader";
-        return "this agent is cut off from the leader of the swarm: " + cause + "; check the network";
+        return "this agent is cut off from the leader of the swarm: " + cause
+                + "; check the network, and that the members have enough CPU";
     }
 
     private static String describe(List<MissingGroup> lost) {

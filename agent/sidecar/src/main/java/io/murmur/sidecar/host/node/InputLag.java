@@ -17,6 +17,8 @@ final class InputLag {
     /** A flood may keep the socket from ever being empty, and must not make all datagrams stale for ever. */
     private static final int BACKLOG_TURNS_MAX = 64;
 
+    private static final long UNKNOWN = -1;
+
     private final EventLoop loop;
     private final AtomicLong peakNanos = new AtomicLong();
     private long currentNanos;
@@ -50,6 +52,8 @@ final class InputLag {
             }
             stallNanos = Math.max(stallNanos, lateNanos);
             peakNanos.accumulateAndGet(lateNanos, Math::max);
+        } else if (peakNanos.get() == UNKNOWN) {
+            peakNanos.set(0);
         }
         return stallNanos;
     }
@@ -72,8 +76,8 @@ final class InputLag {
         }
     }
 
-    /** Returns the longest stall since the last call. Thread-safe. */
+    /** Returns the longest stall since the last call, or -1 if no input has run, as in mid-stall. Thread-safe. */
     long takePeakNanos() {
-        return peakNanos.getAndSet(0);
+        return peakNanos.getAndSet(UNKNOWN);
     }
 }

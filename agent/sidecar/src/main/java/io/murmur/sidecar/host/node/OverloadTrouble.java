@@ -22,7 +22,7 @@ public final class OverloadTrouble {
         this.troubles = troubles;
     }
 
-    /** Runs once a second, with the longest stall since the last tick. */
+    /** Runs once a second, with the longest stall since the last tick. That is negative while the agent runs no input. */
     public void tick(long stallNanos) {
         if (stallNanos >= STALL_NANOS) {
             calmTicks = 0;
@@ -36,7 +36,7 @@ public final class OverloadTrouble {
                                         + " and long garbage collections",
                                 stallNanos / 1e9));
             }
-        } else if (stalls > 0 && ++calmTicks == CALM_TICKS) {
+        } else if (stallNanos >= 0 && stalls > 0 && ++calmTicks == CALM_TICKS) {
             stalls = 0;
             troubles.clear(Trouble.OVERLOAD, "this agent runs on time again");
         }

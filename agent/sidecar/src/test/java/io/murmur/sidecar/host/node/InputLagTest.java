@@ -44,6 +44,8 @@ class InputLagTest {
     void aStallEndsOnceTheSocketIsEmpty() throws Exception {
         assertEquals(0, afterReading(10));
         assertEquals(STALL_NANOS, lag.takePeakNanos());
+        assertEquals(-1, lag.takePeakNanos(), "a stall that has not ended must not count as calm");
+        lag.onOverdue(0);
         assertEquals(0, lag.takePeakNanos());
     }
 
