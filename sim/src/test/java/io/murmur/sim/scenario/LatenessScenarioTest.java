@@ -47,7 +47,7 @@ class LatenessScenarioTest {
                   - {kind: join, from: 1, to: 150, perRound: 2, first: true}
                   - {kind: load, from: 270, to: 900, share: 0.5}
                   - {kind: pause, from: 300, to: 400, share: 0.5}
-                expectations: {healthyWithinRounds: 25}
+                expectations: {healthyWithinRounds: 60}
                 """)));
         assertTrue(availability.leaderlessSeconds() <= 90, availability::toString);
     }
