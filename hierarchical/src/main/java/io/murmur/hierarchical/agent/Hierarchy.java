@@ -382,7 +382,7 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
             case TimerKinds.MULTICAST -> dissemination.spread(Timer.turn(token));
             case TimerKinds.ANNOUNCEMENTS -> dissemination.announce(Timer.turn(token));
             case TimerKinds.BRIDGE -> bridged(flat -> flat.fire(Timer.turn(token)));
-            case TimerKinds.TICK -> tick();
+            case TimerKinds.TICK -> onTickTimer();
             case TimerKinds.GATHER, TimerKinds.INDEX -> queries().fire(kind);
             case TimerKinds.VALUES -> links().fire(Timer.turn(token), queries().gather());
             case TimerKinds.MERGING, TimerKinds.COUNTERS -> merging().fire(token);
@@ -444,6 +444,15 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
         }
     }
 
+    /** A late agent without a leader skips most ticks. The timer keeps its rate, so a new leader gets its report soon. */
+    private void onTickTimer() {
+        int backoff = local.backoff();
+        if (backoff == 1 || groups.areLed() || groups.leadsAny() || local.random().nextInt(backoff) == 0) {
+            tick();
+        }
+        scheduleTick(local.random().jittered(groups.settings().formation().reportNanos()));
+    }
+
     /** Runs once per report interval. */
     private void tick() {
         if (bridge != null) {
@@ -472,10 +481,7 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
         }
         dissemination.release();
         local.limiter().reserveForElection(!groups.areLed());
-        int backoff = groups.areLed() || groups.leadsAny() ? 1 : local.backoff(); // nobody waits for its reports
-        scheduleTick(
-                local.random().jittered(backoff * groups.settings().formation().reportNanos()));
-    }
+        }
 
     private void scheduleTick(long delayNanos) {
         local.schedule(delayNanos, Timer.token(TimerKinds.TICK, 0));
