@@ -534,7 +534,7 @@ public final class MurmurAttributes {
         ISOLATED("isolated"),
         /** The agent discarded values after a long absence, and can still restore them. Reported only while that lasts. */
         DISCARDED("discarded"),
-        /** A busy swarm has told the agent to retry its join later. Reported only while that lasts. */
+        /** A busy swarm has deferred the join of the agent. Reported only while that lasts. */
         WAITING("waiting");
 
         private final String value;

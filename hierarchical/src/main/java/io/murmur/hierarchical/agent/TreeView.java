@@ -21,7 +21,7 @@ import java.util.List;
  * @param reach the highest level with a reachable leader, or -1; the agent is cut off if this is below the top
  * @param leader the leader of the swarm
  * @param lost the lost groups and units of the whole swarm, oldest first
- * @param waiting whether the agent has no group, and a member has recently told it to retry later
+ * @param waiting whether the agent has no group, and a member has recently deferred its join
  */
 public record TreeView(
         KnownTree tree,

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *     dissolved, former members redirect the agent. If no leader appears, the agent eventually abandons the group.
  *     An only voter {@linkplain Renewal renews} it instead.
  * <li>Join: an agent with seeds requests a group from them, and joins the first that responds. An empty referral
- *     tells it to wait and retry.
+ *     defers the join.
  * <li>Found (bootstrap): an agent without seeds founds the first group immediately. If all agents have seeds, one that
  *     receives requests founds it after a delay, unless one of its own seeds with a lower id is searching too. If two
  *     agents still both found a group, their trees merge later. An agent whose configuration names no other agent also
@@ -123,7 +123,7 @@ public final class Startup {
         restartWait();
     }
 
-    /** Handles an empty referral, with which a busy member tells this agent to retry later. */
+    /** Handles an empty referral, with which a busy member defers the join. */
     public void onDeferred(Address by) {
         deferredBy = by;
         deferredNanos = local.nowNanos();

@@ -150,7 +150,7 @@ class JoiningTest {
     }
 
     @Test
-    void anAgentThatIsToldToWaitRetriesSeldomAndFoundsNoTreeUntilItsSeedIsGone() {
+    void aDeferredAgentRetriesSeldomAndFoundsNoTreeUntilItsSeedIsGone() {
         // Remembered peers, of which two are down: without a response, it would soon continue alone.
         List<Address> peers = List.of(Swarm.address(UNIT_LEADER), Swarm.address(1), Swarm.address(2));
         Scene scene = Scene.started(new SeedList(List.of(), false, peers));

@@ -40,7 +40,7 @@ public final class HealthDocuments {
         /** How {@code progress} begins once the agent has found its swarm. */
         public static final String SYNCHRONISING = "synchronising with its peers";
 
-        /** The {@code progress} of an agent that a member has told to retry later. */
+        /** The {@code progress} of an agent whose join a member has deferred. */
         public static final String WAITING = "waiting for a busy swarm to admit it";
     }
 

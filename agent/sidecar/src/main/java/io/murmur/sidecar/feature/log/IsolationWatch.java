@@ -88,7 +88,7 @@ public final class IsolationWatch implements Observer {
         }
     }
 
-    /** Updates the seeds, which a reload may have changed, and whether the agent is told to wait. Then calls {@link #tick()}. */
+    /** Updates the seeds, which a reload may have changed, and whether the join is deferred. Then calls {@link #tick()}. */
     public void tick(List<HostPort> currentSeeds, boolean isWaiting) {
         waiting = isWaiting;
         seeds = currentSeeds;
@@ -120,7 +120,7 @@ public final class IsolationWatch implements Observer {
                     Trouble.WAITING,
                     "waiting to join: the swarm is busy, and admits new agents gradually. The agent keeps retrying; if this lasts, give the members more CPU");
         } else {
-            troubles.clear(Trouble.WAITING, "the swarm no longer tells this agent to wait");
+            troubles.clear(Trouble.WAITING, "the swarm no longer defers this agent's join");
         }
         if (refused) {
             troubles.clear(Trouble.SEEDS, "the agent cannot join until it is admitted");

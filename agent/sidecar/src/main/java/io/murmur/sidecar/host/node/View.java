@@ -110,7 +110,7 @@ public record View(
         return lifecycle == Lifecycle.READY && !synchronised ? Lifecycle.JOINING : lifecycle;
     }
 
-    /** Returns whether the agent has found its swarm, which has told it to retry its join later. */
+    /** Returns whether the agent has found its swarm, which has deferred its join. */
     public boolean isWaiting() {
         return lifecycle == Lifecycle.JOINING && tree != null && tree.waiting();
     }

@@ -20,7 +20,7 @@ public enum Trouble {
     KEY(true),
     /** No seed has responded yet. */
     SEEDS(true),
-    /** The swarm is busy, and has told this new agent to retry its join later. */
+    /** The swarm is busy, and has deferred this new agent's join. */
     WAITING(true),
     /** All other members that the agent knows are dead. */
     ISOLATED(true),
