@@ -447,7 +447,10 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
     /** A late agent without a leader skips most ticks. The timer keeps its rate, so a new leader gets its report soon. */
     private void onTickTimer() {
         int backoff = local.backoff();
-        if (backoff == 1 || groups.areLed() || groups.leadsAny() || local.random().nextInt(backoff) == 0) {
+        if (backoff == 1
+                || groups.areLed()
+                || groups.leadsAny()
+                || local.random().nextInt(backoff) == 0) {
             tick();
         }
         scheduleTick(local.random().jittered(groups.settings().formation().reportNanos()));
@@ -481,7 +484,7 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
         }
         dissemination.release();
         local.limiter().reserveForElection(!groups.areLed());
-        }
+    }
 
     private void scheduleTick(long delayNanos) {
         local.schedule(delayNanos, Timer.token(TimerKinds.TICK, 0));

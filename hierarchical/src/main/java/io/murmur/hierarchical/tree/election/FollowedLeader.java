@@ -107,7 +107,7 @@ final class FollowedLeader {
         } else if (isDuplicate(heartbeat)) {
             respond(from, heartbeat);
         } else {
-            learn(heartbeat);
+            learn(from, heartbeat);
             lease.extend(leader, context.nowNanos + heartbeat.leaseNanos());
             respond(from, heartbeat);
             context.follow();
@@ -127,7 +127,7 @@ final class FollowedLeader {
     }
 
     /** Adopts the leader's term, deputies and configuration. */
-    private void learn(ElectionMessage.Heartbeat heartbeat) {
+    private void learn(long from, ElectionMessage.Heartbeat heartbeat) {
         if (heartbeat.term() > context.term()) {
             context.advanceTerm(heartbeat.term());
         }
@@ -149,7 +149,20 @@ final class FollowedLeader {
         }
         if (heartbeat.electorate().members().size() > 0
                 && context.configuration().stamp().isBefore(heartbeat.stamp())) {
-            context.configure(new Configuration(heartbeat.stamp(), heartbeat.electorate()));
+            configure(new Configuration(heartbeat.stamp(), heartbeat.electorate()), from != leader);
+        }
+    }
+
+    /**
+     * Waiting for the disk makes a late member later, and all that share its event loop. Newcomers can wait for the next
+     * heartbeat, which repeats the configuration. A relay needs it at once, and a member that leaves waits for it.
+     */
+    private void configure(Configuration next, boolean relayed) {
+        boolean grows =
+                next.members().size() >= context.configuration().members().size();
+        boolean waits = !relayed || !grows || context.host.latenessNanos() == 0;
+        if (waits || context.host.persistAsync(next)) {
+            context.configure(next);
         }
     }
 

@@ -29,6 +29,11 @@ public interface ElectionStore {
         return true;
     }
 
+    /** Starts to persist the configuration, without waiting for the disk. Returns whether it is durable already. */
+    default boolean persistAsync(long group, Configuration configuration) {
+        return persist(group, configuration);
+    }
+
     /** Returns the agent's last level-0 group, or 0. */
     default long group() {
         return 0;

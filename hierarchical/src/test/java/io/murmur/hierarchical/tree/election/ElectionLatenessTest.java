@@ -45,6 +45,28 @@ class ElectionLatenessTest {
     }
 
     @Test
+    void ofALateGroupOnlyTheRelaysWaitForTheDiskToAddAMember() {
+        Group large = new Group(1, 64, 1, Group.Traits.ledBy(_ -> 1));
+        large.runFor(5 * SECOND);
+        assertEquals(65, diskWaitsToResize(large, 65));
+        large.nodes().forEach(node -> node.latenessNanos = SECOND / 20);
+        assertEquals(64, diskWaitsToResize(large, 64));
+        long waits = diskWaitsToResize(large, 65);
+        assertTrue(waits <= 12, waits + " members waited");
+    }
+
+    /** Returns how many members waited for their disks. All must adopt the change, and the lease must last. */
+    private static long diskWaitsToResize(Group large, int size) {
+        large.nodes().forEach(node -> node.diskWaits = 0);
+        large.nodes().forEach(node -> node.members(Group.ids(size)));
+        assertFalse(large.runUntil(() -> !large.node(1).holdsLease(), 4 * SECOND));
+        List<Node> members = large.nodes().subList(0, size);
+        members.forEach(node ->
+                assertEquals(Group.ids(size), node.election().configuration().members()));
+        return members.stream().filter(node -> node.diskWaits > 0).count();
+    }
+
+    @Test
     void lateFollowersReplaceACrashedLeaderAfterTheirPatience() {
         electAndRunLate(group.nodes());
         first.crash();

@@ -15,7 +15,7 @@ public final class EphemeralStore implements Store {
     private final DiscardedStore discarded;
     private final OwnerKey owner = OwnerKey.generate(new SecureRandom(), new Hasher());
     private final ElectionStore elections =
-            new StoredElections(new HashMap<>(), new HashMap<>(), () -> true, () -> {}, this);
+            new StoredElections(new HashMap<>(), new HashMap<>(), _ -> true, () -> {}, this);
     private final StoredDecisions decisions = StoredDecisions.ephemeral();
 
     /**

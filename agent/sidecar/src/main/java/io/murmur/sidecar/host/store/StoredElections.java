@@ -18,7 +18,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 
 /**
  * Stores the agent's current group, and its election state in each group. The {@value #FULL_MAX} most recently written
@@ -35,28 +34,28 @@ final class StoredElections implements ElectionStore {
 
     private final Map<Long, byte[]> groups;
     private final Map<String, byte[]> facts;
-    private final BooleanSupplier durable;
+    private final Sync sync;
     private final Runnable onChange;
     private final Object lock;
+
+    /** Makes the maps durable. */
+    interface Sync {
+        /** Requests a sync unless they are durable, and returns whether they are, after a brief wait if one is allowed. */
+        boolean request(boolean mayWait);
+    }
 
     /**
      * Wraps maps that may contain restored data.
      *
      * @param groups the record of each group
      * @param facts the agent's own metadata
-     * @param durable returns whether the maps are synced, and may wait briefly for that
      * @param onChange called after a map has changed
      * @param lock held while a map is accessed
      */
-    StoredElections(
-            Map<Long, byte[]> groups,
-            Map<String, byte[]> facts,
-            BooleanSupplier durable,
-            Runnable onChange,
-            Object lock) {
+    StoredElections(Map<Long, byte[]> groups, Map<String, byte[]> facts, Sync sync, Runnable onChange, Object lock) {
         this.groups = groups;
         this.facts = facts;
-        this.durable = durable;
+        this.sync = sync;
         this.onChange = onChange;
         this.lock = lock;
     }
@@ -88,18 +87,28 @@ final class StoredElections implements ElectionStore {
                 write(group, new HardState(term, vote, before.configuration(), before.abstains()));
             }
         }
-        return durable.getAsBoolean();
+        return sync.request(true);
     }
 
     @Override
     public boolean persist(long group, Configuration configuration) {
+        configure(group, configuration);
+        return sync.request(true);
+    }
+
+    @Override
+    public boolean persistAsync(long group, Configuration configuration) {
+        configure(group, configuration);
+        return sync.request(false);
+    }
+
+    private void configure(long group, Configuration configuration) {
         synchronized (lock) {
             HardState before = stored(group);
             if (!groups.containsKey(group) || !before.configuration().equals(configuration)) {
                 write(group, new HardState(before.term(), before.vote(), configuration, before.abstains()));
             }
         }
-        return durable.getAsBoolean();
     }
 
     @Override

@@ -123,6 +123,7 @@ class DiskFailureTest {
                 }
             });
             assertFalse(store.elections().persist(1, 7, 3));
+            assertFalse(store.elections().persistAsync(1, FOUNDING));
             store.save();
             assertFalse(store.saved().isDone());
             resumed.countDown();

@@ -11,6 +11,7 @@ import io.murmur.hierarchical.tree.group.ElectionStore;
 import io.murmur.hierarchical.tree.wire.Electorate;
 import io.murmur.hierarchical.tree.wire.Ids;
 import io.murmur.hierarchical.tree.wire.Stamp;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.os.health.Troubles;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,10 +30,19 @@ class StoredElectionsTest {
     private final Map<Long, byte[]> map = new HashMap<>();
     private final Map<String, byte[]> facts = new HashMap<>();
     private final AtomicBoolean durable = new AtomicBoolean(true);
-    private final StoredElections elections = new StoredElections(map, facts, durable::get, () -> {}, this);
+    private final StoredElections elections = new StoredElections(map, facts, _ -> durable.get(), () -> {}, this);
 
     @TempDir
     private Path directory = Path.of("");
+
+    @Test
+    void anAsynchronousWriteBecomesDurableByItself() throws StoreException {
+        try (DiskStore store = open()) {
+            store.elections().load(1, FOUNDING);
+            Eventually.until(() -> store.elections().persistAsync(1, LATER));
+            assertEquals(LATER, store.elections().load(1, FOUNDING).configuration());
+        }
+    }
 
     @Test
     void electionStateSurvivesARestart() throws StoreException {
