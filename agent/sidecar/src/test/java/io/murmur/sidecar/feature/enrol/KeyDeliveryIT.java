@@ -32,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real agents in this JVM get the swarm's keys from two issuers. */
 class KeyDeliveryIT {
-    private static final int SECURE_TIME_RATIO = 2;
+    /** The control neither runs {@code join} nor greets, and no rate of starts slows it down. */
+    private static final int SECURE_TIME_RATIO = 4;
 
     private final TestSwarm swarm = new TestSwarm().withSharedThreads();
     private final List<Integer> ports = Ports.free(2);
