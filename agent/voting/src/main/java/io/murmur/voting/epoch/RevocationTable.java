@@ -72,6 +72,10 @@ public final class RevocationTable {
         return byId.get(id);
     }
 
+    boolean isEmpty() {
+        return byId.isEmpty();
+    }
+
     /** Returns the revocation that ends first if the table is full; otherwise null. */
     public @Nullable Revocation nextToDrop() {
         return isFull() ? byId.get(ends.first().id) : null;

@@ -67,7 +67,8 @@ public final class TrustedRevocations {
 
     /** Returns the widest revocation of the agent with a public key, or null. */
     public @Nullable Revocation get(Bytes key) {
-        return get(Revocation.idOf(key, hasher));
+        // most swarms have none, and hashing a key costs far more than the lookup
+        return tables.values().stream().allMatch(RevocationTable::isEmpty) ? null : get(Revocation.idOf(key, hasher));
     }
 
     /** Returns whether the current authority has revoked at least as much as a revocation does. */
