@@ -63,7 +63,7 @@ final class Lateness {
         arrivedNanos = nowNanos;
     }
 
-    boolean mayAdmit(long nowNanos) {
-        return nowNanos - arrivedNanos >= PACE_FACTOR * (nanos(nowNanos) - PACE_FROM_NANOS);
+    boolean mayAdmit(long nowNanos, int backoff) {
+        return nowNanos - arrivedNanos >= PACE_FACTOR * (nanos(nowNanos) - PACE_FROM_NANOS) * backoff;
     }
 }

@@ -74,6 +74,21 @@ class GroupFinderTest {
     }
 
     @Test
+    void aLargeGroupThatBacksOffAdmitsOneNewcomerInHalfAMinute() {
+        TestContext large = new TestContext(1, 40);
+        large.host.lagNanos(Swarm.SECOND);
+        int admitted = 0;
+        for (int second = 0; second < 80; second++) {
+            large.pass(Swarm.SECOND);
+            if (large.local.mayAdmit()) {
+                large.local.onArrival();
+                admitted++;
+            }
+        }
+        assertEquals(3, admitted);
+    }
+
+    @Test
     void theLaterAMemberRunsTheFewerNewcomersItAdmitsButNeverNone() {
         assertEquals(100, admitted(100 * Swarm.MILLI));
         assertEquals(10, admitted(350 * Swarm.MILLI));
