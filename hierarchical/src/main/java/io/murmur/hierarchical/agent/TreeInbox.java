@@ -57,8 +57,11 @@ record TreeInbox(
             reject(datagram.sender(), TreeEvent.Reason.MALFORMED);
         } else if (message instanceof TreeMessage.Seek seek && local.group() == 0) {
             onJoinRequest(seek.self(), datagram.group(), reply);
+            if (startup != null && startup.defersOthers()) {
+                reply.add(TreeCodec.wrap(TreeMessage.Referral.DEFERRAL));
+            }
         } else if (message instanceof TreeMessage.Referral referral && local.group() == 0) {
-            onReferral(referral, datagram.sender(), reply);
+            onReferral(referral, datagram, reply);
         } else if (!(message instanceof TreeMessage.Seek && hidesGroupFrom(datagram))) {
             treeProtocol.receive(message, datagram.sender(), reply);
             if (message instanceof TreeMessage.Discovery && datagram.group() != local.group()) {
@@ -84,14 +87,15 @@ record TreeInbox(
     }
 
     /** Handles the response to a {@link TreeMessage.Seek} while the agent has no group. */
-    private void onReferral(TreeMessage.Referral referral, long from, Reply reply) {
+    private void onReferral(TreeMessage.Referral referral, DatagramReader datagram, Reply reply) {
+        long from = datagram.sender();
         if (startup != null) {
             startup.onReferral();
         }
         if (!treeProtocol.moves().finder().onReferral(referral, from, reply.to())) {
             reject(from, TreeEvent.Reason.UNASKED);
         } else if (startup != null && referral.contacts().isEmpty()) {
-            startup.onDeferred(reply.to());
+            startup.onDeferred(reply.to(), datagram.group() != 0);
         }
     }
 

@@ -63,6 +63,9 @@ public final class Startup {
     /** The sender of the last empty referral. */
     private @Nullable Address deferredBy;
 
+    /** Whether that agent has a group, and is not waiting itself. */
+    private boolean deferredByMember;
+
     private long deferredNanos;
     private long retryNanos;
 
@@ -104,7 +107,7 @@ public final class Startup {
 
     /** Handles a search or join request while this agent has no group. If the sender has one, requests to join it. */
     public void onJoinRequest(Contact by, long group, Reply reply) {
-        if (group == 0 && by.address().equals(deferredBy)) {
+        if (group == 0 && deferredByMember && by.address().equals(deferredBy)) {
             deferredBy = null; // it has no group to wait for any more
         }
         if (searches) {
@@ -123,11 +126,19 @@ public final class Startup {
         restartWait();
     }
 
-    /** Handles an empty referral, with which a busy member defers the join. */
-    public void onDeferred(Address by) {
-        deferredBy = by;
-        deferredNanos = local.nowNanos();
-        retryNanos = deferredNanos + SILENCE_NANOS;
+    /** Handles an empty referral, with which a busy member or a waiting seed defers the join. */
+    public void onDeferred(Address by, boolean isMember) {
+        if (isMember || !defersOthers()) {
+            deferredBy = by;
+            deferredByMember = isMember;
+            deferredNanos = local.nowNanos();
+            retryNanos = deferredNanos + SILENCE_NANOS;
+        }
+    }
+
+    /** Only a member's deferral is passed on, so agents without a group cannot keep each other waiting. */
+    public boolean defersOthers() {
+        return isWaiting() && deferredByMember;
     }
 
     /** Returns whether the agent waits for a swarm that has responded. It founds no group meanwhile. */

@@ -225,7 +225,11 @@ public sealed interface TreeMessage {
      * @param shared how many zone labels their groups share with the requester, as far as the sender knows
      * @param contacts best first, possibly the sender itself
      */
-    record Referral(int shared, List<Contact> contacts) implements TreeMessage {}
+    record Referral(int shared, List<Contact> contacts) implements TreeMessage {
+
+        /** Defers a join: the requester retries later. */
+        public static final Referral DEFERRAL = new Referral(0, List.of());
+    }
 
     /**
      * Advertises the sender's tree, so that separate trees find each other.

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.testing.Scene;
+import io.murmur.hierarchical.tree.wire.TreeCodec;
 import io.murmur.hierarchical.tree.wire.TreeMessage;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.SeedList;
@@ -175,6 +176,28 @@ class JoiningTest {
         scene.rig.run(40 * SECOND);
         assertFalse(scene.view().waiting());
         assertEquals(Lifecycle.READY, scene.rig.agent().lifecycle());
+    }
+
+    @Test
+    void aWaitingSeedPassesOnOnlyTheDeferralOfAMember() {
+        Scene scene = Scene.seeker(UNIT_LEADER);
+        assertFalse(defersAfterADeferralFrom(scene, 0));
+        assertTrue(defersAfterADeferralFrom(scene, GROUP));
+        scene.rig.run(20 * SECOND);
+        assertTrue(defersAfterADeferralFrom(scene, 0));
+        scene.rig.run(10 * SECOND);
+        assertFalse(defersAfterADeferralFrom(scene, 0));
+    }
+
+    private static boolean defersAfterADeferralFrom(Scene scene, long group) {
+        Datagram deferral = Datagram.from(id(UNIT_LEADER), TreeCodec.wrap(TreeMessage.Referral.DEFERRAL));
+        scene.rig.receive(UNIT_LEADER, group == 0 ? deferral : deferral.withGroup(group, Scope.GROUP));
+        assertTrue(scene.view().waiting());
+        scene.rig.receive(
+                Scene.OUTSIDER,
+                TreeCodec.wrap(new TreeMessage.Seek(
+                        contact(Scene.OUTSIDER), Swarm.member(0).zone())));
+        return scene.sentTo(Scene.OUTSIDER).contains(TreeMessage.Referral.DEFERRAL);
     }
 
     @Test
