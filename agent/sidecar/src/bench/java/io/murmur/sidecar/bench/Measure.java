@@ -11,15 +11,9 @@ import io.murmur.sidecar.trust.pair.GreetingCost;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 
 /**
  * Runs the benchmarks of docs/reference/benchmarks.md: {@code join N}, {@code update N}, {@code death N}, {@code load N
@@ -41,7 +35,7 @@ public final class Measure {
         switch (args[0]) {
             case "join" -> join(agents, 10);
             case "update" -> update(agents, 30);
-            case "death" -> death(agents, Math.max(10, 600 / agents));
+            case "death" -> death(agents, 10);
             case "load" -> load(agents, Integer.parseInt(args[2]));
             case "rate" ->
                 new Rate(Integer.parseInt(args[2]), Integer.parseInt(args[3]))
@@ -104,36 +98,27 @@ public final class Measure {
         System.out.printf("update: %d agents, one update on all: %s%n", agents, times);
     }
 
-    /** Kills an agent, and measures the time until all others declare it dead. Small swarms idle side by side. */
-    private static void death(int agents, int runs) throws InterruptedException, ExecutionException {
+    /** Kills an agent, and measures the time until all others declare it dead. */
+    private static void death(int agents, int runs) throws InterruptedException {
         Millis times = new Millis();
-        try (ExecutorService swarms = Executors.newFixedThreadPool(Math.max(1, 150 / agents))) {
-            List<Callable<Long>> tasks = Collections.nCopies(runs, () -> detectionNanos(agents));
-            for (Future<Long> nanos : swarms.invokeAll(tasks)) {
-                times.add(nanos.get());
+        for (int run = 0; run < runs; run++) {
+            Counts counts = new Counts();
+            try (Swarm swarm = Swarm.quiet(agents, Signatures.ED25519, i -> List.of(counts))) {
+                // a new member has longer to refute a suspicion
+                Swarm.pause(30 * Swarm.SECOND + RANDOM.nextInt(1_000) * 1_000_000L);
+                Node victim = swarm.nodes().get(RANDOM.nextInt(agents));
+                long start = System.nanoTime();
+                victim.kill();
+                boolean dead = Swarm.await(
+                        60 * Swarm.SECOND,
+                        () -> swarm.declaredDead(victim.self().id()));
+                times.add(System.nanoTime() - start);
+                System.out.printf(
+                        "death: run %d %s, others declared dead: %d%n",
+                        run, dead ? "dead" : "NOT DEAD", counts.declaredDead().size() - 1);
             }
         }
         System.out.printf("death: %d agents, dead on all: %s%n", agents, times);
-    }
-
-    private static long detectionNanos(int agents) throws InterruptedException {
-        Counts counts = new Counts();
-        try (Swarm swarm = Swarm.quiet(agents, Signatures.ED25519, i -> List.of(counts))) {
-            // a new member has longer to refute a suspicion
-            Swarm.pause(30 * Swarm.SECOND + RANDOM.nextInt(1_000) * 1_000_000L);
-            Node victim = swarm.nodes().get(RANDOM.nextInt(agents));
-            long start = System.nanoTime();
-            victim.kill();
-            boolean dead = Swarm.await(
-                    60 * Swarm.SECOND, () -> swarm.declaredDead(victim.self().id()));
-            long nanos = System.nanoTime() - start;
-            System.out.printf(
-                    "death: %s after %d ms, others declared dead: %d%n",
-                    dead ? "dead" : "NOT DEAD",
-                    nanos / 1_000_000,
-                    counts.declaredDead().size() - 1);
-            return nanos;
-        }
     }
 
     /** Saturates every core, and counts the live agents that are declared dead. */
