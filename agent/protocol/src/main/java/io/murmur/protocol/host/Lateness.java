@@ -63,7 +63,8 @@ final class Lateness {
         arrivedNanos = nowNanos;
     }
 
-    boolean mayAdmit(long nowNanos, int backoff) {
-        return nowNanos - arrivedNanos >= PACE_FACTOR * (nanos(nowNanos) - PACE_FROM_NANOS) * backoff;
+    boolean mayAdmit(long nowNanos, int backoff, boolean strict) {
+        long toleratedNanos = strict ? 0 : PACE_FROM_NANOS;
+        return nowNanos - arrivedNanos >= PACE_FACTOR * (nanos(nowNanos) - toleratedNanos) * backoff;
     }
 }

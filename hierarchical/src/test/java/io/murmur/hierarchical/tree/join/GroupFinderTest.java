@@ -32,7 +32,7 @@ class GroupFinderTest {
     private static final Contact NEARER = contact(20);
     private static final TreeMessage.Referral REFERRAL = new TreeMessage.Referral(1, List.of(NEARER));
 
-    private final TestContext bench = new TestContext(1, 3);
+    private final TestContext bench = new TestContext(1, 4);
     private final LocalGroups groups = new LocalGroups(
             bench.local,
             HierarchySettings.lan(),
@@ -57,12 +57,12 @@ class GroupFinderTest {
     }
 
     /** Returns how many of 100 requests in 10 s get an offer. All must get a response. */
-    private long admitted(long lagNanos) {
+    private long admitted(GroupFinder responder, long lagNanos) {
         bench.host.lagNanos(lagNanos);
         for (int request = 0; request < 100; request++) {
             bench.pass(100 * Swarm.MILLI);
             Reply reply = new Reply().reset(bench.local, OUTSIDER.address(), Scope.SWARM);
-            finder.onSeek(new TreeMessage.Seek(OUTSIDER, Swarm.member(9).zone()), reply);
+            responder.onSeek(new TreeMessage.Seek(OUTSIDER, Swarm.member(9).zone()), reply);
             reply.flush();
         }
         List<Message> responses = bench.host.takeSent().stream()
@@ -74,13 +74,24 @@ class GroupFinderTest {
     }
 
     @Test
+    void aNearlyFullGroupIsPacedAtTheSlightestLateness() {
+        GroupFinder full = new GroupFinder(
+                bench.local,
+                groups,
+                FormationSettings.lan().withGroups(4, 2),
+                new GroupMoves(bench.local, HierarchySettings.lan(), groups));
+        assertEquals(100, admitted(full, 0));
+        assertEquals(25, admitted(full, 100 * Swarm.MILLI));
+    }
+
+    @Test
     void aLargeGroupThatBacksOffAdmitsOneNewcomerInHalfAMinute() {
         TestContext large = new TestContext(1, 40);
         large.host.lagNanos(Swarm.SECOND);
         int admitted = 0;
         for (int second = 0; second < 80; second++) {
             large.pass(Swarm.SECOND);
-            if (large.local.mayAdmit()) {
+            if (large.local.mayAdmit(false)) {
                 large.local.onArrival();
                 admitted++;
             }
@@ -90,9 +101,9 @@ class GroupFinderTest {
 
     @Test
     void theLaterAMemberRunsTheFewerNewcomersItAdmitsButNeverNone() {
-        assertEquals(100, admitted(100 * Swarm.MILLI));
-        assertEquals(10, admitted(350 * Swarm.MILLI));
-        assertEquals(2, admitted(60 * Swarm.SECOND));
+        assertEquals(100, admitted(finder, 100 * Swarm.MILLI));
+        assertEquals(10, admitted(finder, 350 * Swarm.MILLI));
+        assertEquals(2, admitted(finder, 60 * Swarm.SECOND));
     }
 
     @Test
