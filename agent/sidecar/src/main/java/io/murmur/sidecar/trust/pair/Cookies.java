@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Cookies {
     static final int BYTES = 40;
-    static final long LIFETIME_NANOS = 5_000_000_000L;
+
+    /** A starved agent takes seconds for each step, and an expired cookie wastes the steps before it. */
+    static final long LIFETIME_NANOS = 20_000_000_000L;
 
     private static final int CONTENT_BYTES = Long.BYTES + Address.BYTES;
 
