@@ -349,11 +349,11 @@ tests:
   - name: a lasting overload fires, and a short one does not
     interval: 1m
     input_series:
-      - {series: 'murmur_agent_troubles{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_trouble="overload"}', values: "1x5 stale"}
-      - {series: 'murmur_agent_troubles{job="murmur", instance="b", murmur_swarm_name="prod", murmur_agent_trouble="overload"}', values: "_ _ 1 stale"}
+      - {series: 'murmur_agent_troubles{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_trouble="overload"}', values: "1x6 stale"}
+      - {series: 'murmur_agent_troubles{job="murmur", instance="b", murmur_swarm_name="prod", murmur_agent_trouble="overload"}', values: "_ _ _ 1x3 stale"}
     promql_expr_test:
       - expr: ALERTS{alertname="MurmurAgentOverloaded", alertstate="firing"}
-        eval_time: 3m
+        eval_time: 6m
         exp_samples:
           - {labels: 'ALERTS{alertname="MurmurAgentOverloaded", alertstate="firing", severity="warning", job="murmur", instance="a", murmur_swarm_name="prod"}', value: 1}
       - {expr: 'ALERTS{alertname="MurmurAgentOverloaded"}', eval_time: 8m, exp_samples: []}

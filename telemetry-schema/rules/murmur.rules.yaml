@@ -239,7 +239,7 @@ groups:
           description: "The agent's log has the command's exit code and output. Repair the command, or raise its `within` if it timed out. The run is not repeated."
       - alert: MurmurAgentOverloaded
         expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"overload\"}) > 0"
-        for: 1m
+        for: 5m
         labels:
           severity: warning
         annotations:

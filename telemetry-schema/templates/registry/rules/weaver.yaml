@@ -301,9 +301,10 @@ params:
       description: "The agent's log has the command's exit code and output. Repair the command, or raise its `within` if it timed out. The run is not repeated."
       more: "See [handlers](../guides/events.md#handlers). The alert resolves five minutes after the last failure."
 
+    # A new agent on a busy machine is late for a minute or two, which needs no action.
     - alert: MurmurAgentOverloaded
       expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="overload"}) > 0
-      for: 1m
+      for: 5m
       severity: warning
       summary: "Agent AGENT keeps running late."
       description: "It drops stale requests, and may lose its lease. Give it more CPU, or look for swapping, CPU throttling and long garbage collections on its machine."
