@@ -12,7 +12,6 @@ import io.murmur.hierarchical.tree.wire.Electorate;
 import io.murmur.hierarchical.tree.wire.Ids;
 import io.murmur.hierarchical.tree.wire.Slice;
 import io.murmur.protocol.host.Refusal;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +26,6 @@ final class RelaySignatures {
     private @Nullable Signature direct;
     /** The latest signature that came from a relay. */
     private @Nullable Signature relayed;
-    /** The statement that this member last verified, if it was late then, and so may get its configuration twice. */
-    private byte @Nullable [] accepted;
-
     /** Whether a follower has shown that it verifies configurations. */
     private boolean verified;
 
@@ -93,10 +89,7 @@ final class RelaySignatures {
             return false;
         }
         relayed = null;
-        byte[] statement = statement(message, electorate);
-        boolean valid = Arrays.equals(statement, accepted)
-                || context.host.isSigned(statement, message.origin(), signature.bytes());
-        accepted = valid && message instanceof Heartbeat && context.host.latenessNanos() > 0 ? statement : null;
+        boolean valid = context.host.isSigned(statement(message, electorate), message.origin(), signature.bytes());
         if (!valid) {
             context.host.refuse(from, Refusal.UNAUTHORISED);
         }
