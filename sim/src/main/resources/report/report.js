@@ -206,7 +206,7 @@
         spread.updates < 2 ? null : figure(span(all.most), 'for the slowest update that reached all agents'),
         figure(fine(mean('datagramsPerAgent')), 'datagrams sent per agent since the first write'),
         figure(bytes(mean('bytesPerAgent')), 'sent per agent since the first write'),
-        figure(fine(mean('swarmSeconds')) + ' s', 'simulated time')));
+        figure(fine(mean('totalSwarmSeconds')) + ' s', 'simulated time')));
   }
 
   function spreading() {
@@ -383,7 +383,7 @@
     }
     section('Slowest paths' + which, shown.map(path => {
       const end = path.hops.length === 0 ? 0 : path.hops[path.hops.length - 1].atMillis;
-      const title = 'Update ' + number(path.update) + ', written at ' + time(Math.max(0, path.writtenMillis)) + ': '
+      const title = 'Update ' + number(path.update) + ', written at ' + time(path.writtenMillis) + ': '
         + plural(path.hops.length, 'hop') + ' to the last agent, ' + duration(end);
       const bar = draw('svg', {class: 'row', viewBox: '0 0 ' + Math.max(1, end) + ' 10', preserveAspectRatio: 'none', role: 'img',
         'aria-label': 'duration of each hop'});

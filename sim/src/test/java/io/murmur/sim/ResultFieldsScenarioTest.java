@@ -33,6 +33,7 @@ class ResultFieldsScenarioTest {
             "treeSettings",
             "faults",
             "load",
+            "phaseSeconds",
             "availability",
             "operations",
             "footprints",

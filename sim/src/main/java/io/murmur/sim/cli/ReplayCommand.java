@@ -124,7 +124,7 @@ final class ReplayCommand implements Callable<Integer> {
         if (swarm.otlp == null) {
             new TraceTree(out(), window, identity.ids(), result.places()).print(recorder.spans());
         }
-        new TracingTable(out()).print(result.tracing(), result.swarmSeconds());
+        new TracingTable(out()).print(result.tracing(), result.total().swarmSeconds());
         if (result.tracing().spansDropped() > 0) {
             String hint = swarm.otlp == null ? "select fewer agents or rounds" : "the receiver rejected them";
             out().printf("%,d spans are not shown: %s%n", result.tracing().spansDropped(), hint);

@@ -4,6 +4,7 @@ import io.murmur.protocol.host.Event;
 import io.murmur.sim.engine.DatagramSink;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.engine.SwarmCounters;
+import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +45,9 @@ public final class RecordingCollector implements RunListener, DatagramSink {
     @Override
     public void onPrepare(Scenario next) {
         scenario = next;
+        // in lock-step the first round runs at the epoch, and its faults and writes an interval earlier
+        long roundNanos = next.settings().gossip().intervalNanos();
+        startNanos = Swarm.EPOCH_NANOS - (next.timing() == TimingKind.LOCKSTEP ? roundNanos : 0);
         curves.clear();
         trees.clear();
         deaths = new DeathLog();
@@ -55,7 +59,6 @@ public final class RecordingCollector implements RunListener, DatagramSink {
     @Override
     public void onStart(Swarm swarm) {
         seed = swarm.plan().seed();
-        startNanos = Swarm.EPOCH_NANOS;
         before = figures(swarm);
         lifecycles.poll(swarm, _ -> {});
     }

@@ -126,6 +126,6 @@ final class SlowPathFinder {
     }
 
     private long round(long nanos) {
-        return (nanos - startNanos) / intervalNanos;
+        return (nanos - Swarm.EPOCH_NANOS) / intervalNanos;
     }
 }

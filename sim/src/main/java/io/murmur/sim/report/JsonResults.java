@@ -154,8 +154,12 @@ public final class JsonResults {
         node.put("events", result.events());
         node.put("cpuNanosPerEvent", result.cpuNanosPerEvent());
         node.put("wallSeconds", result.wallSeconds());
-        node.put("totalSeconds", result.totalSeconds());
+        node.put("totalSeconds", result.total().wallSeconds());
         node.put("swarmSeconds", result.swarmSeconds());
+        node.put("totalRounds", result.total().rounds());
+        node.put("totalSwarmSeconds", result.total().swarmSeconds());
+        ObjectNode phases = node.putObject("phaseSeconds");
+        result.total().phaseSeconds().forEach((phase, seconds) -> phases.put(phase.word(), seconds));
         node.put(RUN_HASH, hash(result.runHash()));
         Costs costs = result.costs();
         if (costs != null) {

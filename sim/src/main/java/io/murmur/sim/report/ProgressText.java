@@ -1,5 +1,6 @@
 package io.murmur.sim.report;
 
+import io.murmur.sim.run.Phase;
 import io.murmur.sim.run.Progress;
 import java.util.Locale;
 import java.util.function.DoubleSupplier;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Describes the progress of one run, or of a series of runs, in one line. Thread-safe. */
 public final class ProgressText implements Progress {
     private static final int BAR_WIDTH = 10;
+    private static final String SETTING_UP = "setting up the swarm";
 
     private final DoubleSupplier clock;
     /** Null until a run has been set up, and for runs that report no progress. */
@@ -17,8 +19,8 @@ public final class ProgressText implements Progress {
 
     private long live;
     private long holders;
-    /** Empty during the rounds. */
-    private String phase = "running";
+    /** Null before and after a run. */
+    private @Nullable Phase phase;
 
     private int runs = 1;
     private int runsDone;
@@ -41,18 +43,17 @@ public final class ProgressText implements Progress {
         runsResumed = runsResumed < 0 ? done : runsResumed;
         runsDoneSeconds = clock.getAsDouble();
         run = null;
-        phase = "running";
+        phase = null;
     }
 
     @Override
-    public synchronized void settingUp() {
-        phase = "setting up the swarm";
+    public synchronized void entered(Phase next) {
+        phase = next;
     }
 
     @Override
     public synchronized void started(Schedule schedule, DoubleSupplier rounds) {
         run = new Run(schedule, rounds, new TimeLeft(schedule, clock.getAsDouble(), rounds.getAsDouble()));
-        phase = "";
     }
 
     @Override
@@ -66,7 +67,7 @@ public final class ProgressText implements Progress {
 
     @Override
     public synchronized void finishing() {
-        phase = "finishing";
+        phase = null;
     }
 
     /** Returns the elapsed time, the progress, and the time left if it can be estimated. */
@@ -85,18 +86,34 @@ public final class ProgressText implements Progress {
     }
 
     private String single(double seconds) {
-        if (run == null) {
-            return phase;
+        if (phase == null) {
+            return run == null ? "running" : "finishing";
         }
-        if (!phase.isEmpty()) {
-            return list(phase, position(run));
+        if (run == null) {
+            return SETTING_UP;
         }
         double rounds = run.rounds.getAsDouble();
         run.timeLeft.observe(seconds, rounds, live);
-        String share = rounds < run.schedule.growsUntil()
-                ? share(live, run.schedule.places(), "have joined")
-                : holders > 0 ? share(holders, live, "have the update") : "";
-        return list(share, position(run), run.timeLeft.at(seconds));
+        String activity = activity(phase, run.schedule, rounds);
+        return phase == Phase.CHECKS ? activity : list(activity, position(run), run.timeLeft.at(seconds));
+    }
+
+    /** Only a phase whose end is known has a bar. */
+    private String activity(Phase now, Schedule schedule, double rounds) {
+        return switch (now) {
+            case SETUP -> SETTING_UP;
+            case GROWTH -> live < schedule.places() ? share(live, schedule.places(), "have joined") : "all have joined";
+            case FAULTS -> elapsed(rounds, schedule.faultsUntil(), "through the faults");
+            case WORKLOAD -> elapsed(rounds, schedule.writesUntil(), "through the workload");
+            case SPREADING -> holders > 0 && holders < live ? share(holders, live, "have the update") : "spreading";
+            case RECOVERY -> "waiting for recovery";
+            case SETTLING -> "settling";
+            case CHECKS -> "final checks";
+        };
+    }
+
+    private static String elapsed(double rounds, long until, String what) {
+        return share((long) (1_000 * rounds), 1_000 * until, what);
     }
 
     private static String position(Run run) {

@@ -7,6 +7,7 @@ import io.murmur.sim.run.Growth;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Reach;
 import io.murmur.sim.run.Result;
+import io.murmur.sim.run.RunTimes;
 import io.murmur.sim.run.Updates;
 import io.murmur.sim.scenario.Bootstrap;
 import java.io.PrintWriter;
@@ -66,10 +67,9 @@ public final class ResultTable {
             row("heap bytes per agent", whole(result.heapBytesPerAgent()), mail);
         }
         row("inputs processed", whole((double) result.events()), whole(result.cpuNanosPerEvent()) + " ns of CPU each");
-        row("simulated time", seconds(result.swarmSeconds()), "");
-        row("wall-clock time", seconds(result.wallSeconds()), seconds(result.totalSeconds()) + " including setup");
+        times(result);
         row("run hash", JsonResults.hash(result.runHash()), "independent of the number of threads");
-        new TracingTable(out).print(result.tracing(), result.swarmSeconds());
+        new TracingTable(out).print(result.tracing(), result.total().swarmSeconds());
         new OperationTable(out).print(result);
         new LoadTable(out).print(result.load(), result.availability());
         new FaultTable(out).incidents(result);
@@ -77,6 +77,16 @@ public final class ResultTable {
         out.println();
         verdict(result);
         out.flush();
+    }
+
+    private void times(Result result) {
+        RunTimes total = result.total();
+        String counted = "datagrams, bytes and inputs are counted until " + seconds(result.swarmSeconds());
+        row("simulated time", seconds(total.swarmSeconds()), total.rounds() > result.elapsedRounds() ? counted : "");
+        List<String> phases = total.phaseSeconds().entrySet().stream()
+                .map(phase -> phase.getKey().word() + " " + seconds(phase.getValue()))
+                .toList();
+        row("wall-clock time", seconds(total.wallSeconds()), String.join(", ", phases));
     }
 
     /** Without a write there is no spread to report, and "never" would read as a failure. */

@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * @param events the number of inputs processed: datagrams, timers and commands
  * @param cpuNanosPerEvent CPU time of all threads per input, including spinning at barriers
  * @param wallSeconds wall-clock time from the first write to the last round
- * @param totalSeconds wall-clock time of the entire run, including set-up
- * @param swarmSeconds elapsed simulated time
+ * @param total the length of the entire run
+ * @param swarmSeconds the simulated time of {@code elapsedRounds}
  * @param runHash a fingerprint of every agent's inputs and final state
  * @param costs the cost of dissemination along the tree, including the rounds after the last update reached all agents;
  *     null in a flat swarm
@@ -69,7 +69,7 @@ public record Result(
         long events,
         double cpuNanosPerEvent,
         double wallSeconds,
-        double totalSeconds,
+        RunTimes total,
         double swarmSeconds,
         long runHash,
         @Nullable Costs costs,

@@ -178,16 +178,15 @@ public final class Simulation {
             OperationTracer telemetry,
             RunObserver observer,
             Checkpointer checkpointer) {
-        progress.settingUp();
-        long startNanos = System.nanoTime();
+        PhaseTimer timer = new PhaseTimer(progress);
         long heap = options.measuresHeap() ? heap() : 0;
         UpdateTracker tracker = new UpdateTracker(isCounted(scenario), plan.timing(), observer);
         RunMonitors watchers = RunMonitors.of(scenario, plan, tracker);
         try (Swarm swarm = new Swarm(plan, watchers.sinks(scenario, telemetry, observer))) {
             Simulation simulation = new Simulation(scenario, options, swarm, watchers, observer);
             observer.onStart(swarm);
-            simulation.runRounds(progress, checkpointer, telemetry);
-            Result result = simulation.result(startNanos, heap, telemetry);
+            simulation.runRounds(progress, timer, checkpointer, telemetry);
+            Result result = simulation.result(timer, heap, telemetry);
             checkpointer.saveIfDue(simulation, swarm.rounds(), true);
             observer.onFinish(swarm);
             return result;
@@ -201,8 +200,7 @@ public final class Simulation {
      */
     public static Result resume(
             SavedRun saved, @Nullable Scenario next, Options options, Progress progress, Checkpointer checkpointer) {
-        progress.settingUp();
-        long startNanos = System.nanoTime();
+        PhaseTimer timer = new PhaseTimer(progress);
         long heap = options.measuresHeap() ? heap() : 0;
         OperationTracer telemetry = OperationTracer.disabled((first, count) -> EventSink.none());
         ObjectGraph graph = Swarm.graph();
@@ -220,8 +218,8 @@ public final class Simulation {
             try (Swarm swarm = new Swarm(plan, sinks, graph, from)) {
                 Simulation simulation = next == null ? graph.read(from) : startScenario(next, options, swarm, watchers);
                 watchers.attach(swarm);
-                simulation.runRounds(progress, checkpointer, telemetry);
-                Result result = simulation.result(startNanos, heap, telemetry);
+                simulation.runRounds(progress, timer, checkpointer, telemetry);
+                Result result = simulation.result(timer, heap, telemetry);
                 checkpointer.saveIfDue(simulation, swarm.rounds(), true);
                 return result;
             }
@@ -286,11 +284,13 @@ public final class Simulation {
         return runtime.totalMemory() - runtime.freeMemory();
     }
 
-    private void runRounds(Progress progress, Checkpointer checkpointer, OperationTracer telemetry) {
-        progress.started(Progress.Schedule.of(scenario, roundsMax), swarm::roundsWithFraction);
+    private void runRounds(Progress progress, PhaseTimer timer, Checkpointer checkpointer, OperationTracer telemetry) {
+        Progress.Schedule schedule = Progress.Schedule.of(scenario, roundsMax);
+        progress.started(schedule, swarm::roundsWithFraction);
         progress.passed(injector.running(), tracker.holders());
         while (!settled && !hasFailed() && swarm.rounds() < roundsMax) {
             checkpointer.saveIfDue(this, swarm.rounds(), false);
+            timer.enter(schedule.phase(swarm.rounds(), openPhase()));
             round();
             tracker.poll(swarm);
             if (operations != null) {
@@ -314,7 +314,15 @@ public final class Simulation {
                     && (programs == null
                             || programs.finish(() -> quiet.quiet() && ConvergenceChecker.disagreeing(view) == 0));
         }
-        progress.finishing();
+        timer.enter(Phase.CHECKS);
+    }
+
+    /** Returns what the run waits for, apart from its schedule. */
+    private Phase openPhase() {
+        if (!tracker.settled()) {
+            return Phase.SPREADING;
+        }
+        return checks.recovery().isPending() ? Phase.RECOVERY : Phase.SETTLING;
     }
 
     /** Returns whether a program has thrown, which ends the run before its expectations can be judged. */
@@ -382,7 +390,7 @@ public final class Simulation {
     }
 
     /** Returns the result. A tree may first run on until it is quiet, to measure the full cost of dissemination. */
-    private Result result(long startNanos, long heapBefore, OperationTracer telemetry) {
+    private Result result(PhaseTimer timer, long heapBefore, OperationTracer telemetry) {
         checkers.checkCheap(view);
         double perAgent = 1.0 / scenario.places();
         long mailBytes = swarm.counters().mailBytes();
@@ -396,9 +404,10 @@ public final class Simulation {
         long hash = program == null ? swarm.hash() : program.mixedInto(swarm.hash());
         OperationSummary answers = operations == null ? OperationSummary.NONE : operations.finish();
         List<Violation> missed = checks.violations();
-        Costs costs = sendRate == null ? null : costs(sendRate);
+        Costs costs = sendRate == null ? null : costs(sendRate, timer);
         List<Violation> found = programs != null && programs.failed() ? programs.violations() : violations(missed);
-        awaitRecovery();
+        awaitRecovery(timer);
+        timer.enter(Phase.CHECKS);
         TracingResult tracing = telemetry.account(swarm.counters().operations());
         return new Result(
                 scenario.name(),
@@ -422,7 +431,7 @@ public final class Simulation {
                 figures.inputs(),
                 (double) cpuNanos / Math.max(1, figures.inputs()),
                 wallNanos / NANOS,
-                (System.nanoTime() - startNanos) / NANOS,
+                timer.finish(swarm),
                 elapsed * swarm.plan().settings().gossip().intervalNanos() / NANOS,
                 hash,
                 costs,
@@ -437,12 +446,13 @@ public final class Simulation {
     }
 
     /** Continues until the swarm has recovered from every fault. These rounds affect no counters, hash or checks. */
-    private void awaitRecovery() {
+    private void awaitRecovery(PhaseTimer timer) {
         Recovery recovery = checks.recovery();
         while (options.end() == Options.End.QUIET
                 && recovery.isPending()
                 && !hasFailed()
                 && swarm.rounds() < roundsMax) {
+            timer.enter(Phase.RECOVERY);
             injector.inject();
             injector.lie(tracker.open());
             swarm.settle();
@@ -463,9 +473,10 @@ public final class Simulation {
                 checks.limits());
     }
 
-    private Costs costs(SendRateChecker counted) {
+    private Costs costs(SendRateChecker counted, PhaseTimer timer) {
         boolean waits = settled && !hasFailed() && options.end() == Options.End.QUIET;
         for (int i = 0; waits && !quiet.quiet() && i < QUIET_ROUNDS_MAX; i++) {
+            timer.enter(openPhase());
             swarm.advance();
             check();
             checkers.checkCheap(view);

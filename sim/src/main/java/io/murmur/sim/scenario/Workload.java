@@ -68,7 +68,7 @@ public record Workload(
     }
 
     /** Returns whether the workload has any writes, opinions or changes to values that merge. */
-    boolean writesAny() {
+    public boolean writesAny() {
         return perRound > 0 || opinions != Opinions.NONE || merging.perRound() > 0;
     }
 

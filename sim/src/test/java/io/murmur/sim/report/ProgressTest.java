@@ -5,17 +5,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.run.Options;
+import io.murmur.sim.run.Phase;
 import io.murmur.sim.run.Progress;
 import io.murmur.sim.run.Progress.Schedule;
+import io.murmur.sim.run.RunTimes;
 import io.murmur.sim.run.Simulation;
 import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.scenario.ScenarioReader;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleSupplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class ProgressTest {
     private double seconds;
@@ -24,15 +30,15 @@ final class ProgressTest {
 
     @Test
     void anUnknownEndIsGivenAsARange() {
-        text.settingUp();
+        text.entered(Phase.SETUP);
         seconds = 65;
         assertEquals("1:05 setting up the swarm", text.line());
 
-        start(new Schedule(10, 100, 0, 1_000, 0), 1_000);
-        assertEquals("1:05 round 1", text.line());
+        start(new Schedule(10, 100, 0, 1_000, 0, 0, 0), 1_000);
+        assertEquals("1:05 spreading, round 1", text.line());
 
         run(4, 3, 1_000, 0);
-        assertEquals("1:17 round 5, 18 s to 5 min left", text.line());
+        assertEquals("1:17 spreading, round 5, 18 s to 5 min left", text.line());
 
         run(76, 3, 1_000, 999);
         assertEquals("5:05 [#########.] 99.9 % have the update, round 81, up to 60 s left", text.line());
@@ -40,27 +46,27 @@ final class ProgressTest {
 
     @Test
     void anEstimateThatHasRunOutIsWithdrawn() {
-        start(new Schedule(1, 3, 0, 10, 0), 10);
+        start(new Schedule(1, 3, 0, 10, 0, 0, 0), 10);
         run(1, 10, 10, 0);
 
         seconds += 15;
-        assertEquals("0:25 round 2, up to 5 s left", text.line());
+        assertEquals("0:25 spreading, round 2, up to 5 s left", text.line());
         seconds += 15;
-        assertEquals("0:40 round 2", text.line());
+        assertEquals("0:40 spreading, round 2", text.line());
     }
 
     @Test
     void continuousTimeAdvancesWithinARound() {
-        start(new Schedule(1, 5, 0, 1_000, 0.2), 1_000);
+        start(new Schedule(1, 5, 0, 1_000, 0.2, 0, 0), 1_000);
         seconds = 10;
         rounds = 0.25;
 
-        assertEquals("0:10 at 0.050 s, 30 s to 3 min left", text.line());
+        assertEquals("0:10 spreading, at 0.050 s, 30 s to 3 min left", text.line());
     }
 
     @Test
     void theEstimateAllowsForGrowth() {
-        start(new Schedule(100, 100, 100, 1 << 20, 0), 1 << 10);
+        start(new Schedule(100, 100, 100, 1 << 20, 0, 0, 0), 1 << 10);
         List<String> lines = new ArrayList<>();
         List<Double> times = new ArrayList<>();
         for (int round = 1; round <= 100; round++) {
@@ -105,6 +111,40 @@ final class ProgressTest {
     }
 
     @Test
+    void aBarShowsOnlyWhatTheRunStillWaitsFor() {
+        start(new Schedule(41, 100, 0, 1_003, 0, 40, 1), 1_000);
+        run(10, 1, 1_000, 1_000);
+
+        text.entered(Phase.FAULTS);
+        assertEquals("0:10 [##........] 25.0 % through the faults, round 11, 31 s to 90 s left", text.line());
+        run(40, 1, 1_000, 1_000);
+        text.entered(Phase.RECOVERY);
+        assertEquals("0:50 waiting for recovery, round 51, up to 50 s left", text.line());
+        text.entered(Phase.CHECKS);
+        assertEquals("0:50 final checks", text.line());
+    }
+
+    @Test
+    void churnIsNeitherGrowthNorSetup(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("churn.yaml"), """
+            agents: 10
+            roundsMax: 150
+            workload: {from: 12}
+            faults:
+              - {kind: crash, from: 0, to: 10, count: 2}
+              - {kind: join, from: 0, to: 10, perRound: 1}
+            """);
+        Scenario churn = ScenarioReader.read(file.toString());
+
+        RunTimes total = Simulation.run(churn, new Options(1, 1, 0), text).total();
+
+        assertEquals(
+                List.of(Phase.SETUP, Phase.FAULTS, Phase.WORKLOAD, Phase.SPREADING, Phase.RECOVERY, Phase.CHECKS),
+                List.copyOf(total.phaseSeconds().keySet()));
+        assertEquals("0:00 finishing", text.line());
+    }
+
+    @Test
     void onlyATerminalGetsControlCharacters() {
         assertTrue(shown(ProgressLine.Style.LOG).matches("(murmur sim: [\\d:]+ running\\R)+"));
         assertTrue(shown(ProgressLine.Style.TERMINAL).matches("(\r\\e\\[K[\\d:]+ running)+\r\\e\\[K"));
@@ -121,6 +161,7 @@ final class ProgressTest {
     private void start(Schedule schedule, long live) {
         text.started(schedule, () -> rounds);
         text.passed(live, 0);
+        text.entered(schedule.growsUntil() > 0 ? Phase.GROWTH : Phase.SPREADING);
     }
 
     private void run(int count, double secondsEach, long live, long holders) {
