@@ -1,5 +1,7 @@
 package io.murmur.sidecar.cli.aggregate;
 
+import io.murmur.sidecar.api.gather.GatherParameters;
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.EventStream;
@@ -9,10 +11,16 @@ import io.murmur.sidecar.cli.base.MissingOption;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.feature.aggregate.AggregateDocuments.AggregateDefinitionDocument;
 import io.murmur.sidecar.feature.aggregate.AggregateDocuments.AggregateDocument;
+import io.murmur.sidecar.feature.aggregate.AggregateDocuments.AggregateFiguresDocument;
 import io.murmur.sidecar.feature.aggregate.AggregateDocuments.AggregatesDocument;
+import io.murmur.sidecar.feature.aggregate.AggregateDocuments.QuantileDocument;
 import io.murmur.sidecar.feature.aggregate.AggregateProofCheck;
+import io.murmur.sidecar.feature.aggregate.AggregateProofCheck.Finding;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,7 +44,9 @@ import picocli.CommandLine.Parameters;
         })
 public final class AggregateCommand extends ApiCommand {
     private static final String NAME = "The name under which agents report.";
-    private static final String QUANTILES = "The quantiles of a histogram, as fractions (default: 0.5,0.9,0.95,0.99).";
+    private static final String DEFAULT_QUANTILES = "0.5,0.9,0.95,0.99";
+    private static final String QUANTILES =
+            "The quantiles of a histogram, as fractions (default: " + DEFAULT_QUANTILES + ").";
 
     @Override
     public Integer call() {
@@ -159,19 +169,51 @@ public final class AggregateCommand extends ApiCommand {
         public Integer call() {
             String path = path(name) + "?fresh=" + fresh + "&proof=" + proof + Client.parameter("agent", agent)
                     + Client.parameter("quantiles", quantiles);
-            AggregateDocument aggregate =
-                    show(gather.get(client(), path), AggregateDocument.class, AggregateText::print);
+            String response = gather.get(client(), path);
+            AggregateDocument aggregate = proof || agent != null
+                    ? showVerified(Json.read(response, AggregateDocument.class))
+                    : show(response, AggregateDocument.class, AggregateText::print);
             warnIfPartial(aggregate.coverage());
-            if (proof || agent != null) {
-                AggregateProofCheck.Finding finding = AggregateProofCheck.check(aggregate);
-                if (!finding.verified()) {
-                    throw new Failure(Failure.NEGATIVE, "NOT PROVED: " + finding.reason());
-                }
-                if (!json()) {
-                    AggregateText.print(finding, out());
-                }
-            }
             return 0;
+        }
+
+        private AggregateDocument showVerified(AggregateDocument aggregate) {
+            Finding finding = AggregateProofCheck.check(aggregate).requireName(name);
+            String fault = finding.verified() ? mismatch(aggregate, finding.agent()) : finding.reason();
+            if (fault != null) {
+                throw new Failure(Failure.NEGATIVE, "NOT PROVED: " + fault);
+            }
+            if (json()) {
+                out().println(Json.text(aggregate)); // the response itself may have unknown or repeated fields
+                warn("not verified: " + String.join(", ", AggregateProofCheck.UNSIGNED));
+            } else {
+                AggregateText.printVerified(aggregate, finding, out());
+            }
+            if (agent != null && GatherParameters.id(agent).isEmpty()) {
+                warn("names are not signed: check that " + agent + " has the id " + finding.agent());
+            }
+            return aggregate;
+        }
+
+        /** Returns how a valid proof differs from the request, or null. */
+        private @Nullable String mismatch(AggregateDocument aggregate, @Nullable String proven) {
+            if (agent != null
+                    && (proven == null
+                            || (GatherParameters.id(agent).isPresent() && !agent.equalsIgnoreCase(proven)))) {
+                return "the proof is not of the value of " + agent;
+            }
+            AggregateFiguresDocument figures = Objects.requireNonNull(aggregate.figures());
+            List<QuantileDocument> returned = figures.quantiles();
+            boolean requested = returned == null
+                    || figures.count() == 0
+                    || Stream.of(Objects.requireNonNullElse(quantiles, DEFAULT_QUANTILES)
+                                    .split(",", -1))
+                            .map(Double::valueOf)
+                            .toList()
+                            .equals(returned.stream()
+                                    .map(QuantileDocument::quantile)
+                                    .toList());
+            return requested ? null : "the agent returned other quantiles";
         }
     }
 

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -25,17 +24,20 @@ final class AggregateText {
     private AggregateText() {}
 
     static void print(AggregateDocument aggregate, PrintWriter out) {
-        lines(aggregate)
-                .forEach(line -> out.println(String.format(Locale.ROOT, "%-9s %s", line.getKey(), line.getValue())));
+        printLines(lines(aggregate, false), out);
+    }
+
+    private static void printLines(List<Map.Entry<String, String>> lines, PrintWriter out) {
+        lines.forEach(line -> out.println(String.format(Locale.ROOT, "%-9s %s", line.getKey(), line.getValue())));
     }
 
     static void printLine(AggregateDocument aggregate, PrintWriter out) {
-        out.println(lines(aggregate).stream()
+        out.println(lines(aggregate, false).stream()
                 .map(line -> line.getKey() + " " + line.getValue())
                 .collect(Collectors.joining(", ")));
     }
 
-    private static List<Map.Entry<String, String>> lines(AggregateDocument aggregate) {
+    private static List<Map.Entry<String, String>> lines(AggregateDocument aggregate, boolean signedOnly) {
         AggregateFiguresDocument figures = aggregate.figures();
         CoverageDocument coverage = aggregate.coverage();
         if (figures == null || coverage == null) {
@@ -57,7 +59,7 @@ final class AggregateText {
                     .forEach(each -> lines.add(Map.entry(
                             "top",
                             each.value().toPlainString() + " at "
-                                    + Objects.requireNonNullElse(each.name(), each.id()))));
+                                    + (signedOnly || each.name() == null ? each.id() : each.name()))));
         }
         if (figures.distinct() != null) {
             lines.add(Map.entry("distinct", figures.distinct().toString()));
@@ -67,7 +69,7 @@ final class AggregateText {
                     "error",
                     (figures.distinct() == null ? "at most " : "typically ") + percent(figures.error()) + " %"));
         }
-        if (coverage.ageMillis() >= 1_000) {
+        if (!signedOnly && coverage.ageMillis() >= 1_000) {
             lines.add(Map.entry("age", coverage.ageMillis() / 1_000 + " s"));
         }
         return lines;
@@ -86,8 +88,10 @@ final class AggregateText {
                 .toPlainString();
     }
 
-    /** Prints a proof that has been verified. */
-    static void print(Finding finding, PrintWriter out) {
+    /** Prints verified figures and their proof. It omits their age and agents' names, which are not signed. */
+    static void printVerified(AggregateDocument aggregate, Finding finding, PrintWriter out) {
+        printLines(lines(aggregate, true), out);
+        out.println("name      " + finding.name());
         String value =
                 finding.value() == null ? "text" : "value " + finding.value().toPlainString();
         out.println(

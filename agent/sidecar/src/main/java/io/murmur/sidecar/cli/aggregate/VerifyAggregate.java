@@ -34,13 +34,16 @@ final class VerifyAggregate implements Callable<Integer> {
             description = "Require that the agent with this id signed the figures. Without it, any key is accepted.")
     private @Nullable String signer;
 
+    @Option(names = "--name", paramLabel = "NAME", description = "Require that the figures are of this aggregate.")
+    private @Nullable String name;
+
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     @Override
     public Integer call() {
-        AggregateDocument aggregate = InputFile.parse(file, new InputFile(file).text(), AggregateDocument.class);
-        Finding finding = AggregateProofCheck.check(aggregate);
+        AggregateDocument aggregate = new InputFile(file).proof(AggregateDocument.class);
+        Finding finding = AggregateProofCheck.check(aggregate).requireName(name);
         if (finding.verified()
                 && signer != null
                 && !finding.steps().getLast().signer().equalsIgnoreCase(signer)) {
@@ -51,8 +54,7 @@ final class VerifyAggregate implements Callable<Integer> {
         if (json) {
             out.println(Json.text(finding));
         } else if (finding.verified()) {
-            AggregateText.print(aggregate, out);
-            AggregateText.print(finding, out);
+            AggregateText.printVerified(aggregate, finding, out);
         } else {
             out.println("NOT PROVED: " + finding.reason());
         }

@@ -6,6 +6,7 @@ import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.JsonException;
 import io.murmur.sidecar.trust.security.SecretFile;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.ValueLayout;
 import java.nio.file.AccessDeniedException;
@@ -20,6 +21,9 @@ import java.nio.file.Path;
  * @param name the path, or {@code -} for standard input
  */
 public record InputFile(String name) {
+    /** Exceeds the proof of the largest value, even with every byte escaped and in UTF-16. */
+    private static final int PROOF_BYTES_MAX = 8 << 20;
+
     /** Returns whether standard input is a terminal. */
     public static boolean isStandardInputATerminal() {
         return Libc.call("isatty", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT), 0) == 1;
@@ -40,6 +44,32 @@ public record InputFile(String name) {
     public byte[] bytes() {
         try {
             return name.equals("-") ? System.in.readAllBytes() : Files.readAllBytes(path(name));
+        } catch (IOException e) {
+            throw new Failure(Failure.MISUSE, "cannot read " + this + ": " + reason(e));
+        }
+    }
+
+    /** Returns the content of a proof. A stranger may have made it, so its size is limited. */
+    private byte[] proofBytes() {
+        byte[] bytes = head(PROOF_BYTES_MAX + 1);
+        if (bytes.length > PROOF_BYTES_MAX) {
+            throw new Failure(Failure.MISUSE, this + " is too large to be a proof");
+        }
+        return bytes;
+    }
+
+    /** Parses a proof strictly, because another program might read an unknown or repeated field as verified. */
+    public <T> T proof(Class<T> type) {
+        try {
+            return Json.readStrictly(proofBytes(), type);
+        } catch (JsonException e) {
+            throw new Failure(Failure.MISUSE, this + " is damaged, or is not this kind of proof: " + e.getMessage());
+        }
+    }
+
+    private byte[] head(int length) {
+        try (InputStream file = name.equals("-") ? null : Files.newInputStream(path(name))) {
+            return (file == null ? System.in : file).readNBytes(length);
         } catch (IOException e) {
             throw new Failure(Failure.MISUSE, "cannot read " + this + ": " + reason(e));
         }

@@ -2,12 +2,12 @@ package io.murmur.sidecar.cli.ledger;
 
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Writer;
-import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.feature.kv.EntryDocuments.ProofDocument;
+import io.murmur.sidecar.feature.kv.ProofFields;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerProofDocument;
 import io.murmur.sidecar.feature.ledger.LedgerProofCheck;
 import io.murmur.sidecar.trust.security.ProofCheck;
@@ -68,6 +68,9 @@ final class ProofCommands {
                 description = "Trusted agents, as `murmur version` shows them. One must have signed the shard's root.")
         private List<String> signers = List.of();
 
+        @Option(names = "--key", paramLabel = "KEY", description = "Require that the proof is of this key.")
+        private @Nullable String key;
+
         @Override
         public Integer call() {
             if (root == null && signers.isEmpty()) {
@@ -76,20 +79,31 @@ final class ProofCommands {
                         "specify what you trust with --root or --signer: anyone can create a proof under their own root");
             }
             try {
-                return verify(requireComplete(Json.read(new InputFile(file).bytes(), LedgerProofDocument.class)));
+                return verify(requireComplete(new InputFile(file).proof(LedgerProofDocument.class)));
             } catch (IllegalArgumentException e) {
                 throw new Failure(Failure.MISUSE, "the proof cannot be checked: " + e.getMessage());
             }
         }
 
-        private int verify(LedgerProofDocument proof) {
+        private ProofCheck.Finding check(LedgerProofDocument proof) {
+            if (key != null && !key.equals(proof.content().key())) {
+                return new ProofCheck.Finding(false, "NOT PROVED: the proof is of another key");
+            }
             ProofDocument anchor = proof.anchor();
+            Hash swarmRoot = Hash.parse(root == null ? anchor.root() : root);
             ProofCheck.Finding finding = LedgerProofCheck.check(
                     proof.inShard(),
                     anchor.proof(),
                     String.valueOf(anchor.entry()),
-                    Hash.parse(root == null ? anchor.root() : root),
+                    swarmRoot,
                     signers.stream().map(Writer::parse).toList());
+            return !finding.holds() || (proof.content().isConsistent() && ProofFields.match(anchor, swarmRoot))
+                    ? finding
+                    : new ProofCheck.Finding(false, "NOT PROVED: the document differs from what its proof shows");
+        }
+
+        private int verify(LedgerProofDocument proof) {
+            ProofCheck.Finding finding = check(proof);
             PrintWriter out = spec.commandLine().getOut();
             if (finding.holds()) {
                 out.println(

@@ -10,6 +10,7 @@ import io.murmur.sidecar.feature.merging.CounterDocuments.AddedDocument;
 import io.murmur.sidecar.feature.merging.CounterDocuments.AdditionDocument;
 import io.murmur.sidecar.feature.merging.CounterDocuments.CounterDocument;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -79,14 +80,15 @@ public final class CounterCommand extends ValueCommand {
         @Override
         public Integer call() {
             String response = client().get(path() + "?" + proofs.parameter());
-            verify(Json.read(response, CounterDocument.class));
-            show(response, CounterDocument.class, (counter, out) -> out.println(counter.value()));
+            CounterDocument found = Json.read(response, CounterDocument.class);
+            verify(found);
+            out().println(json() ? proofs.json(response, found) : found.value().toString());
             proofs.report(this);
             return 0;
         }
 
         private void verify(CounterDocument found) {
-            if (found.additions() == 0 && found.value().signum() == 0) {
+            if (found.equals(CounterDocument.of(name, Counter.of(List.of()), List.of()))) {
                 return; // absence cannot be proved
             }
             if (found.proofs() != null && found.proofs().size() < found.parts()) {

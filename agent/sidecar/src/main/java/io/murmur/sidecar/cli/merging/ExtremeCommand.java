@@ -78,7 +78,7 @@ public abstract class ExtremeCommand extends ValueCommand {
             ExtremeDocument found = Json.read(response, ExtremeDocument.class);
             proofs.check(
                     kind(), name, found, found.proofs(), parts -> ExtremeDocument.of(parts.getFirst(), found.proofs()));
-            out().println(json() ? response : Long.toString(found.value()));
+            out().println(json() ? proofs.json(response, found) : Long.toString(found.value()));
             proofs.report(this);
             return 0;
         }

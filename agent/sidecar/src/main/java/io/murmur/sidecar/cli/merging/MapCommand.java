@@ -49,11 +49,10 @@ public final class MapCommand extends ValueCommand {
         return mapPath + "/fields/" + Client.escaped(field) + "?";
     }
 
-    static void check(ProofOptions proofs, String name, FieldDocument field) {
-        proofs.check(ValueKind.MAP, name, field, field.proofs(), parts -> {
-            parts.forEach(part -> proofs.checkSame(field.field(), part.text()));
-            return FieldDocument.of(parts, field.proofs());
-        });
+    /** Returns the name of the field. */
+    private static String check(ProofOptions proofs, String name, FieldDocument field) {
+        proofs.check(ValueKind.MAP, name, field, field.proofs(), parts -> FieldDocument.of(parts, field.proofs()));
+        return field.field();
     }
 
     private static List<String> concurrent(FieldDocument field) {
@@ -127,13 +126,17 @@ public final class MapCommand extends ValueCommand {
             proofs.checkSame(field, found.field());
             check(proofs, name, found);
             if (json()) {
-                out().println(response);
+                out().println(proofs.json(response, found));
             } else {
                 String text = found.value();
-                out().printValue(
-                                text == null
-                                        ? Base64.getDecoder().decode(found.valueBase64())
-                                        : text.getBytes(StandardCharsets.UTF_8));
+                if (proofs.isWanted()) {
+                    out().println(found.content()); // on one line, so that it cannot forge a verdict
+                } else {
+                    out().printValue(
+                                    text == null
+                                            ? Base64.getDecoder().decode(found.valueBase64())
+                                            : text.getBytes(StandardCharsets.UTF_8));
+                }
                 concurrent(found).forEach(value -> warn("another value was written concurrently: " + value));
             }
             proofs.report(this);
@@ -174,8 +177,10 @@ public final class MapCommand extends ValueCommand {
         @Override
         public Integer call() {
             String response = client().get(path() + page.query() + "&" + proofs.parameter());
-            Json.read(response, MapDocument.class).fields().forEach(field -> check(proofs, name, field));
-            MapDocument map = show(response, MapDocument.class, MapCommand::print);
+            MapDocument map = Json.read(response, MapDocument.class);
+            proofs.checkSame(name, map.name());
+            proofs.checkPage(page, map.fields(), map.size(), map.next(), field -> check(proofs, name, field));
+            show(proofs.json(response, map), MapDocument.class, MapCommand::print);
             proofs.report(this);
             warnIfMore(map.next());
             return 0;

@@ -3,6 +3,10 @@ package io.murmur.sidecar.cli.merging;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.feature.merging.MergingDocuments.ValueNamesDocument;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of a command that lists one page. */
@@ -19,6 +23,19 @@ public final class PageOptions {
     /** Returns the query, with its question mark. */
     String query() {
         return "?limit=" + limit + (after.isEmpty() ? "" : "&after=" + Client.escaped(after));
+    }
+
+    /** Returns whether elements can be the requested page of a value with {@code size} elements. */
+    boolean fits(List<String> elements, int size, @Nullable String next) {
+        String last = after;
+        for (String element : elements) {
+            if (Arrays.compareUnsigned(last.getBytes(StandardCharsets.UTF_8), element.getBytes(StandardCharsets.UTF_8))
+                    >= 0) {
+                return false;
+            }
+            last = element;
+        }
+        return next == null ? !after.isEmpty() || size == elements.size() : next.equals(last);
     }
 
     /** Prints a page of the names of one kind. */

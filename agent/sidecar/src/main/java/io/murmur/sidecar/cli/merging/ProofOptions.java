@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.merging;
 
+import io.murmur.crdt.Siblings;
 import io.murmur.crdt.part.Part;
 import io.murmur.crdt.part.ValueKind;
 import io.murmur.protocol.merkle.Hash;
@@ -7,14 +8,18 @@ import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.Scope;
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.feature.kv.EntryDocuments.ProofDocument;
+import io.murmur.sidecar.feature.kv.ProofFields;
 import io.murmur.sidecar.trust.security.ProofCheck;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -33,8 +38,10 @@ public final class ProofOptions {
             description = "Verify against this swarm root, obtained from a source that you trust.")
     private @Nullable String root;
 
+    private final Set<Hash> verified = new HashSet<>();
+    private final List<String> unverified = new ArrayList<>();
+    private @Nullable Hash commonRoot;
     private boolean unsigned;
-    private int verified;
 
     public boolean isWanted() {
         return verify || root != null;
@@ -56,20 +63,29 @@ public final class ProofOptions {
         }
         List<Part> parts = new ArrayList<>();
         for (ProofDocument proof : proofs) {
-            Part part = part(proof);
+            Part part = proof == null || proof.proof() == null ? null : part(proof);
             if (part == null || part.kind() != kind || !part.name().equals(name)) {
                 throw notProved("the agent returned a proof of something else");
             }
-            ProofCheck.Finding finding = ProofCheck.check(
-                    Scope.SWARM, part.entry().keyBytes(), proof.proof(), proof.entry(), trustedRoot(proof));
+            Hash under = commonRoot == null ? trustedRoot(proof) : commonRoot;
+            commonRoot = under;
+            ProofCheck.Finding finding =
+                    ProofCheck.check(Scope.SWARM, part.entry().keyBytes(), proof.proof(), proof.entry(), under);
             if (!finding.holds()) {
                 throw new Failure(Failure.NEGATIVE, finding.message());
             }
             unsigned |= part.entry().sealLength() == 0;
-            verified++;
+            require(ProofFields.match(proof, under) && verified.add(part.entry().key()));
             parts.add(part);
         }
+        require(kind == ValueKind.COUNTER || areCurrent(parts));
         return parts;
+    }
+
+    /** Returns whether parts are of one element, with the winner first, and none supersedes another. */
+    private static boolean areCurrent(List<Part> parts) {
+        return parts.stream().map(Part::element).distinct().count() == 1
+                && Siblings.of(parts).current().equals(parts);
     }
 
     /** If verification is wanted, fails unless a document is the one that its proved parts give. */
@@ -79,7 +95,28 @@ public final class ProofOptions {
             T document,
             @Nullable List<ProofDocument> proofs,
             Function<List<Part>, T> reader) {
-        if (isWanted() && !document.equals(reader.apply(parts(kind, name, proofs)))) {
+        if (isWanted()) {
+            require(document.equals(reader.apply(parts(kind, name, proofs))));
+        }
+    }
+
+    /**
+     * If verification is wanted, verifies each item of a page, and their order.
+     *
+     * @param check verifies an item, and returns its element
+     */
+    <T> void checkPage(
+            PageOptions page, @Nullable List<T> items, int size, @Nullable String next, Function<T, String> check) {
+        if (isWanted()) {
+            require(items != null
+                    && items.stream().allMatch(Objects::nonNull)
+                    && page.fits(items.stream().map(check).toList(), size, next));
+            unverified.addAll(List.of("size", "next"));
+        }
+    }
+
+    private static void require(boolean consistent) {
+        if (!consistent) {
             throw notProved("the response differs from its parts");
         }
     }
@@ -91,16 +128,28 @@ public final class ProofOptions {
         }
     }
 
-    /** Prints what was verified, if anything was wanted. */
+    /** Returns the JSON to print. The response itself may have unknown or repeated fields, which nothing checked. */
+    String json(String response, Record checked) {
+        return isWanted() ? Json.text(checked) : response;
+    }
+
+    /** Prints what was verified, if anything was wanted. Beside JSON, it names the fields that were not. */
     public void report(ApiCommand command) {
-        if (isWanted() && !command.json()) {
-            command.out()
-                    .println(
-                            verified == 0
-                                    ? "nothing to verify: absence cannot be proved"
-                                    : "verified: " + verified + (verified == 1 ? " part is" : " parts are")
-                                            + " under the swarm root"
-                                            + (unsigned ? "; some have no signature" : ", with valid signatures"));
+        if (!isWanted()) {
+            return;
+        }
+        int count = verified.size();
+        String verdict = count == 0
+                ? "nothing to verify: absence cannot be proved"
+                : "verified: " + count + (count == 1 ? " part is" : " parts are") + " under the swarm root"
+                        + (unsigned ? "; some have no signature" : ", with valid signatures");
+        if (!command.json()) {
+            command.out().println(verdict);
+        } else if (count == 0 || unsigned) {
+            command.warn(verdict);
+        }
+        if (command.json() && !unverified.isEmpty()) {
+            command.warn("not verified: " + String.join(", ", unverified));
         }
     }
 
@@ -118,7 +167,7 @@ public final class ProofOptions {
 
     private Hash trustedRoot(ProofDocument proof) {
         try {
-            return Hash.parse(root == null ? proof.root() : root);
+            return Hash.parse(root == null ? String.valueOf(proof.root()) : root);
         } catch (IllegalArgumentException e) {
             throw root == null
                     ? notProved("the root is malformed")

@@ -38,13 +38,15 @@ public final class SetCommand extends ValueCommand {
         return setPath + "/elements/" + Client.escaped(element) + "?";
     }
 
-    private static void check(ProofOptions proofs, String name, ElementDocument element) {
+    /** Returns the text of the element. */
+    private static String check(ProofOptions proofs, String name, ElementDocument element) {
         proofs.check(
                 ValueKind.SET,
                 name,
                 element,
                 element.proofs(),
                 parts -> ElementDocument.of(parts.getFirst(), element.proofs()));
+        return element.element();
     }
 
     @Command(name = "add", description = "Add an element to a set.")
@@ -101,7 +103,7 @@ public final class SetCommand extends ValueCommand {
             ElementDocument found = Json.read(response, ElementDocument.class);
             proofs.checkSame(element, found.element());
             check(proofs, name, found);
-            out().println(json() ? response : element + " is in " + name);
+            out().println(json() ? proofs.json(response, found) : element + " is in " + name);
             proofs.report(this);
             return 0;
         }
@@ -119,8 +121,12 @@ public final class SetCommand extends ValueCommand {
         public Integer call() {
             String response = client().get(path() + page.query() + "&" + proofs.parameter());
             SetDocument set = Json.read(response, SetDocument.class);
-            set.elements().forEach(element -> check(proofs, name, element));
-            show(response, SetDocument.class, (_, out) -> set.elements().forEach(each -> out.println(each.element())));
+            proofs.checkSame(name, set.name());
+            proofs.checkPage(page, set.elements(), set.size(), set.next(), element -> check(proofs, name, element));
+            show(
+                    proofs.json(response, set),
+                    SetDocument.class,
+                    (_, out) -> set.elements().forEach(each -> out.println(each.element())));
             proofs.report(this);
             warnIfMore(set.next());
             return 0;

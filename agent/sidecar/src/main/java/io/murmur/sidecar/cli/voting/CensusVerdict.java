@@ -120,5 +120,6 @@ record CensusVerdict(
         out.println("roll      " + census.roll);
         out.println("signed    by " + census.signers + " of " + census.agents + " agents, with " + census.signed
                 + " of a weight of " + census.weight + "; the quorum is " + census.quorum);
+        out.println("id        " + census.id);
     }
 }

@@ -158,6 +158,7 @@ record VerifyResult(
         out.println("time      " + decision.time);
         out.println("quorum    " + decision.quorum + " of a weight of " + decision.weight);
         out.println("security  " + security(decision));
+        out.println("id        " + decision.id);
         Table table = new Table("VOTER", "ID", "WEIGHT", "ANSWER", "SIGNED");
         for (Voter voter : decision.voters) {
             table.row(

@@ -34,6 +34,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Verifies a response that has a proof, offline: the signatures, the chain, and that its figures are the signed ones. */
 public final class AggregateProofCheck {
+    /** The fields of a document that no signature covers. */
+    public static final List<String> UNSIGNED = List.of(
+            "definition.publish",
+            "figures.top.name",
+            "coverage.scope",
+            "coverage.groups",
+            "coverage.missingGroups",
+            "coverage.missingAgents",
+            "coverage.partial",
+            "coverage.reason",
+            "coverage.ageMillis");
+
     private static final int FORMAT = 1;
     private static final String MALFORMED = "the proof is damaged, or has an unsupported format";
 
@@ -46,15 +58,26 @@ public final class AggregateProofCheck {
      * @param agent the id of the agent whose value is proven; null if the proof covers only the figures
      * @param value that agent's number; null for a text
      * @param steps from that agent's group upwards
+     * @param name the name of the aggregate; null if the check failed
+     * @param unverified the fields of the document that are not signed; null if the check failed
      */
     public record Finding(
             boolean verified,
             @Nullable String reason,
             @Nullable String agent,
             @Nullable BigDecimal value,
-            List<Signed> steps) {
+            List<Signed> steps,
+            @Nullable String name,
+            @Nullable List<String> unverified) {
         public static Finding rejected(String reason) {
-            return new Finding(false, reason, null, null, List.of());
+            return new Finding(false, reason, null, null, List.of(), null, null);
+        }
+
+        /** Rejects a valid proof that is not of this aggregate. Null accepts any. */
+        public Finding requireName(@Nullable String wanted) {
+            return !verified || wanted == null || wanted.equals(name)
+                    ? this
+                    : rejected("the proof is of another aggregate");
         }
     }
 
@@ -113,7 +136,9 @@ public final class AggregateProofCheck {
                         proven == null || proven.reading().text()
                                 ? null
                                 : Reading.decimal(proven.reading().value()),
-                        steps(total).map(Signed::of).toList());
+                        steps(total).map(Signed::of).toList(),
+                        definition.name(),
+                        UNSIGNED);
         };
     }
 
@@ -139,6 +164,7 @@ public final class AggregateProofCheck {
                 present(figures.quantiles()).map(QuantileDocument::quantile).toList();
         return definition.name().equals(named.name())
                 && definition.shape().toString().equals(named.shape())
+                && quantiles.stream().allMatch(quantile -> quantile >= 0 && quantile <= 1)
                 && figures.equals(Figures.of(total.summary(), quantiles, names))
                 && coverage.agents() == last.agents()
                 && (coverage.partial() || !last.partial());

@@ -51,6 +51,13 @@ public final class LedgerDocuments {
             return new LedgerKeyDocument(found.key(), found.version(), Long.toString(found.version()), null, null);
         }
 
+        /** Returns whether both forms of the version agree, and the value is in the one field where it belongs. */
+        public boolean isConsistent() {
+            String text = Objects.requireNonNullElse(versionText, Long.toString(version));
+            return of(new LedgerValue(key, Bytes.of(bytes()), version))
+                    .equals(new LedgerKeyDocument(key, version, text, value, valueBase64));
+        }
+
         /** Returns the value from whichever field contains it. */
         public byte[] bytes() {
             return value != null

@@ -218,8 +218,9 @@ public final class SwarmFile<T> {
 
     private static byte[] load(Path file) throws SwarmFileException {
         try (InputStream in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(BYTES_MAX);
-            if (bytes.length == BYTES_MAX) {
+            // A small heap cannot hold the limit. A pipe has no size, so the read is limited too.
+            byte[] bytes = Files.size(file) < BYTES_MAX ? in.readNBytes(BYTES_MAX) : null;
+            if (bytes == null || bytes.length == BYTES_MAX) {
                 throw new IOException("it is too large");
             }
             return bytes;

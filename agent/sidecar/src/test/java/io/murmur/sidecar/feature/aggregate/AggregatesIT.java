@@ -36,7 +36,7 @@ class AggregatesIT extends InBothTopologies {
             CommandRun run = CommandRun.at(swarm.agents().get(agent), command.toArray(String[]::new));
             out[0] = run.out();
             return run.code() == 0
-                    && run.err().isEmpty()
+                    && run.err().matches("(murmur: (not verified|names are not signed): .*\n)*")
                     && Stream.of(expected).allMatch(run.out().replaceAll(" +", " ")::contains);
         });
         return out[0];

@@ -1,0 +1,226 @@
+package io.murmur.sidecar.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpServer;
+import io.murmur.sidecar.cli.Alterations.Alteration;
+import io.murmur.sidecar.cli.EvidenceKinds.Kind;
+import io.murmur.sidecar.testing.CommandRun;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Every verifier refuses altered evidence in one line, or reports the same as for the genuine one. {@code
+ * -Devidence.alterations} sets the number for each kind, and {@code -Devidence.kinds} selects kinds by a pattern.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class AlteredEvidenceIT {
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
+
+    private final HttpServer lyingAgent;
+    private volatile Path file = Path.of("");
+    private List<Kind> kinds = List.of();
+
+    AlteredEvidenceIT() throws IOException {
+        lyingAgent = HttpServer.create();
+    }
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws Exception {
+        kinds = EvidenceKinds.all(folder);
+        file = folder.resolve("evidence");
+        lyingAgent.bind(new InetSocketAddress("127.0.0.1", 0), 0);
+        lyingAgent.createContext("/", exchange -> {
+            try (exchange) {
+                byte[] response = Files.readAllBytes(file);
+                exchange.getResponseHeaders().add("Connection", "close"); // avoids a delayed ACK
+                exchange.sendResponseHeaders(200, response.length);
+                exchange.getResponseBody().write(response);
+            }
+        });
+        lyingAgent.start();
+    }
+
+    @AfterAll
+    void stop() {
+        lyingAgent.stop(0);
+    }
+
+    Stream<Kind> kinds() {
+        return kinds.stream().filter(kind -> kind.name().matches(System.getProperty("evidence.kinds", ".*")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("kinds")
+    void someAlterationsGiveNoFalseReport(Kind kind) throws IOException {
+        assertNoFalseReport(kind, 8);
+    }
+
+    /** The default exceeds the number of alterations of the largest JSON document, so it covers every field. */
+    @Tag("slow")
+    @ParameterizedTest
+    @MethodSource("kinds")
+    void noAlterationGivesAFalseReport(Kind kind) throws IOException {
+        assertNoFalseReport(kind, Integer.getInteger("evidence.alterations", 400));
+    }
+
+    private void assertNoFalseReport(Kind kind, int count) throws IOException {
+        long seed = "random".equals(System.getProperty("murmur.seed"))
+                ? new Random().nextLong()
+                : Long.getLong("murmur.seed", 1);
+        List<String> commands = kind.command().startsWith("ledger verify") // it has no JSON
+                ? List.of(kind.command())
+                : List.of(kind.command(), kind.command() + " --json");
+        List<String> genuine = new ArrayList<>();
+        Files.write(file, kind.bytes());
+        for (String command : commands) {
+            genuine.add(report(kind, command, run(command)));
+        }
+        List<String> faults = new ArrayList<>();
+        for (Alteration alteration : alterations(kind, count, new Random(seed))) {
+            Files.write(file, alteration.result().get());
+            for (int i = 0; i < commands.size(); i++) {
+                CommandRun run = run(commands.get(i));
+                if (run.code() == 0 ? !genuine.get(i).equals(report(kind, commands.get(i), run)) : !isRefusal(run)) {
+                    faults.add("%n%s: %.400s".formatted(alteration.name(), run));
+                }
+            }
+        }
+        assertEquals(List.of(), faults, kind + " with seed " + seed);
+    }
+
+    private List<Alteration> alterations(Kind kind, int count, Random random) throws IOException {
+        byte[] bytes = kind.bytes();
+        List<Alteration> all = new ArrayList<>();
+        while (all.size() < count) {
+            List<Alteration> pass = new ArrayList<>(Alterations.of(bytes, random));
+            all.add(new Alteration("truncate", () -> Arrays.copyOf(bytes, random.nextInt(bytes.length))));
+            List<Alteration> whole = new ArrayList<>();
+            whole.add(new Alteration("empty", () -> new byte[0]));
+            whole.add(new Alteration(
+                    "repeat", () -> new String(bytes, UTF_8).repeat(2).getBytes(UTF_8)));
+            kinds.forEach(other -> whole.add(new Alteration("substitute " + other, other::bytes)));
+            // Near the start, so that the many bytes of a large file do not displace them.
+            whole.forEach(each -> pass.add(random.nextInt(Math.min(pass.size(), 200)), each));
+            pass.stream().filter(each -> !each.name().matches(kind.stillTrue())).forEach(all::add);
+        }
+        return all.subList(0, count);
+    }
+
+    private CommandRun run(String command) {
+        String[] words = Stream.of(command.split(" "))
+                .map(word -> word.equals("FILE") ? file.toString() : word)
+                .toArray(String[]::new);
+        return command.contains("FILE")
+                ? CommandRun.of(words)
+                : CommandRun.at("127.0.0.1:" + lyingAgent.getAddress().getPort(), words);
+    }
+
+    private static boolean isRefusal(CommandRun run) {
+        return (run.code() == 1 || run.code() == 2)
+                && (run.out() + run.err())
+                        .matches("(murmur: |NOT PROVED: |REFUSED: |\\{\"(accepted|verified)\":false)\\P{Cc}*\n");
+    }
+
+    /** Returns the output of a successful run, without the fields that it marks as not verified. */
+    private static String report(Kind kind, String command, CommandRun run) throws IOException {
+        String all = run.expect(0) + run.err();
+        assertFalse(all.contains("\n" + Alterations.FORGED_LINE) || all.contains("\r") || all.contains("\033"), all);
+        if (!command.endsWith("--json") || kind.unverified().isEmpty()) {
+            return run.out();
+        }
+        assertTrue(run.err().contains("not verified: " + String.join(", ", kind.unverified())), all);
+        JsonNode document = JSON.readTree(run.out());
+        kind.unverified().forEach(field -> remove(document, field));
+        return document.toString();
+    }
+
+    private static void remove(JsonNode node, String path) {
+        int dot = path.indexOf('.');
+        if (!(node instanceof ObjectNode object)) {
+            node.forEach(item -> remove(item, path));
+        } else if (dot < 0) {
+            object.remove(path);
+        } else {
+            remove(object.path(path.substring(0, dot)), path.substring(dot + 1));
+        }
+    }
+
+    @Test
+    void aHugeFileIsRefusedInOneLine() throws IOException {
+        for (Kind kind : kinds().filter(each -> each.command().contains("FILE")).toList()) {
+            try (RandomAccessFile sparse =
+                    new RandomAccessFile(Files.write(file, kind.bytes()).toFile(), "rw")) {
+                sparse.setLength(3L << 30);
+            }
+            assertRefused(kind.command());
+        }
+    }
+
+    @Test
+    void genuineEvidenceOfSomethingElseIsRefused() throws IOException {
+        serve("histogram");
+        assertRefused("aggregate get queue --proof");
+        assertRefused("aggregate get disk --agent=" + "1".repeat(16));
+        assertRefused("aggregate get disk --proof --quantiles=0.1");
+        serve("field");
+        assertRefused("map get other f --verify");
+        assertRefused("map get owners g --verify");
+        assertRefused("map get owners f --root=" + "1".repeat(64));
+        serve("page");
+        assertRefused("set list blocked --after=e4 --verify");
+    }
+
+    @Test
+    void anAgentCannotChooseWhichConcurrentValueWins() throws IOException {
+        ObjectNode field = JSON.readValue(serve("field").toFile(), ObjectNode.class);
+        ObjectNode winner = field.deepCopy().retain("value", "owner", "writtenMillis");
+        field.setAll((ObjectNode) field.withArrayProperty("concurrent").set(0, winner));
+        field.withArrayProperty("proofs").add(field.at("/proofs/0")).remove(0);
+        Files.writeString(file, field.toString());
+        assertRefused("map get owners f --verify");
+    }
+
+    private Path serve(String name) throws IOException {
+        return Files.write(
+                file,
+                kinds.stream()
+                        .filter(kind -> kind.name().equals(name))
+                        .findFirst()
+                        .orElseThrow()
+                        .bytes());
+    }
+
+    private void assertRefused(String command) {
+        CommandRun run = run(command);
+        assertTrue(isRefusal(run), () -> command + ": " + run);
+    }
+}

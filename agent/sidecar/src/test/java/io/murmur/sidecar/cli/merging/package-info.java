@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.cli.merging;
-
-import org.jspecify.annotations.NullMarked;
