@@ -92,14 +92,18 @@ public final class FaultInjector {
         aheadMillis = state.aheadMillis;
         BALLAST.clear();
         System.gc();
-        long used = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
         long wanted = Runtime.getRuntime().maxMemory() / 100 * state.heapPercent;
-        for (long bytes = used; bytes < wanted; bytes += PIECE_BYTES) {
-            BALLAST.add(new byte[PIECE_BYTES]);
-        }
-        if (!BALLAST.isEmpty()) {
+        // a nearly full heap is collected more thoroughly, which makes room again
+        for (long used = usedBytes(); used < wanted; used = usedBytes()) {
+            for (long bytes = used; bytes < wanted; bytes += PIECE_BYTES) {
+                BALLAST.add(new byte[PIECE_BYTES]);
+            }
             System.gc();
         }
+    }
+
+    private static long usedBytes() {
+        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 
     /** Returns the shifted wall clock that the agent reads. */
