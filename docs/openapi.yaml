@@ -5283,6 +5283,69 @@ paths:
           description: "`services`: Too many services. `watchers`: Too many watches."
         default:
           $ref: "#/components/responses/Problem"
+  /v1/signed-proofs/{key}:
+    get:
+      operationId: getSigned-proofsByKey
+      summary: "Has several agents sign the value of a key of scope `swarm`, or its absence."
+      parameters:
+        - name: key
+          in: path
+          required: true
+          description: The key. A `/` in it may be literal or encoded as `%2F`.
+          schema:
+            type: string
+        - name: signers
+          in: query
+          required: false
+          description: "How many agents must sign. By default all that `signer` names, or else one."
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 16
+        - name: signer
+          in: query
+          required: false
+          description: "Asks only these agents, in any group: comma-separated names, ids or identities."
+          schema:
+            type: string
+        - name: within
+          in: query
+          required: false
+          description: How long to wait for the signers. At most `1m`.
+          schema:
+            type: string
+            default: 5s
+        - name: writers
+          in: query
+          required: false
+          description: "The only agents that may write the key: comma-separated names or ids, or `self`. They are part of the key."
+          schema:
+            type: string
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SignedProof"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`calls`: Too many open calls."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `signers`: Too few signers."
+        default:
+          $ref: "#/components/responses/Problem"
   /v1/aggregates:
     get:
       operationId: getAggregates
@@ -9123,7 +9186,22 @@ components:
           description: "the same entry, decoded; absent if there is no entry"
         ended:
           type: boolean
-          description: "`true` if the entry has expired and is hidden from readers; absent otherwise. It can be proved until it is deleted, some seconds later or once all members are back"
+          description: "`true` if the entry has expired and is hidden from readers; absent otherwise. It can be proved until it is deleted, some seconds later or once all members are back. No root covers this field"
+    ProofSigner:
+      description: An agent that was asked to sign a proof.
+      type: object
+      required:
+        - name
+      properties:
+        id:
+          type: string
+          description: absent if it was asked by name and signed nothing
+        name:
+          type: string
+          description: "its name, or what the request called it"
+        reason:
+          type: string
+          description: why the proof lacks its signature; absent for a signer
     Published:
       description: A plan or passport that the agent has published.
       type: object
@@ -9619,6 +9697,27 @@ components:
           type: integer
           format: int64
           description: the size of the last snapshot
+    SignedProof:
+      description: A proof that several agents have signed. Only its file is evidence.
+      type: object
+      required:
+        - file
+        - signers
+        - others
+      properties:
+        file:
+          type: string
+          description: the text to save for `murmur verify`
+        signers:
+          type: array
+          items:
+            $ref: "#/components/schemas/ProofSigner"
+          description: the agents that signed it
+        others:
+          type: array
+          items:
+            $ref: "#/components/schemas/ProofSigner"
+          description: "the agents that were asked, but disagreed, refused or did not respond"
     Step:
       description: One step of a transaction.
       type: object

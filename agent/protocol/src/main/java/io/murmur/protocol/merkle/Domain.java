@@ -84,7 +84,9 @@ public enum Domain {
     /** A node of a roll's Merkle tree: left hash, then right hash. */
     ROLL_NODE("murmur 2026 v1 roll node"),
     /** The TLS key of an agent of the ledger. */
-    LEDGER_KEY("murmur 2026 v1 ledger key");
+    LEDGER_KEY("murmur 2026 v1 ledger key"),
+    /** What a signer of a proof signs. */
+    SIGNED_ROOT("murmur 2026 v1 signed root");
 
     private final String context;
 

@@ -52,6 +52,9 @@ import io.murmur.sidecar.feature.log.IsolationWatch;
 import io.murmur.sidecar.feature.merging.CounterRoutes;
 import io.murmur.sidecar.feature.merging.MergingRequests;
 import io.murmur.sidecar.feature.merging.MergingRoutes;
+import io.murmur.sidecar.feature.proof.ProofRoutes;
+import io.murmur.sidecar.feature.proof.ProofSigner;
+import io.murmur.sidecar.feature.proof.Signers;
 import io.murmur.sidecar.feature.service.Catalogue;
 import io.murmur.sidecar.feature.service.ChoiceRoutes;
 import io.murmur.sidecar.feature.service.LoadReport;
@@ -205,6 +208,8 @@ final class Features {
         add(EventRoutes.of(node, entries, counts, watches, tags, signals));
         add(new ResponderRoutes(node, handlers.programs()));
         add(CallRoutes.start(node, services, registrations, openCalls, workers, signals));
+        workers.serve(ProofSigner.SERVICE, new ProofSigner(node, store.owner(), admission::credential));
+        add(new ProofRoutes(new Signers(node, openCalls, admission), entries, keys, signals));
         add(new AggregateRoutes(node, entries, signals));
         ReportRoutes reports = add(new ReportRoutes(node, entries, applications, signals));
         add(new ChoiceRoutes(node, tags));
@@ -218,13 +223,17 @@ final class Features {
         startVoting(voting, store, telemetry);
         startEnrolment(node, store, operations);
 
+        observe(telemetry, registrations, dns);
+        handlers.start(node, tags.inbox(node), signals);
+        add(new CallHandlers(handlers, workers, signals)).tick();
+        return new Handles(voting, operations, services, registrations, reports.readings(), dns, ledger);
+    }
+
+    private void observe(@Nullable AgentTelemetry telemetry, Registrations registrations, @Nullable DnsServer dns) {
         if (telemetry != null) {
             telemetry.observeApplications(registrations, handlers, dns);
             telemetry.observeFaulty(refusals::faulty);
         }
-        handlers.start(node, tags.inbox(node), signals);
-        add(new CallHandlers(handlers, workers, signals)).tick();
-        return new Handles(voting, operations, services, registrations, reports.readings(), dns, ledger);
     }
 
     private Operations operations(Node node, Keyring keyring, ConfigSource source) {

@@ -9,6 +9,7 @@ import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.feature.aggregate.AggregateProofCheck;
+import io.murmur.sidecar.feature.kv.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerKeyDocument;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerProofDocument;
 import io.murmur.sidecar.run.Sidecar;
@@ -77,7 +78,7 @@ final class EvidenceKinds {
             swarm.awaitMembers();
             swarm.awaitConvergence();
             EvidenceKinds kinds = new EvidenceKinds(folder, ada);
-            return Stream.of(kinds.merging(), kinds.aggregates(), kinds.ledger(), kinds.voting())
+            return Stream.of(kinds.keys(), kinds.merging(), kinds.aggregates(), kinds.ledger(), kinds.voting())
                     .flatMap(List::stream)
                     .toList();
         }
@@ -101,6 +102,25 @@ final class EvidenceKinds {
         return Eventually.read(() -> Requests.to(agent).get("/v1/" + path), response -> response.statusCode() == 200)
                 .body()
                 .getBytes(UTF_8);
+    }
+
+    private List<Kind> keys() throws Exception {
+        CommandRun.soon(agent, "put", "balance", HOSTILE);
+        byte[] present = get("proofs/balance");
+        byte[] absent = get("proofs/none?under=swarm");
+        String root = " --root=" + Json.read(present, ProofDocument.class).root();
+        String swarmRoot = " --root=" + Json.read(absent, ProofDocument.class).root();
+        return List.of(
+                new Kind("key", "proof balance" + root, present).marking(List.of("ended")),
+                new Kind("absent key", "proof none --under=swarm" + swarmRoot, absent),
+                new Kind("saved key", "verify FILE --key=balance" + root, present),
+                new Kind("saved absent key", "verify FILE --key=none" + swarmRoot, absent),
+                new Kind(
+                        "signed key",
+                        "verify FILE --max-age=1d --signer="
+                                + agent.node().writer().hex(),
+                        CommandRun.soon(agent, "proof", "balance", "--signers=3")
+                                .getBytes(UTF_8)));
     }
 
     private List<Kind> merging() throws Exception {

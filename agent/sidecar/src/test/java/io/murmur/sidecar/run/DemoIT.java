@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.cli.Murmur;
+import io.murmur.sidecar.testing.CommandRun;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,17 @@ class DemoIT {
         StringWriter out = new StringWriter();
         assertEquals(0, Murmur.run(new PrintWriter(out, true), new PrintWriter(out, true), "demo"));
         assertTrue(out.toString().contains("The other four declare it dead"), out.toString());
-        assertTrue(out.toString().contains("signed by its owner"), out.toString());
+        String command = out.toString()
+                .lines()
+                .filter(line -> line.contains("murmur verify"))
+                .findFirst()
+                .orElseThrow()
+                .strip()
+                .substring("murmur ".length());
+        assertTrue(CommandRun.succeed(command.split(" ")).contains("present = hello, swarm"));
+        assertTrue(
+                CommandRun.of(command.replace("greeting.proof", "changed.proof").split(" "))
+                        .expect(1)
+                        .startsWith("NOT PROVED"));
     }
 }

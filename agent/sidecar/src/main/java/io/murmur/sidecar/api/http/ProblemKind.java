@@ -163,6 +163,7 @@ public enum ProblemKind {
     CALLEE_RELEASE(501, "The callee cannot take calls", "It runs release 0.3 or earlier. The call did not start."),
     NO_INSTANCE(503, "No instance takes the call", "No worker serves it, or none meets its conditions."),
     CALLEE_UNREACHABLE(503, "The callee is unreachable", "It did not respond, and the call did not start."),
+    SIGNERS(503, "Too few signers", "Not enough agents signed the same entry in time. The detail names the others."),
     CALL_TIMEOUT(504, "The call timed out", "Its deadline passed, and it is cancelled. It may have run."),
     OUTCOME_UNKNOWN(
             504,

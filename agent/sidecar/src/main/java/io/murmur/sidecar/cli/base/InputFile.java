@@ -67,7 +67,8 @@ public record InputFile(String name) {
         }
     }
 
-    private byte[] head(int length) {
+    /** Returns the content up to a length. */
+    public byte[] head(int length) {
         try (InputStream file = name.equals("-") ? null : Files.newInputStream(path(name))) {
             return (file == null ? System.in : file).readNBytes(length);
         } catch (IOException e) {

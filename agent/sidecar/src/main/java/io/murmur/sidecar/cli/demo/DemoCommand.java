@@ -3,22 +3,18 @@ package io.murmur.sidecar.cli.demo;
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
 import io.murmur.protocol.agent.Outcome;
-import io.murmur.protocol.merkle.Hash;
-import io.murmur.protocol.merkle.Hasher;
-import io.murmur.protocol.merkle.Proof;
-import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
-import io.murmur.protocol.state.State;
-import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.store.EphemeralStore;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.os.transport.EventLoops;
 import io.murmur.sidecar.trust.pair.Admission;
+import io.murmur.sidecar.trust.proof.NotProvedException;
 import io.murmur.sidecar.trust.security.Keyring;
-import io.murmur.sidecar.trust.security.ProofCheck;
+import io.murmur.sidecar.trust.security.OwnerKey;
 import io.netty.channel.EventLoopGroup;
+import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +35,7 @@ import picocli.CommandLine.Spec;
         subcommands = ExchangeCommand.class,
         description = {
             "Run a swarm of five agents on this machine.",
-            "Shows membership, gossip, failure detection and a Merkle proof."
+            "Shows membership, gossip, failure detection and a proof that verifies offline."
         })
 public final class DemoCommand implements Callable<Integer> {
     private static final List<String> NAMES = List.of("ada", "ben", "cleo", "dan", "eve");
@@ -52,6 +48,7 @@ public final class DemoCommand implements Callable<Integer> {
     private CommandSpec spec = CommandSpec.create();
 
     private final List<Node> nodes = new ArrayList<>();
+    private final List<OwnerKey> keys = new ArrayList<>();
     private final List<DemoObserver> observers = new ArrayList<>();
 
     @Override
@@ -61,13 +58,13 @@ public final class DemoCommand implements Callable<Integer> {
             join(loops);
             write();
             crash();
-            prove();
+            DemoProof.show(nodes, keys, KEY, this::print);
             print("Done: five real agents, over UDP on loopback.");
             return 0;
         } catch (TimeoutException e) {
             print("FAILED: timed out after " + TIMEOUT_SECONDS + " s");
             return 1;
-        } catch (ExecutionException e) {
+        } catch (ExecutionException | IOException | NotProvedException e) {
             print("FAILED: " + e.getMessage());
             return 1;
         } finally {
@@ -87,6 +84,7 @@ public final class DemoCommand implements Callable<Integer> {
             lastStart = System.nanoTime();
             nodes.add(Node.start(
                     config(name), keyring, store, loops.next(), List.of(observer), new Troubles(), Admission.OPEN));
+            keys.add(store.owner());
             observers.add(observer);
         }
         print("   Membership converges in " + awaitAll(lastStart, DemoObserver::allMembers) + ".");
@@ -122,25 +120,6 @@ public final class DemoCommand implements Callable<Integer> {
         long id = victim.self().id();
         String elapsed = awaitAll(start, observer -> observer.death(id));
         print("   The other four declare it dead within " + elapsed + ".");
-    }
-
-    private void prove() throws ExecutionException {
-        State state = nodes.getLast().view().state();
-        Hash key = Scope.SWARM.position(DevSwarm.bytes(KEY), new Hasher());
-        Proof proof = state.prove(key, new Hasher());
-        Entry entry = state.get(key);
-        if (entry == null) {
-            throw new ExecutionException("the entry is missing", null);
-        }
-        byte[] proofBytes = proof.encode();
-        byte[] entryBytes = entry.encode();
-        print("4. " + NAMES.getLast() + " proves the value to a client that knows only the Merkle root.");
-        ProofCheck.Finding finding = ProofCheck.check(
-                Scope.SWARM, KEY, Encodings.base64(proofBytes), Encodings.base64(entryBytes), state.root());
-        if (!finding.holds()) {
-            throw new ExecutionException(finding.message(), null);
-        }
-        print("   Proof " + finding.message() + ".");
     }
 
     /** Waits until every running agent has observed an event, and returns how long the slowest took. */

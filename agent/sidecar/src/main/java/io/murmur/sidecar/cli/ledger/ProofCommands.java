@@ -7,7 +7,7 @@ import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.feature.kv.EntryDocuments.ProofDocument;
-import io.murmur.sidecar.feature.kv.ProofFields;
+import io.murmur.sidecar.feature.kv.UnsignedProof;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerProofDocument;
 import io.murmur.sidecar.feature.ledger.LedgerProofCheck;
 import io.murmur.sidecar.trust.security.ProofCheck;
@@ -97,7 +97,8 @@ final class ProofCommands {
                     String.valueOf(anchor.entry()),
                     swarmRoot,
                     signers.stream().map(Writer::parse).toList());
-            return !finding.holds() || (proof.content().isConsistent() && ProofFields.match(anchor, swarmRoot))
+            return !finding.holds()
+                            || (proof.content().isConsistent() && UnsignedProof.isPresentUnder(anchor, swarmRoot))
                     ? finding
                     : new ProofCheck.Finding(false, "NOT PROVED: the document differs from what its proof shows");
         }

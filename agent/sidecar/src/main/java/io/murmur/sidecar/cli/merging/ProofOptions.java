@@ -12,7 +12,7 @@ import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.feature.kv.EntryDocuments.ProofDocument;
-import io.murmur.sidecar.feature.kv.ProofFields;
+import io.murmur.sidecar.feature.kv.UnsignedProof;
 import io.murmur.sidecar.trust.security.ProofCheck;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -75,7 +75,8 @@ public final class ProofOptions {
                 throw new Failure(Failure.NEGATIVE, finding.message());
             }
             unsigned |= part.entry().sealLength() == 0;
-            require(ProofFields.match(proof, under) && verified.add(part.entry().key()));
+            require(UnsignedProof.isPresentUnder(proof, under)
+                    && verified.add(part.entry().key()));
             parts.add(part);
         }
         require(kind == ValueKind.COUNTER || areCurrent(parts));

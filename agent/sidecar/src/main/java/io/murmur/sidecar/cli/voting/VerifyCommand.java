@@ -4,6 +4,8 @@ import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.InputFile;
+import io.murmur.sidecar.cli.kv.VerifyProof;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
 import io.murmur.sidecar.trust.security.VoteSignatures;
@@ -21,9 +23,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -32,21 +36,26 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "verify",
         description =
-                "Verify a decision, or evidence against a voter, without an agent. Success means that the voters agreed on the"
-                        + " decision, whatever they chose; or that the voter lied.")
+                "Verify the proof of a key, a decision, or evidence against a voter, without an agent. Success means that"
+                        + " the signers held what is printed, even if that is nothing; that the voters agreed on the decision, whatever they chose;"
+                        + " or that the voter lied.",
+        footerHeading = "%nExample:%n",
+        footer = "  murmur verify balance.proof --authority authority.pub --signers 3 --max-age 1h")
 public final class VerifyCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "FILE", description = "The certificate of the decision, or the evidence.")
+    @Parameters(paramLabel = "FILE", description = "The proof, the certificate of the decision, or the evidence.")
     private Path file = Path.of("");
 
     @Option(
             names = "--authority",
             paramLabel = "FILE",
-            required = true,
             description = "The public key of the swarm's authority, from a source that you trust.")
-    private Path authority = Path.of("");
+    private @Nullable Path authority;
+
+    @Mixin
+    private VerifyProof proof = new VerifyProof();
 
     @Option(
             names = "--passport",
@@ -81,6 +90,27 @@ public final class VerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws SwarmFileException {
+        if (proof.isWanted()) {
+            if (roll != null || voters != null || !passports.isEmpty() || postQuantum) {
+                throw new Failure(
+                        Failure.MISUSE, "the proof of a key takes no --roll, --voters, --passport or --post-quantum");
+            }
+            List<Bytes> authorities = authority == null ? List.of() : SwarmFile.AUTHORITY.readAll(authority);
+            return proof.verify(
+                    new InputFile(file.toString()),
+                    authorities,
+                    json,
+                    spec.commandLine().getOut());
+        }
+        if (authority == null) {
+            throw new Failure(
+                    Failure.MISUSE, "specify what you trust with --authority FILE or, for a proof, --signer or --root");
+        }
+        if (SwarmFile.PROOF.matches(file)) {
+            throw new Failure(
+                    Failure.MISUSE,
+                    file + " is the proof of a key: say with --signers N how many agents must have signed it");
+        }
         Bytes trusted = SwarmFile.AUTHORITY.read(authority);
         if (roll != null || SwarmFile.CENSUS.matches(file)) {
             return census(trusted);
@@ -113,8 +143,8 @@ public final class VerifyCommand implements Callable<Integer> {
 
     private VerifyResult verdict(Bytes trusted, Map<Bytes, String> names) throws SwarmFileException {
         Epoch current = voters == null ? null : readVoters(voters, trusted);
-        PostQuantumVerifier countersigned =
-                new PostQuantumVerifier(trusted, postQuantum ? PostQuantumVerifier.authorityIn(authority) : null);
+        PostQuantumVerifier countersigned = new PostQuantumVerifier(
+                trusted, postQuantum ? PostQuantumVerifier.authorityIn(Objects.requireNonNull(authority)) : null);
         Bytes encoded;
         try {
             if (!postQuantum && SwarmFile.EVIDENCE.matches(file)) {

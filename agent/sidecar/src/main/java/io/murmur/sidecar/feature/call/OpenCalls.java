@@ -13,10 +13,12 @@ import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.telemetry.FeatureSignals;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -45,7 +47,7 @@ public final class OpenCalls implements Observer {
     record Started(Node node, CallCommands commands, Callees callees, WaitingCalls waiting, AtomicBoolean stopping) {}
 
     /** The response to a call. */
-    record Response(long agent, String agentName, Bytes body) {}
+    public record Response(long agent, String agentName, Bytes body) {}
 
     void start(Node node, CallCommands commands, Callees callees) {
         started = new Started(node, commands, callees, new WaitingCalls(commands), new AtomicBoolean());
@@ -64,6 +66,12 @@ public final class OpenCalls implements Observer {
             signals.ended(e);
             throw e;
         }
+    }
+
+    /** Calls a built-in service at the agent with a name or id. */
+    public CompletableFuture<Response> call(
+            String service, String agent, Bytes body, Duration timeout, FeatureSignals cause) throws ApiException {
+        return call(new CallSpec(service, agent, List.of(), timeout, false, false, "", body), cause, null).result;
     }
 
     private CallProgress open(CallSpec spec, CallSignals signals, @Nullable Consumer<StreamPart> reader)
@@ -111,7 +119,7 @@ public final class OpenCalls implements Observer {
     }
 
     /** Returns the problem for the failure of a call's result. */
-    static Problem problem(Throwable failure) {
+    public static Problem problem(Throwable failure) {
         if (failure instanceof ApiException refused) {
             return refused.problem();
         }

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,7 @@ public final class Workers implements Observer {
     private final FairShare shares = new FairShare();
     private final Set<String> claimed = new HashSet<>();
 
+    private final Map<String, BuiltIn> builtIn = new HashMap<>();
     /** The calls that arrived before the start. */
     private final List<ServedCall> early = new ArrayList<>();
 
@@ -57,6 +59,11 @@ public final class Workers implements Observer {
     private @Nullable Registrations registrations;
     private int retainedBytes;
     private boolean stopping;
+
+    /** A service of the agent itself. It is called on the event loop, and responds once, from any thread. */
+    public interface BuiltIn {
+        void serve(Bytes request, BiConsumer<CallOutcome, Bytes> respond);
+    }
 
     /** A worker's place at this agent: its instance of a service, and its calls. */
     public final class Attachment {
@@ -156,6 +163,11 @@ public final class Workers implements Observer {
         CRC32 checksum = new CRC32();
         checksum.update(tags.toString().getBytes(StandardCharsets.UTF_8));
         return Long.toHexString(checksum.getValue());
+    }
+
+    /** Serves a name that no application can use. It is not published. */
+    public synchronized void serve(String service, BuiltIn handler) {
+        builtIn.put(service, handler);
     }
 
     /** Leaves the calls of a service to another observer, which must respond to them. */
@@ -293,6 +305,11 @@ public final class Workers implements Observer {
         }
         long nowNanos = System.nanoTime();
         ServedCall served = new ServedCall(received, CallSignals.serving(recorder, received), nowNanos);
+        BuiltIn handler = builtIn.get(received.service());
+        if (handler != null) {
+            handler.serve(received.body(), (outcome, body) -> send(served, outcome, body));
+            return;
+        }
         List<Attachment> matching = matching(received);
         if (matching.isEmpty()) {
             send(served, CallOutcome.NOT_SERVED, Bytes.utf8(describeServices(received.service())));

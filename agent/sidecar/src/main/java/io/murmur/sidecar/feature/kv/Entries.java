@@ -11,7 +11,6 @@ import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
-import io.murmur.protocol.merkle.Proof;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.Limits;
@@ -230,28 +229,14 @@ public final class Entries {
         Hash root = state.root(under, new Hasher());
         ProofDocument proof = proofs.get(new ProofKey(root, keyHash), _ -> prove(state, key, scope, under));
         Entry held = state.get(keyHash);
-        return held != null && view.ends().isExpired(held) ? proof.asExpired() : proof;
+        return held != null && view.ends().isExpired(held) ? proof.with(proof.verdict(), true) : proof;
     }
 
     public static ProofDocument prove(State state, byte[] key, Scope scope, Scope under) {
         Hasher hasher = new Hasher();
         Hash keyHash = scope.position(key, hasher);
-        Proof proof = state.prove(keyHash, under, hasher);
-        byte[] proofBytes = proof.encode();
-        Entry entry = state.get(keyHash);
-        byte[] entryBytes = entry == null ? new byte[0] : entry.encode();
-        return new ProofDocument(
-                entry == null ? "absent" : entry.isTombstone() ? "deleted" : "present",
-                Encodings.base64(key),
-                Encodings.lower(scope),
-                keyHash.hex(),
-                under == Scope.SWARM ? "swarm" : "state",
-                state.root(under, hasher).hex(),
-                Encodings.base64(proofBytes),
-                proofBytes.length,
-                entry == null ? null : Encodings.base64(entryBytes),
-                entry == null ? null : EntryDocument.of(entry),
-                null);
+        return ProofDocument.of(
+                key, scope, state.root(under, hasher), state.prove(keyHash, under, hasher), state.get(keyHash));
     }
 
     /** Estimates the heap size of a proof, which contains its entry both as text and encoded. */
@@ -270,7 +255,7 @@ public final class Entries {
         return scope.position(key, new Hasher());
     }
 
-    private void requireKeySize(byte[] key) throws ApiException {
+    public void requireKeySize(byte[] key) throws ApiException {
         if (key.length == 0 || key.length > limits.keyBytesMax()) {
             throw new ApiException(AgentCalls.problemFor(node, WriteRejection.KEY_SIZE));
         }

@@ -8,9 +8,13 @@ import static io.murmur.sidecar.api.http.Encodings.lower;
 import static io.murmur.sidecar.api.http.Encodings.utf8OrNull;
 
 import io.murmur.protocol.expiry.ExpiryIndex;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.merkle.Proof;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.OwnedName;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.state.Writer;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
@@ -157,7 +161,7 @@ public final class EntryDocuments {
      * @param entry the encoded entry in Base64, with its owner's signature; absent if there is no entry
      * @param content the same entry, decoded; absent if there is no entry
      * @param ended {@code true} if the entry has expired and is hidden from readers; absent otherwise. It can be proved
-     *     until it is deleted, some seconds later or once all members are back
+     *     until it is deleted, some seconds later or once all members are back. No root covers this field
      */
     public record ProofDocument(
             String verdict,
@@ -171,9 +175,29 @@ public final class EntryDocuments {
             @Nullable String entry,
             @Nullable EntryDocument content,
             @Nullable Boolean ended) {
-        ProofDocument asExpired() {
+        static ProofDocument of(byte[] key, Scope scope, Hash root, Proof proof, @Nullable Entry entry) {
+            byte[] path = proof.encode();
             return new ProofDocument(
-                    verdict, keyBase64, scope, place, under, root, proof, proofBytes, entry, content, true);
+                    verdictOf(entry),
+                    base64(key),
+                    lower(scope),
+                    scope.position(key, new Hasher()).hex(),
+                    proof.inSwarm() ? "swarm" : "state",
+                    root.hex(),
+                    base64(path),
+                    path.length,
+                    entry == null ? null : base64(entry.encode()),
+                    entry == null ? null : EntryDocument.of(entry),
+                    null);
+        }
+
+        public static String verdictOf(@Nullable Entry entry) {
+            return entry == null ? "absent" : entry.isTombstone() ? "deleted" : "present";
+        }
+
+        public ProofDocument with(String otherVerdict, @Nullable Boolean expired) {
+            return new ProofDocument(
+                    otherVerdict, keyBase64, scope, place, under, root, proof, proofBytes, entry, content, expired);
         }
     }
 

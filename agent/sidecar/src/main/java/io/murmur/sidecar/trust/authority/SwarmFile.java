@@ -185,6 +185,13 @@ public final class SwarmFile<T> {
             CensusCertificate::encode,
             (bytes, hasher) -> CensusCertificate.read(bytes));
 
+    /** The signed proof of a key, still encoded. */
+    public static final SwarmFile<Bytes> PROOF = new SwarmFile<>(
+            "PROOF",
+            "The proof of a key. To check it: murmur verify FILE --authority authority.pub --signers N",
+            bytes -> bytes,
+            (bytes, hasher) -> bytes);
+
     /** Exceeds the certificate of 160 voters whose weights have changed daily for years. */
     private static final int BYTES_MAX = 128 << 20;
 

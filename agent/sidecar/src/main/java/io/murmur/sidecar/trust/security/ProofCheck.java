@@ -58,9 +58,18 @@ public final class ProofCheck {
         return check(scope, key.getBytes(StandardCharsets.UTF_8), proof, entry, root);
     }
 
+    /** Decodes an entry. Returns null unless the bytes are exactly one. */
+    public static @Nullable Entry entry(byte[] bytes, Hasher hasher) {
+        return Entry.decode(bytes, 0, bytes.length, hasher, Limits.DEFAULT)
+                                instanceof Entry.Decoding.Decoded(Entry entry)
+                        && entry.encodedLength() == bytes.length
+                ? entry
+                : null;
+    }
+
     private static Finding present(Scope scope, byte[] key, Hash content, byte[] bytes, Hasher hasher) {
-        if (!(Entry.decode(bytes, 0, bytes.length, hasher, Limits.DEFAULT)
-                        instanceof Entry.Decoding.Decoded(Entry entry))
+        Entry entry = entry(bytes, hasher);
+        if (entry == null
                 || !entry.contentHash().equals(content)
                 || entry.scope() != scope
                 || !Arrays.equals(entry.keyBytes(), key)) {
@@ -70,7 +79,7 @@ public final class ProofCheck {
                 ? "verified: the key is deleted, and its tombstone is under this root"
                 : "verified: the entry is under this root";
         if (entry.sealLength() == 0) {
-            return new Finding(true, verified + "; its owner did not sign it");
+            return new Finding(true, verified + ", without its owner's signature");
         }
         boolean genuine = new SealVerifier(hasher, 1).genuine(entry);
         return genuine

@@ -1,0 +1,167 @@
+package io.murmur.sidecar.cli.kv;
+
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Writer;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.api.http.JsonException;
+import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.cli.base.Display;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.InputFile;
+import io.murmur.sidecar.cli.base.StepTimeout;
+import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
+import io.murmur.sidecar.feature.kv.EntryDocuments.ProofDocument;
+import io.murmur.sidecar.feature.proof.ProofReport;
+import io.murmur.sidecar.trust.proof.NotProvedException;
+import io.murmur.sidecar.trust.proof.ProofPolicy;
+import io.murmur.sidecar.trust.proof.SignedProof;
+import io.murmur.sidecar.trust.security.VoteSignatures;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The part of {@code murmur verify} that verifies the proof of a key. */
+public final class VerifyProof {
+    @Option(
+            names = "--signers",
+            paramLabel = "N",
+            description = "For a proof: how many trusted agents must have signed it (default: 1).")
+    private @Nullable Integer signers;
+
+    @Option(
+            names = "--signer",
+            paramLabel = "IDENTITY",
+            split = ",",
+            description = "For a proof: trust only these agents, as `murmur version` shows them.")
+    private @Nullable List<String> identities;
+
+    @Option(names = "--root", paramLabel = "HEX", description = "For a proof: a trusted root that it must lead to.")
+    private @Nullable String root;
+
+    @Option(
+            names = "--max-age",
+            paramLabel = "TIME",
+            description = "For a proof: count no older signature, such as 1h.")
+    private @Nullable String maxAge;
+
+    @Option(names = "--swarm", paramLabel = "NAME", description = "For a proof: the swarm.id that it must have.")
+    private @Nullable String swarm;
+
+    @Option(
+            names = "--key",
+            paramLabel = "KEY",
+            description = "For a proof: the key that it must be about, of scope swarm and not owned.")
+    private @Nullable String key;
+
+    @Option(
+            names = "--value-file",
+            paramLabel = "FILE",
+            description = "For a proof: the key must be present, with exactly this file's bytes.")
+    private @Nullable Path value;
+
+    private record Refused(boolean verified, String reason) {}
+
+    /** The options say that a proof is expected, and never the file: a proof must not pass for a certificate. */
+    public boolean isWanted() {
+        return Stream.<@Nullable Object>of(signers, identities, root, maxAge, swarm, key, value)
+                .anyMatch(Objects::nonNull);
+    }
+
+    /** Prints the report or the refusal, and returns the exit code. */
+    public int verify(InputFile file, List<Bytes> authorities, boolean json, PrintWriter out) {
+        ProofPolicy policy = policy(authorities);
+        try {
+            ProofReport report = report(file.head(SignedProof.FILE_BYTES_MAX + 1), policy);
+            NotProvedException.unless(
+                    key == null
+                            || (report.scope().equals("swarm")
+                                    && report.keyBase64()
+                                            .equals(Encodings.base64(
+                                                    Bytes.utf8(key).toArray()))),
+                    "the proof is about another key");
+            NotProvedException.unless(
+                    value == null || hasValue(report, ApiCommand.content(value)), "the key does not have this value");
+            if (json) {
+                out.println(Json.text(report));
+            } else {
+                ProofText.print(report, out);
+            }
+            return 0;
+        } catch (NotProvedException e) {
+            return refuse(e, json, out);
+        }
+    }
+
+    static int refuse(NotProvedException refusal, boolean json, PrintWriter out) {
+        String reason = Display.line(String.valueOf(refusal.getMessage()));
+        out.println(json ? Json.text(new Refused(false, reason)) : "NOT PROVED: " + reason);
+        return Failure.NEGATIVE;
+    }
+
+    private static ProofReport report(byte[] file, ProofPolicy policy) throws NotProvedException {
+        NotProvedException.unless(file.length <= SignedProof.FILE_BYTES_MAX, "the file is too large to be a proof");
+        if (!new String(file, StandardCharsets.ISO_8859_1).matches("(?s)[^!-~]*+\\{.*")) {
+            return ProofReport.of(file, policy, System.currentTimeMillis(), new VoteSignatures());
+        }
+        try {
+            return ProofReport.of(Json.readStrictly(file, ProofDocument.class), policy);
+        } catch (JsonException e) {
+            throw new NotProvedException(
+                    "the file is damaged, or is JSON other than an unsigned proof of a gossiped key");
+        }
+    }
+
+    private static boolean hasValue(ProofReport report, byte[] bytes) {
+        EntryDocument content = report.content();
+        return content != null
+                && report.verdict().equals("present")
+                && (content.reference() != null
+                        ? content.reference()
+                                .equals(new Hasher()
+                                        .value(bytes, 0, bytes.length)
+                                        .hex())
+                        : content.value() != null
+                                ? Bytes.utf8(content.value()).equals(Bytes.of(bytes))
+                                : Encodings.base64(bytes).equals(content.valueBase64()));
+    }
+
+    private ProofPolicy policy(List<Bytes> authorities) {
+        int required = Objects.requireNonNullElse(signers, 1);
+        if (required < 1 || required > SignedProof.SIGNERS_MAX) {
+            throw new Failure(Failure.MISUSE, "--signers must be 1 to " + SignedProof.SIGNERS_MAX);
+        }
+        List<Writer> trusted = identities == null
+                ? List.of()
+                : (identities.isEmpty() ? Stream.of("") : identities.stream())
+                        .map(each -> parse("--signer", each, Writer::parse))
+                        .toList();
+        Hash trustedRoot = root == null ? null : parse("--root", root, Hash::parse);
+        Duration age = maxAge == null ? null : StepTimeout.duration("--max-age", maxAge);
+        try {
+            return new ProofPolicy(authorities, trusted, trustedRoot, required, age, swarm);
+        } catch (IllegalArgumentException e) {
+            throw new Failure(
+                    Failure.MISUSE,
+                    e.getMessage()
+                            + " with --authority or --signer. --root alone covers the entry, but no signer, time or swarm");
+        }
+    }
+
+    static <T> T parse(String option, String text, Function<String, T> parser) {
+        try {
+            return parser.apply(text);
+        } catch (IllegalArgumentException e) {
+            throw new Failure(Failure.MISUSE, option + ": " + e.getMessage());
+        }
+    }
+}
