@@ -168,6 +168,16 @@
           : number(failed.length) + ' of ' + number(runs.length) + ' runs failed. Seed ' + chosen.seed + ':'),
         make('ul', {}, chosen.violations.map(violation => make('li', {}, violation))),
       ];
+    const seed = runs.length === 1 ? '' : 'Seed ' + chosen.seed + ': ';
+    found.push(make('p', {}, seed + data.coverage));
+    if (chosen.unrecovered !== null) {
+      found.push(make('p', {}, seed + 'The swarm had not recovered by roundsMax; ' + chosen.unrecovered + '.'));
+    }
+    if (chosen.cutOff) {
+      found.push(make('p', {}, seed + 'Agents were cut off from the leader of the swarm for '
+        + percent(chosen.cutOff.share) + ' of their time.'
+        + (chosen.cutOff.overstated && chosen.cutOff.share > 0 ? ' Lockstep timing overstates this under loss.' : '')));
+    }
     if (missing > 0) {
       found.push(make('p', {}, 'Interrupted: ' + plural(missing, 'run') + ' of ' + number(data.asked) + ' did not finish.'));
     }
@@ -271,10 +281,11 @@
     if (chosen.faults.length === 0) {
       return;
     }
+    const unseen = chosen.unrecovered === null ? 'not measured' : 'not by roundsMax';
     section('Faults' + which,
       table(['.fault', 'first round', 'last round', 'recovered after'],
         applied.map(fault => [fault.what, number(fault.from), number(fault.to - 1),
-          fault.recoveredRounds === null ? 'not observed' : rounds(fault.recoveredRounds)])),
+          fault.recoveredRounds === null ? unseen : rounds(fault.recoveredRounds)])),
       make('p', {}, 'Lost writes (on no live agent at the end): ' + number(chosen.writesLost) + '.'));
   }
 

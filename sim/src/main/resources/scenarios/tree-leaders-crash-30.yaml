@@ -3,7 +3,7 @@ agents: 1000
 topology: hierarchical
 fanout: 0
 timing: lockstep
-roundsMax: 30
+roundsMax: 120
 network:
   loss: 0.05
 workload: {from: 0, perRound: 1}

@@ -35,6 +35,8 @@ class ResultFieldsScenarioTest {
             "load",
             "phaseSeconds",
             "availability",
+            "coverage",
+            "cutOff",
             "operations",
             "footprints",
             "tracing.metrics.attributes");

@@ -195,6 +195,11 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
         return groups.leadsAny();
     }
 
+    /** Returns {@link TreeView#cutOff} without building a view. */
+    public boolean isCutOff() {
+        return treeProtocol.reach() < tree().top();
+    }
+
     /** Lets the agent share its swarm with flat agents that have these settings. Must precede the start. */
     public Hierarchy bridging(Settings flat) {
         flatSettings = flat;

@@ -3,6 +3,7 @@ package io.murmur.sim.check;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.State;
+import java.util.Arrays;
 import java.util.List;
 
 /** Invariant 6: datagrams per round, entries, bytes and members stay within their limits, whatever peers send. */
@@ -23,20 +24,22 @@ public final class BoundsChecker implements Checker {
 
     @Override
     public void check(ObservedSwarm view) {
-        if (sent.length != view.capacity()) {
-            sent = new int[view.capacity()];
+        int known = sent.length;
+        if (known != view.slots()) {
+            sent = Arrays.copyOf(sent, view.slots());
         }
         long rounds = Math.max(1, view.round() - lastCheckedRound);
         lastCheckedRound = view.round();
-        for (int agent = 0; agent < sent.length; agent++) {
+        for (int slot = 0; slot < view.slots(); slot++) {
+            int agent = view.agentAt(slot);
             int total = view.sent(agent);
             checkLimit(
                     view,
                     agent,
                     "datagrams since the last look",
-                    total - sent[agent],
-                    rounds * bounds.datagramsPerRound());
-            sent[agent] = total;
+                    total - sent[slot],
+                    (slot < known ? rounds : Math.max(1, view.round())) * bounds.datagramsPerRound());
+            sent[slot] = total;
             State state = view.state(agent);
             Roster roster = view.roster(agent);
             if (state != null && roster != null) {

@@ -6,6 +6,7 @@ import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,16 +25,20 @@ public final class ConvergenceChecker implements Checker {
     private final ViolationLog findings = new ViolationLog("all agree when calm");
     private final int roundsMax;
     private final int reunionRounds;
-    private long watermarks;
-
-    /** A checksum of all groups and roster sizes; 0 before the first check. */
-    private long membership;
-
-    private int tombstones;
+    private Totals totals = new Totals(0, 0, 0);
+    private int slots;
     private long raisedRound = Integer.MIN_VALUE;
     private long apartRound = Integer.MIN_VALUE;
     private long resultVersion = Version.NEVER;
     private long resultRound = Integer.MIN_VALUE;
+
+    /** @param membership a checksum of all groups and roster sizes; 0 before the first check */
+    private record Totals(long watermarks, long membership, int tombstones) {
+        Totals plus(Totals other) {
+            return new Totals(
+                    watermarks + other.watermarks, membership + other.membership, Math.max(tombstones, other.tombstones));
+        }
+    }
 
     public ConvergenceChecker(int roundsMax, int reunionRounds) {
         this.reunionRounds = reunionRounds;
@@ -66,14 +71,14 @@ public final class ConvergenceChecker implements Checker {
         } else if (disagreeing > 0) {
             findings.add(
                     view.round(),
-                    disagreeing + " live agents still hold another root than the first, " + calm
+                    disagreeing + " live agents, such as agent " + differing(view).min().orElseThrow() + ", still hold another root than the first, " + calm
                             + " calm rounds on; the bound is " + roundsMax);
         }
     }
 
     /** Returns whether every agent has the state of the running members that it lists as alive. */
     private static boolean peersAgree(ObservedSwarm view) {
-        return IntStream.range(0, view.capacity()).filter(view::running).noneMatch(agent -> {
+        return IntStream.range(0, view.slots()).map(view::agentAt).filter(view::running).noneMatch(agent -> {
             Roster roster = view.roster(agent);
             return roster != null
                     && roster.any(member -> {
@@ -88,7 +93,8 @@ public final class ConvergenceChecker implements Checker {
     private static long newestResult(ObservedSwarm view) {
         LongAccumulator newest = new LongAccumulator(Math::max, Version.NEVER);
         State last = null;
-        for (int agent = 0; agent < view.capacity(); agent++) {
+        for (int slot = 0; slot < view.slots(); slot++) {
+            int agent = view.agentAt(slot);
             State state = view.running(agent) ? view.state(agent) : null;
             if (state != null && state != last) {
                 last = state;
@@ -101,11 +107,24 @@ public final class ConvergenceChecker implements Checker {
         return newest.get();
     }
 
+    /** An agent that has just entered the sample is no change. */
     private void noteOwnChanges(ObservedSwarm view) {
+        int known = slots == 0 ? view.slots() : slots;
+        Totals now = totals(view, 0, known);
+        boolean changed = now.watermarks != totals.watermarks
+                || now.tombstones > totals.tombstones
+                || (totals.membership != 0 && now.membership != totals.membership);
+        raisedRound = changed ? view.round() : raisedRound;
+        slots = view.slots();
+        totals = now.plus(totals(view, known, slots));
+    }
+
+    private static Totals totals(ObservedSwarm view, int from, int to) {
         long raised = 0;
         long sum = 0;
         int most = 0;
-        for (int agent = 0; agent < view.capacity(); agent++) {
+        for (int slot = from; slot < to; slot++) {
+            int agent = view.agentAt(slot);
             State state = view.running(agent) ? view.state(agent) : null;
             if (state != null) {
                 Roster roster = view.roster(agent);
@@ -114,11 +133,7 @@ public final class ConvergenceChecker implements Checker {
                 most = Math.max(most, state.tombstones());
             }
         }
-        boolean changed = raised != watermarks || most > tombstones || (membership != 0 && sum != membership);
-        raisedRound = changed ? view.round() : raisedRound;
-        watermarks = raised;
-        membership = sum;
-        tombstones = most;
+        return new Totals(raised, sum, most);
     }
 
     /**
@@ -126,28 +141,35 @@ public final class ConvergenceChecker implements Checker {
      * the watermark need only match those of the first agent in the same group.
      */
     public static int disagreeing(ObservedSwarm view) {
+        return (int) differing(view).count();
+    }
+
+    /** Returns the agents that {@link #disagreeing} counts. */
+    public static IntStream differing(ObservedSwarm view) {
         if (allEqual(view)) {
-            return 0;
+            return IntStream.empty();
         }
         State first = null;
         Map<Long, State> firstByGroup = new HashMap<>();
         Hasher hasher = new Hasher();
-        int count = 0;
-        for (int agent = 0; agent < view.capacity(); agent++) {
+        BitSet differing = new BitSet();
+        for (int slot = 0; slot < view.slots(); slot++) {
+            int agent = view.agentAt(slot);
             State state = view.running(agent) ? view.state(agent) : null;
             first = first == null ? state : first;
             if (state != null && first != null) {
                 boolean agrees = state.equals(firstByGroup.computeIfAbsent(view.group(agent), _ -> state))
                         && state.root(Scope.SWARM, hasher).equals(first.root(Scope.SWARM, hasher));
-                count += agrees ? 0 : 1;
+                differing.set(agent, !agrees);
             }
         }
-        return count;
+        return differing.stream();
     }
 
     private static boolean allEqual(ObservedSwarm view) {
         State first = null;
-        for (int agent = 0; agent < view.capacity(); agent++) {
+        for (int slot = 0; slot < view.slots(); slot++) {
+            int agent = view.agentAt(slot);
             State state = view.running(agent) ? view.state(agent) : null;
             first = first == null ? state : first;
             if (state != null && !state.equals(first)) {

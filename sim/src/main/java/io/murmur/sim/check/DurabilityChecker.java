@@ -9,6 +9,7 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -49,25 +50,27 @@ public final class DurabilityChecker implements Checker {
     @Override
     @SuppressWarnings("ReferenceEquality") // the same object has been checked already
     public void check(ObservedSwarm view) {
-        if (states.length != view.capacity()) {
-            states = new State[view.capacity()];
-            diskLosses = new int[view.capacity()];
-            clockMillis = new long[view.capacity()];
+        if (states.length != view.slots()) {
+            states = Arrays.copyOf(states, view.slots());
+            diskLosses = Arrays.copyOf(diskLosses, view.slots());
+            clockMillis = Arrays.copyOf(clockMillis, view.slots());
         }
-        for (int agent = 0; agent < states.length; agent++) {
-            State before = states[agent];
+        for (int slot = 0; slot < view.slots(); slot++) {
+            int agent = view.agentAt(slot);
+            State before = states[slot];
             State now = view.state(agent);
             int losses = view.diskLosses(agent);
-            if (before != null && now != null && now != before && losses == diskLosses[agent]) {
-                compare(view, agent, before, now);
+            if (before != null && now != null && now != before && losses == diskLosses[slot]) {
+                compare(view, slot, before, now);
             }
-            states[agent] = now;
-            diskLosses[agent] = losses;
-            clockMillis[agent] = view.nowMillis(agent);
+            states[slot] = now;
+            diskLosses[slot] = losses;
+            clockMillis[slot] = view.nowMillis(agent);
         }
     }
 
-    private void compare(ObservedSwarm view, int agent, State before, State now) {
+    private void compare(ObservedSwarm view, int slot, State before, State now) {
+        int agent = view.agentAt(slot);
         if (harmless.size() >= TRANSITIONS_MAX) {
             harmless.clear();
         }
@@ -79,7 +82,7 @@ public final class DurabilityChecker implements Checker {
             boolean isFact = entry.scope() == Scope.GROUP && entry.isOwned();
             if (!entry.isTombstone() && !isFact && isRemoved(entry, now, view.watermark(agent))) {
                 harmless.remove(transition);
-                if (!hasReason(view, agent, entry, before, now)) {
+                if (!hasReason(view, slot, entry, before, now)) {
                     findings.add(view.round(), "agent " + agent + " dropped " + entry + " without a tombstone");
                 }
             }
@@ -92,14 +95,15 @@ public final class DurabilityChecker implements Checker {
         return held == null || (entry.supersedes(held) && entry.version() <= watermark);
     }
 
-    private boolean hasReason(ObservedSwarm view, int agent, Entry entry, State before, State now) {
+    private boolean hasReason(ObservedSwarm view, int slot, Entry entry, State before, State now) {
+        int agent = view.agentAt(slot);
         long nowMillis = view.nowMillis(agent);
         Predicate<Entry> covers = other -> other.key().equals(entry.key()) && !entry.supersedes(other);
         return removals.tombstones(agent).stream().anyMatch(covers)
                 || (entry.version() <= now.watermark()
                         && removals.saved(agent).stream().anyMatch(covers))
                 || view.isAhead(agent, entry, settings)
-                || nowMillis < clockMillis[agent] // a version from the future may have replaced it since the last check
+                || nowMillis < clockMillis[slot] // a version from the future may have replaced it since the last check
                 || ExpiryRecord.isSpent(entry, nowMillis)
                 || has(before, other -> ExpiryRecord.ends(other, entry, nowMillis))
                 || has(now, other -> isFolded(entry, other));

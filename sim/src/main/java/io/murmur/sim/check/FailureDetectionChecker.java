@@ -3,17 +3,19 @@ package io.murmur.sim.check;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Invariant 5: every live agent detects a crash in time, and no live agent stays marked dead for longer than a
- * refutation takes. The checker examines a fixed sample of agents.
+ * refutation takes. Rosters with the same live members and as many dead ones are examined once.
  */
 public final class FailureDetectionChecker implements Checker {
-    private static final int OBSERVERS_MAX = 64;
+    /** The members to examine in a round, for each checked agent. Only the rosters of a flat swarm reach it. */
+    private static final long MEMBERS_PER_AGENT = 128;
 
     private final ViolationLog findings = new ViolationLog("the dead, and only the dead, are seen dead");
     private final int deathRounds;
@@ -38,14 +40,21 @@ public final class FailureDetectionChecker implements Checker {
     public void check(ObservedSwarm view) {
         Map<Integer, Long> before = markedDead;
         markedDead = new HashMap<>();
-        Roster last = null;
-        for (int observer : observers(view.capacity())) {
+        Set<Long> seen = new HashSet<>();
+        long budget = MEMBERS_PER_AGENT * view.slots();
+        for (int slot = 0; slot < view.slots() && budget > 0; slot++) {
+            int observer = view.agentAt(slot);
             Roster roster = view.running(observer) ? view.roster(observer) : null;
-            if (roster != null && roster != last && needsCheck(view, roster)) {
+            if (roster != null && needsCheck(view, roster) && seen.add(roster.digest() + roster.dead())) {
+                budget -= roster.size();
                 long bound = deathBound(view, roster);
-                roster.forEach(member -> checkMember(view, observer, member, bound, before));
+                boolean isDue = view.calmRounds() > bound;
+                roster.forEach(member -> {
+                    if (isDue || member.status() == Status.DEAD) {
+                        checkMember(view, observer, member, bound, before);
+                    }
+                });
             }
-            last = roster;
         }
     }
 
@@ -103,14 +112,6 @@ public final class FailureDetectionChecker implements Checker {
                     "agent " + observer + " buries live agent " + index + ", for " + rounds
                             + " calm rounds; the bound is " + refutationRounds);
         }
-    }
-
-    private static List<Integer> observers(int places) {
-        List<Integer> observers = new ArrayList<>();
-        for (int i = 0; i < Math.min(OBSERVERS_MAX, places); i++) {
-            observers.add((int) ((long) i * places / Math.min(OBSERVERS_MAX, places)));
-        }
-        return observers;
     }
 
     @Override

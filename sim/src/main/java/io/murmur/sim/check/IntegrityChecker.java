@@ -13,16 +13,19 @@ import java.util.Set;
 
 /**
  * Invariant 2: a state hashes to its root, and its entries are sealed by their owners. Each new state is rehashed from
- * its encoded entries, up to a limit on states per round and on entries per run.
+ * its encoded entries, within a budget of entries. The agents take turns if there are more new states than that.
  */
 public final class IntegrityChecker implements Checker {
     private static final int STATES_PER_ROUND = 8;
-    private static final long ENTRIES_MAX = 2_000_000;
+    private static final long INITIAL_ENTRIES = 2_000_000;
+    /** Each round adds one entry to the budget for this many agents. */
+    private static final int AGENTS_PER_ENTRY = 16;
 
     private final ViolationLog findings = new ViolationLog("states hash to their roots");
     private final Hasher hasher = new Hasher();
     private final Set<Hash> checked = new HashSet<>();
-    private long entries;
+    private long budget = INITIAL_ENTRIES;
+    private int slot;
 
     @Override
     public String invariant() {
@@ -32,16 +35,24 @@ public final class IntegrityChecker implements Checker {
     @Override
     @SuppressWarnings("ReferenceEquality") // neighbours share one state
     public void check(ObservedSwarm view) {
-        int budget = STATES_PER_ROUND;
+        long saved = budget;
+        budget += Math.ceilDiv(view.slots(), AGENTS_PER_ENTRY);
+        int states = 0;
         State last = null;
-        for (int agent = 0; agent < view.capacity() && budget > 0 && entries < ENTRIES_MAX; agent++) {
+        for (int i = 0; i < view.slots() && budget > (states < STATES_PER_ROUND ? 0 : saved); i++) {
+            int agent = view.agentAt(slot);
+            slot = (slot + 1) % view.slots();
             State state = view.state(agent);
             if (state != null && state != last && checked.add(state.root())) {
                 checkState(view, agent, state);
-                budget--;
+                states++;
             }
             last = state;
         }
+    }
+
+    int statesRehashed() {
+        return checked.size();
     }
 
     private void checkState(ObservedSwarm view, int agent, State state) {
@@ -52,7 +63,7 @@ public final class IntegrityChecker implements Checker {
                 findings.add(view.round(), "agent " + agent + " holds " + entry + " without its owner's seal");
             }
         });
-        entries += rehashed.size();
+        budget -= rehashed.size();
         Trie<Entry> trie = Trie.<Entry>empty().update(rehashed, List.of());
         if (!hasher.root(trie.hash(hasher), state.watermark()).equals(state.root())) {
             findings.add(view.round(), "agent " + agent + " holds a state that does not hash to " + state.root());

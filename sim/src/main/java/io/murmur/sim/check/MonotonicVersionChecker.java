@@ -52,34 +52,36 @@ public final class MonotonicVersionChecker implements Checker {
 
     @Override
     public void check(ObservedSwarm view) {
-        if (states.length != view.capacity()) {
-            processes = new Object[view.capacity()];
-            states = new State[view.capacity()];
-            groups = new long[view.capacity()];
-            clockMillis = new long[view.capacity()];
+        if (states.length != view.slots()) {
+            processes = Arrays.copyOf(processes, view.slots());
+            states = Arrays.copyOf(states, view.slots());
+            groups = Arrays.copyOf(groups, view.slots());
+            clockMillis = Arrays.copyOf(clockMillis, view.slots());
         }
-        for (int agent = 0; agent < states.length; agent++) {
+        for (int slot = 0; slot < view.slots(); slot++) {
+            int agent = view.agentAt(slot);
             State now = view.state(agent);
-            State before = states[agent];
+            State before = states[slot];
             Object life = view.process(agent);
-            boolean moved = groups[agent] != view.group(agent);
-            if (before != null && now != null && Objects.equals(life, processes[agent]) && !before.equals(now)) {
-                compare(view, agent, moved, before, now);
+            boolean moved = groups[slot] != view.group(agent);
+            if (before != null && now != null && Objects.equals(life, processes[slot]) && !before.equals(now)) {
+                compare(view, slot, moved, before, now);
             }
-            groups[agent] = view.group(agent);
-            states[agent] = now;
-            clockMillis[agent] = view.nowMillis(agent);
-            processes[agent] = life;
+            groups[slot] = view.group(agent);
+            states[slot] = now;
+            clockMillis[slot] = view.nowMillis(agent);
+            processes[slot] = life;
         }
     }
 
-    private void compare(ObservedSwarm view, int agent, boolean moved, State before, State now) {
+    private void compare(ObservedSwarm view, int slot, boolean moved, State before, State now) {
+        int agent = view.agentAt(slot);
         Transition transition = new Transition(before.root(), now.root());
         if (known.contains(transition)) {
             return;
         }
         boolean[] valid = {true};
-        boolean setBack = view.nowMillis(agent) < clockMillis[agent];
+        boolean setBack = view.nowMillis(agent) < clockMillis[slot];
         now.trie().forEachMissing(before.trie(), entry -> {
             Entry held = now.get(entry.key());
             boolean collected = entry.version() <= view.watermark(agent);

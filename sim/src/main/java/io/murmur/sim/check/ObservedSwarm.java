@@ -10,6 +10,8 @@ import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.engine.Tenure;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A checker's read-only view of a swarm after a round. */
@@ -27,6 +29,26 @@ public interface ObservedSwarm {
 
     /** Returns the maximum number of agents. Their indices start at 0. */
     int capacity();
+
+    /** Returns the number of agents to check. It never decreases. The others can still be read. */
+    default int slots() {
+        return capacity();
+    }
+
+    /** Returns the agent to check in a slot, which is the same in every round. */
+    default int agentAt(int slot) {
+        return slot;
+    }
+
+    /** Returns whether an agent has a slot. */
+    default boolean isChecked(int agent) {
+        return true;
+    }
+
+    /** Passes every agent, checked or not, to an action, possibly on several threads. */
+    default void inspect(IntConsumer action) {
+        IntStream.range(0, capacity()).forEach(action);
+    }
 
     /** Returns whether an agent has had its peers' state, even if it is between two groups now. */
     default boolean isSynchronised(int agent) {

@@ -43,6 +43,7 @@ public final class ReadinessChecker implements Checker {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // a restart creates a new process
     public void check(ObservedSwarm view) {
         boolean isFirst = processes.length != view.capacity();
         if (isFirst) {
@@ -51,14 +52,16 @@ public final class ReadinessChecker implements Checker {
         starting.removeIf(each -> isOver(view, each));
         List<@Nullable State> before = Arrays.asList(readyStates);
         readyStates = new State[processes.length];
+        // any agent may become the peer of one that is checked
+        view.inspect(agent -> readyStates[agent] = view.isReady(agent) ? view.state(agent) : null);
         for (int agent = 0; agent < processes.length; agent++) {
             Object process = view.process(agent);
-            boolean isReady = view.isReady(agent);
-            if (process != null && !isFirst && !isReady && !process.equals(processes[agent])) {
-                starting.add(new Starting(agent, process, view.round(), before));
+            if (process != null && process != processes[agent]) {
+                processes[agent] = process;
+                if (!isFirst && view.isChecked(agent) && !view.isReady(agent)) {
+                    starting.add(new Starting(agent, process, view.round(), before));
+                }
             }
-            processes[agent] = process;
-            readyStates[agent] = isReady ? view.state(agent) : null;
         }
     }
 

@@ -19,7 +19,8 @@ public final class SingleLeaderChecker implements Checker {
     @Override
     public void check(ObservedSwarm view) {
         Map<Long, Integer> leaders = new HashMap<>();
-        for (int agent = 0; agent < view.capacity(); agent++) {
+        for (int slot = 0; slot < view.slots(); slot++) {
+            int agent = view.agentAt(slot);
             for (long group : view.led(agent)) {
                 Integer other = leaders.putIfAbsent(group, agent);
                 if (other != null) {

@@ -27,7 +27,8 @@ public final class StateEqualityChecker implements Checker {
         Map<Hash, State> first = new HashMap<>();
         Set<Trie<Entry>> compared = Collections.newSetFromMap(new IdentityHashMap<>());
         State last = null;
-        for (int agent = 0; agent < view.capacity(); agent++) {
+        for (int slot = 0; slot < view.slots(); slot++) {
+            int agent = view.agentAt(slot);
             State state = view.state(agent);
             if (state != null && state != last) {
                 State known = first.putIfAbsent(state.root(), state);

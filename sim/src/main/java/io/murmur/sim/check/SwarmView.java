@@ -13,26 +13,34 @@ import io.murmur.sim.engine.Tenure;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Exposes a simulated swarm to the checkers. An agent that is not honest has no state or roster, and sends nothing. */
-public sealed class SwarmView implements ObservedSwarm {
+public class SwarmView implements ObservedSwarm {
     private final Swarm swarm;
+    private final Sample sample;
     private final LongSupplier disturbed;
     private final BooleanSupplier seedsRun;
 
     /** @param disturbed supplies the round of the last disturbance */
-    public SwarmView(Swarm swarm, LongSupplier disturbed, BooleanSupplier seedsRun) {
+    public SwarmView(Swarm swarm, Sample sample, LongSupplier disturbed, BooleanSupplier seedsRun) {
+        this.sample = sample;
         this.seedsRun = seedsRun;
         this.swarm = swarm;
         this.disturbed = disturbed;
     }
 
+    /** Returns a view in which all agents are checked. */
+    public SwarmView complete() {
+        return new SwarmView(swarm, new Sample(capacity(), true, 0), disturbed, seedsRun);
+    }
+
     /** Visits each agent once, on all threads. Every visit is a cache miss, which each checker would otherwise repeat. */
     @Override
     public ObservedSwarm captured() {
-        return new Captured(this);
+        return sample.isComplete() ? new Captured(this) : this;
     }
 
     private static final class Captured extends SwarmView {
@@ -41,7 +49,7 @@ public sealed class SwarmView implements ObservedSwarm {
         private final boolean[] leaders;
 
         Captured(SwarmView live) {
-            super(live.swarm, live.disturbed, live.seedsRun);
+            super(live.swarm, live.sample, live.disturbed, live.seedsRun);
             states = new State[live.capacity()];
             rosters = new Roster[live.capacity()];
             leaders = new boolean[live.capacity()];
@@ -96,6 +104,26 @@ public sealed class SwarmView implements ObservedSwarm {
     @Override
     public int capacity() {
         return swarm.capacity();
+    }
+
+    @Override
+    public int slots() {
+        return sample.size();
+    }
+
+    @Override
+    public int agentAt(int slot) {
+        return sample.agent(slot);
+    }
+
+    @Override
+    public boolean isChecked(int agent) {
+        return sample.contains(agent);
+    }
+
+    @Override
+    public void inspect(IntConsumer action) {
+        swarm.inspect(action);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.murmur.sim.liar;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.protocol.agent.Agent;
+import io.murmur.sim.check.Expectation;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.Swarm;
 import java.util.HashSet;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Checks that honestly led groups and units keep their members and their leadership. A group counts as honestly led
  * until a liar acts as the leader of it or of a unit above it.
  */
-public final class GroupChecker {
+public final class GroupChecker implements Expectation {
     private final Swarm swarm;
     private final boolean undivided;
     private final int leaderlessRoundsMax;
@@ -41,7 +42,7 @@ public final class GroupChecker {
         check();
     }
 
-    /** Examines the tree after a round. */
+    @Override
     public void check() {
         if (!undivided && leaderlessRoundsMax == 0) {
             return;
@@ -102,6 +103,7 @@ public final class GroupChecker {
         return groups.stream().map(Long::toHexString).toList();
     }
 
+    @Override
     public List<Violation> violations() {
         return Stream.concat(Stream.ofNullable(divided), Stream.ofNullable(unled))
                 .toList();

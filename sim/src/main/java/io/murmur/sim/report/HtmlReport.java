@@ -82,6 +82,7 @@ public final class HtmlReport {
         results.forEach(result -> runs.add(JsonResults.object(result).without("tracing")));
         data.set("spread", MAPPER.valueToTree(SpreadChart.of(request.scenario(), curves)));
         data.put("chosen", chosen);
+        data.put("coverage", CoverageText.of(results.get(chosen)));
         data.set("details", MAPPER.valueToTree(details));
         ProgramSummary program = results.get(chosen).program();
         data.set("series", MAPPER.valueToTree(program == null ? Map.of() : program.series()));

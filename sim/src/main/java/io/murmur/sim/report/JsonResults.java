@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.murmur.protocol.state.Origin;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.run.Costs;
 import io.murmur.sim.run.FaultSummary;
@@ -186,12 +187,22 @@ public final class JsonResults {
         OperationTable.put(result.operations(), node);
         ProgramTable.put(result.program(), node);
         node.set("tracing", object(result.tracing()));
-        ArrayNode violations = node.putArray("violations");
-        result.violations().forEach(violation -> violations.add(violation.toString()));
+        putVerdict(result, node);
         return node;
     }
 
+    private static void putVerdict(Result result, ObjectNode node) {
+        node.set("coverage", MAPPER.valueToTree(result.coverage()));
+        node.put("checkSeconds", result.checkSeconds());
+        ArrayNode violations = node.putArray("violations");
+        result.violations().forEach(violation -> violations.add(violation.toString()));
+    }
+
     private static void put(FaultSummary aftermath, ObjectNode node) {
+        if (aftermath.cutOff() != null) {
+            node.set("cutOff", MAPPER.valueToTree(aftermath.cutOff()));
+        }
+        node.put("unrecovered", aftermath.unrecovered());
         node.put("summary", aftermath.summary());
         node.put("writesLost", aftermath.lost());
         ArrayNode limits = node.putArray("limits");

@@ -8,6 +8,7 @@ import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Reach;
 import io.murmur.sim.run.Result;
 import io.murmur.sim.run.RunTimes;
+import io.murmur.sim.run.TimeCutOff;
 import io.murmur.sim.run.Updates;
 import io.murmur.sim.scenario.Bootstrap;
 import java.io.PrintWriter;
@@ -51,6 +52,7 @@ public final class ResultTable {
         if (result.costs() != null) {
             print(result.costs(), wrote, result.options().end());
         }
+        cutOff(List.of(result));
         if (result.growth() != null) {
             print("rounds to elect all group leaders", result.growth().groups());
             print("rounds to form one tree", result.growth().tree());
@@ -75,6 +77,7 @@ public final class ResultTable {
         new FaultTable(out).incidents(result);
         new ProgramTable(out).print(result.program());
         out.println();
+        out.println(CoverageText.of(result));
         verdict(result);
         out.flush();
     }
@@ -194,9 +197,24 @@ public final class ResultTable {
         row(what, rounds(landmark.rounds()), landmark.rounds() < 0 ? "" : note);
     }
 
+    private void cutOff(List<Result> results) {
+        List<TimeCutOff> all = results.stream().map(result -> result.aftermath().cutOff()).filter(Objects::nonNull).toList();
+        if (!all.isEmpty()) {
+            double peak = all.stream().mapToDouble(TimeCutOff::peak).max().orElseThrow();
+            row("time cut off from the leader", Percent.of(mean(all, TimeCutOff::share)), peak > 0 ? "up to " + Percent.of(peak) + " of the agents at once" : "");
+            if (peak > 0 && all.getFirst().overstated()) {
+                row("", "", "lockstep overstates this under loss: try --timing network");
+            }
+        }
+    }
+
     private void verdict(Result result) {
         if (result.passed()) {
             out.println("Every invariant and expectation held.");
+            if (result.aftermath().unrecovered() != null) {
+                out.println("But the swarm had not recovered by roundsMax, which no expectation requires:");
+                out.println("  " + result.aftermath().unrecovered());
+            }
             return;
         }
         out.println("VIOLATED with seed " + result.options().seed() + ":");
@@ -230,9 +248,11 @@ public final class ResultTable {
                     results.stream().map(Result::costs).filter(Objects::nonNull).toList(),
                     first.options().end());
         }
+        cutOff(results);
         new OperationTable(out).print(results);
         new ProgramTable(out).print(results);
         out.println();
+        out.println("Seed " + first.options().seed() + ": " + CoverageText.of(first));
         List<Result> failed =
                 results.stream().filter(result -> !result.passed()).toList();
         failed.stream().limit(VERDICTS_MAX).forEach(this::verdict);

@@ -103,11 +103,13 @@ final class AvailabilityMonitor implements EventSink.Factory {
     }
 
     private static boolean isWhole(Swarm swarm, ObservedSwarm view, FaultInjector injector) {
-        MembershipChecks rosters = new MembershipChecks(swarm, view);
-        TreeChecks tree = new TreeChecks(swarm);
-        return rosters.allKnown()
-                && rosters.deadKnown(List.copyOf(injector.crashed()))
-                && (swarm.plan().hierarchy() == null || (tree.isOneTree() && tree.isCounted()));
+        List<Symptom> symptoms = new ArrayList<>(new MembershipChecks(swarm, view).accurate(injector));
+        if (swarm.plan().hierarchy() != null) {
+            TreeChecks tree = new TreeChecks(swarm);
+            symptoms.addAll(tree.oneTree());
+            symptoms.add(tree.counted());
+        }
+        return symptoms.stream().noneMatch(Symptom::isPresent);
     }
 
     Availability result() {

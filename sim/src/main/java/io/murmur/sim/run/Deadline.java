@@ -1,14 +1,19 @@
 package io.murmur.sim.run;
 
+import io.murmur.sim.check.Expectation;
 import io.murmur.sim.check.Violation;
+import io.murmur.sim.engine.Swarm;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A condition that must become true within a number of rounds. */
-final class Deadline {
+final class Deadline implements Expectation {
+    private final Swarm swarm;
     private final String expectation;
     private final long startRound;
     private final int rounds;
-    private final Condition condition;
+    private final Verdict verdict;
     private boolean met;
     private @Nullable Violation missed;
 
@@ -18,33 +23,37 @@ final class Deadline {
      * @param startRound the round from which to count
      * @param rounds the number of rounds allowed
      */
-    Deadline(String expectation, long startRound, int rounds, Condition condition) {
+    Deadline(Swarm swarm, String expectation, long startRound, int rounds, Verdict verdict) {
         this.expectation = expectation;
         this.startRound = startRound;
         this.rounds = rounds;
-        this.condition = condition;
+        this.verdict = verdict;
+        this.swarm = swarm;
     }
 
-    /** Evaluates the condition after a round. */
-    void check(long round) {
-        if (over() || round <= startRound) {
+    @Override
+    public void check() {
+        long round = swarm.rounds();
+        if (isOver() || round <= startRound) {
             return;
         }
-        met = condition.getAsBoolean();
+        met = verdict.check();
         if (!met && round >= startRound + rounds) {
             miss(round);
         }
     }
 
-    /** Records a violation if the run has ended with the condition still pending. */
-    void end(long round) {
-        if (!over()) {
-            miss(round);
+    @Override
+    public List<Violation> violations() {
+        if (!isOver()) {
+            miss(swarm.rounds());
         }
+        return Stream.ofNullable(missed).toList();
     }
 
     private void miss(long round) {
-        missed = new Violation(expectation, round, "not within " + rounds + " rounds of round " + startRound);
+        String why = round <= startRound ? "the run ended first" : verdict.describe();
+        missed = new Violation(expectation, round, "not within " + rounds + " rounds of round " + startRound + "; " + why);
     }
 
     /** Returns whether this deadline belongs to the named expectation. */
@@ -58,7 +67,8 @@ final class Deadline {
     }
 
     /** Returns whether the deadline has been met or missed. */
-    boolean over() {
+    @Override
+    public boolean isOver() {
         return met || missed != null;
     }
 

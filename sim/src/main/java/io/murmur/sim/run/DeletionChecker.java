@@ -3,6 +3,7 @@ package io.murmur.sim.run;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.State;
+import io.murmur.sim.check.Expectation;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.Swarm;
 import java.util.BitSet;
@@ -14,10 +15,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that no deletion is undone. Only one that was lost with every disk that it had reached does not count. */
-final class DeletionChecker {
+final class DeletionChecker implements Expectation {
     private static final String DELETIONS_SURVIVE = "deletionsSurvive";
 
     private final Swarm swarm;
+    private final WorkloadDriver writers;
 
     /** The agents that have had each tombstone on their present disk. */
     private final Map<Entry, BitSet> witnesses = new LinkedHashMap<>();
@@ -25,15 +27,17 @@ final class DeletionChecker {
     private final @Nullable State[] states;
     private final int[] diskLosses;
 
-    DeletionChecker(Swarm swarm) {
+    DeletionChecker(Swarm swarm, WorkloadDriver writers) {
+        this.writers = writers;
         this.swarm = swarm;
         this.states = new State[swarm.capacity()];
         this.diskLosses = new int[swarm.capacity()];
     }
 
-    /** Takes the tombstones of the keys that are deleted after a round. */
+    @Override
     @SuppressWarnings("ReferenceEquality") // the same object has been checked already
-    void check(List<Entry> deletions) {
+    public void check() {
+        List<Entry> deletions = writers.deletions();
         for (int index = 0; index < states.length; index++) {
             if (diskLosses[index] != swarm.diskLosses(index)) {
                 diskLosses[index] = swarm.diskLosses(index);
@@ -54,7 +58,8 @@ final class DeletionChecker {
     }
 
     /** Returns the first violation, if any. Call when the run has finished. */
-    List<Violation> violations() {
+    @Override
+    public List<Violation> violations() {
         return witnesses.entrySet().stream()
                 .filter(each -> each.getValue().stream().anyMatch(this::isJudged))
                 .flatMap(each -> undone(each.getKey()))

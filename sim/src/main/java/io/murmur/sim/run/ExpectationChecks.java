@@ -5,6 +5,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.sim.audit.DataAudit;
 import io.murmur.sim.audit.Limit;
 import io.murmur.sim.check.ConvergenceChecker;
+import io.murmur.sim.check.Expectation;
 import io.murmur.sim.check.ObservedSwarm;
 import io.murmur.sim.check.Removals;
 import io.murmur.sim.check.Violation;
@@ -16,7 +17,8 @@ import io.murmur.sim.scenario.Expectations;
 import io.murmur.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Checks a scenario's expectations. */
@@ -44,13 +46,10 @@ final class ExpectationChecks {
     private final MembershipChecks memberships;
     private final Recovery recovery;
     private final TreeChecks shape;
-    private final GroupChecker groups;
+    private final Scenario scenario;
+    private final FaultInjector injector;
     private final long faultsOver;
-    private final List<Deadline> deadlines = new ArrayList<>();
-    private final List<StabilityCheck> stabilityChecks = new ArrayList<>();
-    private final @Nullable ResurrectionChecker resurrections;
-    private final @Nullable DeletionChecker deletions;
-    private final @Nullable ExpiryChecker expiries;
+    private final List<Expectation> followed = new ArrayList<>();
     private final @Nullable HealthCheck health;
     private final @Nullable DataAudit audit;
     private final boolean single;
@@ -64,10 +63,12 @@ final class ExpectationChecks {
             Swarm swarm,
             UpdateTracker tracker,
             WorkloadDriver writers,
+            FaultInjector injector,
             @Nullable ExpiryChecker expiries,
             Removals removals) {
         this.audit = scenario.expectations().dataIsSafe() ? new DataAudit(scenario, swarm, removals) : null;
-        this.expiries = expiries;
+        this.scenario = scenario;
+        this.injector = injector;
         this.expectations = scenario.expectations();
         this.swarm = swarm;
         this.view = view;
@@ -75,62 +76,77 @@ final class ExpectationChecks {
         this.writers = writers;
         MembershipChecks membership = new MembershipChecks(swarm, view);
         this.memberships = membership;
-        this.recovery = new Recovery(scenario, swarm, membership, tracker);
         this.shape = new TreeChecks(swarm);
-        this.groups = new GroupChecker(swarm, expectations.noGroupDivided(), expectations.leaderlessRoundsMax());
-        this.health = expectations.healthyWithinRounds() > 0 ? new HealthCheck(scenario, swarm, view) : null;
+        this.recovery = new Recovery(scenario, swarm, injector, this::recovered, tracker);
+        this.health = expectations.healthyWithinRounds() > 0 ? new HealthCheck(scenario, swarm, view, shape, injector) : null;
         this.single = health == null
                 && scenario.hasFixedPopulation()
                 && scenario.workload().distinct()
                 && scenario.quiescentFrom() == scenario.workload().from();
         this.writes = scenario.workload().perRound() > 0;
         this.faultsOver = scenario.faultsEnd();
-        this.deletions = expectations.deletionsSurvive() ? new DeletionChecker(swarm) : null;
+        follow(expectations.deletionsSurvive() ? new DeletionChecker(swarm, writers) : null);
+        follow(expiries);
+        follow(health);
+        follow(audit == null ? null : new Audited(audit, swarm));
+        follow(new GroupChecker(swarm, expectations.noGroupDivided(), expectations.leaderlessRoundsMax()));
+        follow(recovery);
         await(ALL_KNOWN, faultsOver, expectations.allKnownWithinRounds(), membership::allKnown);
-        await(GROUPS, faultsOver, expectations.groupsWithinRounds(), shape::areGroups);
-        await(ONE_TREE, faultsOver, expectations.oneTreeWithinRounds(), shape::isOneTree);
+        await(GROUPS, faultsOver, expectations.groupsWithinRounds(), shape::groups);
+        await(ONE_TREE, faultsOver, expectations.oneTreeWithinRounds(), shape::oneTree);
         await(COLLECTS, faultsOver, expectations.collectsWithinRounds(), this::collects);
         await(KEYS_GONE, scenario.quiescentFrom(), expectations.keysGoneWithinRounds(), this::keysGone);
         int rounds = expectations.keysStayGoneForRounds();
-        resurrections = rounds > 0 ? new ResurrectionChecker(swarm) : null;
-        if (resurrections != null) {
-            stabilityChecks.add(
-                    new StabilityCheck(KEYS_STAY_GONE, deadlines.getLast(), rounds, resurrections::noneResurrected));
+        if (rounds > 0 && followed.getLast() instanceof Deadline gone) {
+            follow(new StabilityCheck(swarm, KEYS_STAY_GONE, gone, rounds, new ResurrectionChecker(swarm, writers)));
         }
     }
 
-    private void await(String expectation, long startRound, int rounds, Condition condition) {
-        if (rounds > 0) {
-            deadlines.add(new Deadline(expectation, startRound, rounds, condition));
+    private record Audited(DataAudit audit, Swarm swarm) implements Expectation {
+        @Override
+        public void check() {
+            audit.check(UpdateTracker.judged(swarm));
         }
+
+        @Override
+        public boolean isOver() {
+            return audit.isOver();
+        }
+
+        @Override
+        public List<Violation> violations() {
+            return audit.finish();
+        }
+    }
+
+    private void follow(@Nullable Expectation expectation) {
+        if (expectation != null) {
+            followed.add(expectation);
+        }
+    }
+
+    private void await(String expectation, long startRound, int rounds, Symptom.Source symptoms) {
+        if (rounds > 0) {
+            follow(new Deadline(swarm, expectation, startRound, rounds, new Verdict(scenario, swarm, symptoms)));
+        }
+    }
+
+    private List<Symptom> recovered() {
+        List<Symptom> all = new ArrayList<>(memberships.accurate(injector));
+        if (scenario.hierarchy() != null && swarm.allHonest()) { // liars may falsify their part of a count
+            all.add(shape.counted());
+        }
+        return all;
     }
 
     /** Evaluates the expectations after a round. */
-    void check(FaultInjector injector) {
+    void check() {
         if (injector.lastCrash() > crashSeen) {
             crashSeen = injector.lastCrash();
             List<Integer> dead = List.copyOf(injector.crashed());
             await(DEAD_KNOWN, crashSeen, expectations.deadKnownWithinRounds(), () -> memberships.deadKnown(dead));
         }
-        if (resurrections != null) {
-            resurrections.check(writers.deletions());
-        }
-        if (deletions != null) {
-            deletions.check(writers.deletions());
-        }
-        if (expiries != null) {
-            expiries.check();
-        }
-        if (health != null) {
-            health.check(injector);
-        }
-        if (audit != null) {
-            audit.check(judged());
-        }
-        groups.check();
-        recovery.check(injector);
-        deadlines.forEach(deadline -> deadline.check(swarm.rounds()));
-        stabilityChecks.forEach(check -> check.check(swarm.rounds()));
+        followed.forEach(Expectation::check);
     }
 
     /** Returns whether the expectation was met that all live agents form groups of valid size, each with a leader. */
@@ -144,7 +160,7 @@ final class ExpectationChecks {
     }
 
     private boolean met(String expectation) {
-        return deadlines.stream().anyMatch(deadline -> deadline.isOf(expectation) && deadline.met());
+        return followed.stream().anyMatch(each -> each instanceof Deadline deadline && deadline.isOf(expectation) && deadline.met());
     }
 
     /**
@@ -154,30 +170,22 @@ final class ExpectationChecks {
     boolean settled() {
         return tracker.settled()
                 && writers.waiting() == 0
-                && recovery.over()
-                && (audit == null || audit.isOver())
-                && (health == null || health.over())
-                && (expiries == null || expiries.over())
-                && deadlines.stream().allMatch(Deadline::over)
-                && stabilityChecks.stream().allMatch(StabilityCheck::over)
+                && followed.stream().allMatch(Expectation::isOver)
                 && (single || agreed())
                 && writers.largeValues().isOver()
-                && writers.merging().isOver(judged());
-    }
-
-    private IntStream judged() {
-        return IntStream.range(0, swarm.capacity()).filter(index -> UpdateTracker.judged(swarm, index));
+                && writers.merging().isOver(UpdateTracker.judged(swarm));
     }
 
     private boolean agreed() {
         return ConvergenceChecker.disagreeing(view) == 0;
     }
 
-    private boolean collects() {
-        return judged().mapToObj(swarm::agent)
-                .allMatch(agent -> agent != null
-                        && agent.roster().dead() == 0
-                        && agent.extension().allGroupsReachable());
+    private List<Symptom> collects() {
+        return agentsThat("wait for an absent member or group", agent -> agent.roster().dead() > 0 || !agent.extension().allGroupsReachable());
+    }
+
+    private List<Symptom> agentsThat(String what, Predicate<Agent> wrong) {
+        return List.of(Symptom.of("agents that " + what, () -> UpdateTracker.judged(swarm).filter(index -> wrong.test(Objects.requireNonNull(swarm.agent(index))))));
     }
 
     /** Returns whether a check has just written to the swarm. */
@@ -217,28 +225,9 @@ final class ExpectationChecks {
         if (expectations.nearbyMates() > 0) {
             nearby(all);
         }
-        if (expiries != null) {
-            all.addAll(expiries.violations());
-        }
-        all.addAll(audit == null ? List.of() : audit.finish());
-        all.addAll(writers.merging().violations(judged(), name -> audit != null && audit.isExact(name)));
+        followed.forEach(expectation -> all.addAll(expectation.violations()));
+        all.addAll(writers.merging().violations(UpdateTracker.judged(swarm), name -> audit != null && audit.isExact(name)));
         all.addAll(writers.largeValues().violations());
-        all.addAll(deletions == null ? List.of() : deletions.violations());
-        all.addAll(groups.violations());
-        all.addAll(recovery.violations());
-        all.addAll(health == null ? List.of() : health.violations());
-        for (Deadline deadline : deadlines) {
-            deadline.end(swarm.rounds());
-            if (deadline.missed() != null) {
-                all.add(deadline.missed());
-            }
-        }
-        for (StabilityCheck check : stabilityChecks) {
-            check.end(swarm.rounds());
-            if (check.broken() != null) {
-                all.add(check.broken());
-            }
-        }
         return all;
     }
 
@@ -247,12 +236,17 @@ final class ExpectationChecks {
         int disagreeing = single ? 0 : ConvergenceChecker.disagreeing(view);
         if (open > 0 || disagreeing > 0) {
             String what = open + " of " + tracker.updates().size() + " updates are not held by all live agents, "
-                    + disagreeing + " of which hold another state than the first";
+                    + disagreeing + " of which hold another state than the first" + lacking();
             all.add(new Violation(HELD_BY_ALL_LIVE, swarm.rounds(), what));
         }
         if (tracker.updates().isEmpty() && writes) {
             all.add(new Violation(HELD_BY_ALL_LIVE, swarm.rounds(), "nothing that was written is left"));
         }
+    }
+
+    private String lacking() {
+        Symptom behind = Symptom.of("agents that lack a write", () -> tracker.lacking(swarm, Long.MAX_VALUE));
+        return behind.isPresent() ? "; " + behind.describe() : "";
     }
 
     private void converged(List<Violation> all) {
@@ -261,7 +255,7 @@ final class ExpectationChecks {
             long longest = tracker.slowest().p100();
             String what = late + " of " + tracker.updates().size() + " updates took longer than "
                     + expectations.convergedWithinRounds() + " rounds, "
-                    + (longest < 0 ? "at least one never reached all" : "the longest " + longest);
+                    + (longest < 0 ? "at least one never reached all" : "the longest " + longest) + lacking();
             all.add(new Violation(CONVERGED, swarm.rounds(), what));
         }
     }
@@ -271,7 +265,7 @@ final class ExpectationChecks {
         if (!overdue.isEmpty()) {
             String what = overdue.size() + " updates were not held by all live agents "
                     + expectations.heldWithinRounds() + " rounds after they were written; the first by "
-                    + overdue.getFirst().holders() + " of " + tracker.live() + " when it was looked at last";
+                    + overdue.getFirst().holders() + " of " + tracker.live() + " when it was looked at last" + lacking();
             all.add(new Violation(HELD, swarm.rounds(), what));
         }
     }
@@ -301,15 +295,8 @@ final class ExpectationChecks {
         return update.rounds() < 0 || end - startRound > expectations.convergedWithinRounds();
     }
 
-    private boolean keysGone() {
+    private List<Symptom> keysGone() {
         List<Entry> deletions = writers.deletions();
-        for (int index = 0; index < swarm.capacity(); index++) {
-            Agent agent = UpdateTracker.judged(swarm, index) ? swarm.agent(index) : null;
-            if (agent != null
-                    && deletions.stream().anyMatch(deletion -> agent.state().get(deletion.key()) != null)) {
-                return false;
-            }
-        }
-        return true;
+        return agentsThat("store a deleted key or its tombstone", agent -> deletions.stream().anyMatch(deletion -> agent.state().get(deletion.key()) != null));
     }
 }

@@ -4,6 +4,7 @@ import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Version;
+import io.murmur.sim.check.Expectation;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.scenario.Fault;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Checks expiring keys: no live agent exposes a key long after it has expired, and an expiry never deletes a later
  * write that has no TTL.
  */
-final class ExpiryChecker {
+final class ExpiryChecker implements Expectation {
     private static final String HIDDEN = "ended keys are hidden";
     private static final String KEPT = "an end deletes no later write";
     /** An agent may receive a key shortly before its expiry record. */
@@ -69,7 +70,8 @@ final class ExpiryChecker {
     }
 
     /** Checks the expired keys after a round. */
-    void check() {
+    @Override
+    public void check() {
         open.removeIf(ending -> swarm.rounds() > ending.expiryRound && !isHeld(ending));
         newest.values().removeIf(this::isRepaired);
     }
@@ -110,12 +112,14 @@ final class ExpiryChecker {
     }
 
     /** Returns whether every expiring key has been deleted everywhere. */
-    boolean over() {
+    @Override
+    public boolean isOver() {
         return open.isEmpty();
     }
 
     /** Returns the violations. Call when the run has finished. */
-    List<Violation> violations() {
+    @Override
+    public List<Violation> violations() {
         List<Violation> all = new ArrayList<>();
         if (shown != null) {
             all.add(shown);

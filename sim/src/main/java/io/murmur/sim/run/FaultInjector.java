@@ -8,6 +8,7 @@ import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Member;
+import io.murmur.sim.check.Sample;
 import io.murmur.sim.engine.Backup;
 import io.murmur.sim.engine.Population;
 import io.murmur.sim.engine.Swarm;
@@ -53,6 +54,7 @@ final class FaultInjector {
     private final FalseDeaths falseDeaths;
     private final RejectedForgeries lies;
     private final Adversary adversary;
+    private final Sample sample;
     private final int[] hit;
     private int joined;
     private long lastCrash = -1;
@@ -60,13 +62,13 @@ final class FaultInjector {
     FaultInjector(
             Scenario scenario,
             Swarm swarm,
-            FalseDeaths falseDeaths,
-            RejectedForgeries lies,
+RunMonitors monitors,
             @Nullable Operations operations) {
         this.scenario = scenario;
         this.swarm = swarm;
-        this.falseDeaths = falseDeaths;
-        this.lies = lies;
+        this.falseDeaths = monitors.falseDeaths();
+        this.lies = monitors.lies();
+        this.sample = monitors.sample();
         this.hit = new int[scenario.faults().size()];
         this.choice = new SeededChoice(swarm, PURPOSE);
         this.targets = new FaultTargets(swarm, choice, operations);
@@ -178,12 +180,12 @@ final class FaultInjector {
         long randomBits = choice.randomBits(round, number);
         boolean starts = round == fault.from();
         hit[number] += switch (fault) {
-            case Fault.Crash crash -> crash(targets.crashing(crash, number, round), round);
-            case Fault.Restart restart -> restart(restart, backups.remove(number), randomBits);
+            case Fault.Crash crash -> crash(targets.crashing(crash, number, round), number, round);
+            case Fault.Restart restart -> restart(restart, number, backups.remove(number), randomBits);
             case Fault.Forget _ -> forget();
-            case Fault.Join join -> join(join, randomBits);
-            case Fault.Leave leave -> leave(leave, randomBits);
-            case Fault.Hostile hostile -> sendHostile(hostile, randomBits);
+            case Fault.Join join -> join(join, number, randomBits);
+            case Fault.Leave leave -> leave(leave, number, randomBits);
+            case Fault.Hostile hostile -> sendHostile(hostile, number, randomBits);
             case Fault.Clock clock -> starts ? skewClocks(clock, number, randomBits) : 0;
             case Fault.Sleep sleep ->
                 starts
@@ -204,6 +206,12 @@ final class FaultInjector {
         transientFaults.tick(fault, number, round);
     }
 
+    /** Has a fault's agents checked, and returns their number. */
+    private int touch(int number, List<Integer> agents) {
+        agents.forEach(index -> sample.touch(number, index));
+        return agents.size();
+    }
+
     private int startTransient(Fault fault, int number, List<Integer> agents) {
         if (fault instanceof Fault.Sleep sleep) {
             agents.forEach(falseDeaths::expect);
@@ -212,13 +220,13 @@ final class FaultInjector {
             }
         }
         transientFaults.start(fault, number, agents);
-        return agents.size();
+        return touch(number, agents);
     }
 
     private int startLying(Fault.Lie lie, int number, List<Integer> agents) {
         agents.forEach(index -> lies.expect(swarm.population().id(index)));
         adversary.start(number, lie.behaviour(), agents);
-        return agents.size();
+        return touch(number, agents);
     }
 
     /** Lets the liars act, once they have seen the writes that precede the next round. */
@@ -229,17 +237,17 @@ final class FaultInjector {
                 .toList());
     }
 
-    private int crash(List<Integer> victims, long round) {
+    private int crash(List<Integer> victims, int number, long round) {
         lastCrash = round;
         for (int index : victims) {
             swarm.crash(index);
             falseDeaths.expect(index);
             crashed.add(index);
         }
-        return victims.size();
+        return touch(number, victims);
     }
 
-    private int restart(Fault.Restart restart, @Nullable Backup backup, long randomBits) {
+    private int restart(Fault.Restart restart, int number, @Nullable Backup backup, long randomBits) {
         Stream<Integer> stopped = Stream.concat(crashed.stream(), gone.stream());
         List<Integer> chosen = restart.count() == 0
                 ? stopped.toList()
@@ -266,7 +274,7 @@ final class FaultInjector {
             crashed.remove(index);
             gone.remove(index);
         }
-        return chosen.size();
+        return touch(number, chosen);
     }
 
     /** Every agent forgets what it knows as absent, as it does when `murmur forget` has reached it. */
@@ -293,17 +301,17 @@ final class FaultInjector {
                 && swarm.population().id(index) == member.id();
     }
 
-    private int join(Fault.Join join, long randomBits) {
+    private int join(Fault.Join join, int number, long randomBits) {
         int joining = join.joining(running(), joined, scenario.places());
         for (int i = 0; i < joining; i++) {
             List<Integer> seeds = join.first() ? first() : choice.members(mix(randomBits, i), SEEDS, joined);
             seedRefresher.start(joined + i, seeds.isEmpty() ? first() : seeds, false);
         }
         joined += joining;
-        return joining;
+        return touch(number, IntStream.range(joined - joining, joined).boxed().toList());
     }
 
-    private int leave(Fault.Leave leave, long randomBits) {
+    private int leave(Fault.Leave leave, int number, long randomBits) {
         List<Integer> leavers = targets.leaving(leave, randomBits);
         for (int index : leavers) {
             falseDeaths.expect(index);
@@ -314,15 +322,16 @@ final class FaultInjector {
                 swarm.leave(index);
             }
         }
-        return leavers.size();
+        return touch(number, leavers);
     }
 
-    private int sendHostile(Fault.Hostile hostile, long randomBits) {
+    private int sendHostile(Fault.Hostile hostile, int number, long randomBits) {
         for (int i = 0; i < hostile.perRound(); i++) {
             long each = mix(randomBits, i);
             int victim = choice.member(each);
             int alleged = SeededChoice.below(mix(each, 1), swarm.capacity());
             if (victim >= 0) {
+                sample.touch(number, victim);
                 swarm.inject(victim, alleged, traffic.datagram(mix(each, 2)));
             }
         }
@@ -337,7 +346,7 @@ final class FaultInjector {
         }
         offsets.forEach(swarm::setClockOffset);
         clocks.put(number, offsets);
-        return offsets.size();
+        return touch(number, List.copyOf(offsets.keySet()));
     }
 
     /** Returns how many agents a fault affected, or how many hostile datagrams it sent. */

@@ -2,6 +2,7 @@ package io.murmur.sim.run;
 
 import io.murmur.sim.audit.Limit;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The outcome of a run's faults and writes.
@@ -13,6 +14,8 @@ import java.util.List;
  * @param lies the number of forgeries that Byzantine agents sent
  * @param refused the number of forgeries that agents rejected
  * @param limits the limits of the guarantees that cost a write or a deletion, if the scenario expects {@code dataIsSafe}
+ * @param unrecovered what was still wrong, if the swarm had not recovered by {@code roundsMax}
+ * @param cutOff null in a flat swarm
  */
 public record FaultSummary(
         String summary,
@@ -21,7 +24,8 @@ public record FaultSummary(
         long lost,
         long lies,
         long refused,
-        List<Limit> limits) {
+        List<Limit> limits,
+ @Nullable String unrecovered, @Nullable TimeCutOff cutOff) {
     public FaultSummary {
         incidents = List.copyOf(incidents);
     }

@@ -7,6 +7,7 @@ import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.state.Entry;
 import io.murmur.sim.check.ConvergenceChecker;
+import io.murmur.sim.check.Expectation;
 import io.murmur.sim.check.ObservedSwarm;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.Swarm;
@@ -14,6 +15,7 @@ import io.murmur.sim.engine.SwarmCounters;
 import io.murmur.sim.oracle.Theory;
 import io.murmur.sim.scenario.Fault;
 import io.murmur.sim.scenario.Scenario;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Checks that a swarm ends as good as new. Its rosters and tree must be in order throughout a window in which it sends no
  * more than an idle swarm. It must then agree, and spread a write as fast as a new swarm.
  */
-final class HealthCheck {
+final class HealthCheck implements Expectation {
     static final String HEALTHY = "healthyWithinRounds";
 
     private static final long PURPOSE = 0x4EA17;
@@ -46,6 +48,8 @@ final class HealthCheck {
     private final ObservedSwarm view;
     private final MembershipChecks memberships;
     private final TreeChecks tree;
+    private final FaultInjector injector;
+    private final Verdict verdict;
 
     private String trouble = "the run ended before its faults and writes did";
     private long windowRound;
@@ -56,21 +60,23 @@ final class HealthCheck {
     private boolean healthy;
     private boolean over;
 
-    HealthCheck(Scenario scenario, Swarm swarm, ObservedSwarm view) {
+    HealthCheck(Scenario scenario, Swarm swarm, ObservedSwarm view, TreeChecks tree, FaultInjector injector) {
         this.scenario = scenario;
         this.swarm = swarm;
         this.view = view;
         this.memberships = new MembershipChecks(swarm, view);
-        this.tree = new TreeChecks(swarm);
+        this.tree = tree;
+        this.injector = injector;
+        this.verdict = new Verdict(scenario, swarm, this::symptoms);
     }
 
-    /** Examines the swarm after a round. */
-    void check(FaultInjector injector) {
+    @Override
+    public void check() {
         if (over || swarm.rounds() <= scenario.quiescentFrom()) {
             return;
         }
-        if (judged().limit(2).count() == 1
-                && all(agent -> agent.lifecycle() == Lifecycle.JOINING)
+        if (UpdateTracker.judged(swarm).limit(2).count() == 1
+                && failing(agent -> agent.lifecycle() == Lifecycle.JOINING).findAny().isEmpty()
                 && injector.running() == 1) {
             healthy = true; // its seeds are all gone, so it waits
             over = true;
@@ -80,48 +86,52 @@ final class HealthCheck {
             awaitProbe(probe);
             return;
         }
-        if (judged().findAny().isEmpty() && !swarm.allHonest()) { // only liars are left
+        if (UpdateTracker.judged(swarm).findAny().isEmpty() && !swarm.allHonest()) { // only liars are left
             healthy = true;
             over = true;
             return;
         }
-        String found = trouble(injector);
+        boolean isLast = swarm.rounds() >= scenario.quiescentFrom() + scenario.expectations().healthyWithinRounds();
+        checkWindow(isLast || swarm.rounds() >= scenario.roundsMax());
+        over = probe == null && isLast;
+    }
+
+    private void checkWindow(boolean isLast) {
+        boolean passes = verdict.check();
         SwarmCounters since = window;
-        if (found != null) {
-            trouble = found;
-            window = null;
+        if (!passes) {
+            boolean breaks = since != null && !verdict.isTolerable();
+            trouble = breaks || isLast ? verdict.describe() : trouble;
+            window = breaks ? null : since;
         } else if (since == null) {
+            trouble = windowRound == 0 ? "the swarm was in order only from round " + swarm.rounds() : trouble;
             window = swarm.counters();
             windowRound = swarm.rounds();
         } else if (swarm.rounds() - windowRound >= WINDOW_ROUNDS) {
-            if (ConvergenceChecker.disagreeing(view) == 0) {
+            Symptom differing = Symptom.of("agents whose state differs from the first", () -> ConvergenceChecker.differing(view));
+            if (differing.isPresent()) {
+                trouble = differing.describe(); // they do briefly whenever tombstones are collected
+            } else {
                 window = null;
                 endWindow(since);
-            } else {
-                trouble = "the states differ"; // they do briefly whenever tombstones are collected
             }
         }
-        over = probe == null
-                && swarm.rounds()
-                        >= scenario.quiescentFrom() + scenario.expectations().healthyWithinRounds();
     }
 
-    private @Nullable String trouble(FaultInjector injector) {
-        if (!all(agent -> agent.sync().isSynchronised())) {
-            return "an agent is not ready";
+    private List<Symptom> symptoms() {
+        List<Symptom> all = new ArrayList<>();
+        all.add(Symptom.of("agents that are not ready", () -> failing(agent -> agent.sync().isSynchronised())));
+        all.addAll(memberships.accurate(injector));
+        if (scenario.hierarchy() != null) {
+            all.addAll(tree.oneTree());
+            if (swarm.allHonest()) {
+                all.add(tree.counted());
+            }
+            if (endsWithForget() || (injector.crashed().isEmpty() && keepsAllDisks())) {
+                all.add(tree.noneLost());
+            }
         }
-        if (!memberships.allKnown() || !memberships.deadKnown(List.copyOf(injector.crashed()))) {
-            return "a roster is wrong";
-        }
-
-        if (scenario.hierarchy() == null) {
-            return null;
-        }
-        if (!tree.isOneTree() || (swarm.allHonest() && !tree.isCounted())) {
-            return "the agents are not one tree whose leader counts them all";
-        }
-        boolean accounted = endsWithForget() || (injector.crashed().isEmpty() && keepsAllDisks());
-        return accounted && tree.isAnyLost() ? "a group is lost" : null;
+        return all;
     }
 
     private boolean endsWithForget() {
@@ -159,7 +169,9 @@ final class HealthCheck {
     }
 
     private void awaitProbe(Entry entry) {
-        healthy = all(agent -> agent.state().get(entry.key()) != null);
+        Symptom slow = Symptom.of("agents that a write did not reach in time", () -> failing(agent -> agent.state().get(entry.key()) != null));
+        healthy = !slow.isPresent();
+        trouble = slow.describe();
         int roundsMax = scenario.hopRounds()
                 * Theory.roundsMax(swarm.capacity(), FANOUT, scenario.network().lossMax());
         over = healthy || swarm.rounds() - probeRound >= roundsMax;
@@ -169,12 +181,8 @@ final class HealthCheck {
         }
     }
 
-    private IntStream judged() {
-        return IntStream.range(0, swarm.capacity()).filter(index -> UpdateTracker.judged(swarm, index));
-    }
-
-    private boolean all(Predicate<Agent> condition) {
-        return judged().allMatch(index -> condition.test(Objects.requireNonNull(swarm.agent(index))));
+    private IntStream failing(Predicate<Agent> condition) {
+        return UpdateTracker.judged(swarm).filter(index -> !condition.test(Objects.requireNonNull(swarm.agent(index))));
     }
 
     /** Returns whether this check has just written, which ends a calm period. */
@@ -182,12 +190,14 @@ final class HealthCheck {
         return probe != null && probeRound == swarm.rounds();
     }
 
-    boolean over() {
+    @Override
+    public boolean isOver() {
         return over;
     }
 
     /** Returns the violation, if any. Call when the run has finished. */
-    List<Violation> violations() {
+    @Override
+    public List<Violation> violations() {
         return healthy ? List.of() : List.of(new Violation(HEALTHY, swarm.rounds(), trouble));
     }
 }

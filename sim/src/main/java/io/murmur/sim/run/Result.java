@@ -1,5 +1,6 @@
 package io.murmur.sim.run;
 
+import io.murmur.sim.check.Coverage;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.load.LoadSample;
@@ -45,6 +46,8 @@ import org.jspecify.annotations.Nullable;
  * @param availability what the load cost the swarm; null if there are no machines
  * @param operations the results of gathers, lookups and measurements
  * @param program what the agents' programs did; null if there were none
+ * @param coverage what the checks of the invariants covered
+ * @param checkSeconds the part of {@code totalSeconds} that went into checking invariants and expectations
  * @param violations the violated invariants and expectations
  */
 public record Result(
@@ -80,6 +83,8 @@ public record Result(
         @Nullable Availability availability,
         OperationSummary operations,
         @Nullable ProgramSummary program,
+        Coverage coverage,
+        double checkSeconds,
         List<Violation> violations) {
     /** Returns whether every invariant and expectation held. */
     public boolean passed() {

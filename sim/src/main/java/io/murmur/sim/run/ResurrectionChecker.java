@@ -4,6 +4,7 @@ import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.State;
 import io.murmur.sim.engine.Swarm;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResurrectionChecker {
     private final Swarm swarm;
+    private final WorkloadDriver writers;
     private final @Nullable History[] histories;
     private List<Entry> tombstones = List.of();
-    private boolean resurrected;
+    private final BitSet resurrected = new BitSet();
 
     /** One agent since its last start: the tombstones whose keys it has had, and those that it has collected. */
     private static final class History {
@@ -45,18 +47,16 @@ final class ResurrectionChecker {
         }
     }
 
-    ResurrectionChecker(Swarm swarm) {
+    ResurrectionChecker(Swarm swarm, WorkloadDriver writers) {
+        this.writers = writers;
         this.swarm = swarm;
         this.histories = new History[swarm.capacity()];
     }
 
-    /**
-     * Checks every agent's state after a round.
-     *
-     * @param deletions the tombstones of the currently deleted keys
-     */
+    /** Checks every agent's state after a round. */
     @SuppressWarnings("ReferenceEquality") // the same object has been checked already
-    void check(List<Entry> deletions) {
+    void check() {
+        List<Entry> deletions = writers.deletions();
         boolean same = deletions.equals(tombstones);
         tombstones = deletions;
         for (int index = 0; index < histories.length; index++) {
@@ -65,7 +65,9 @@ final class ResurrectionChecker {
                 History history = history(index, agent);
                 State state = agent.state();
                 if (!same || history.seen != state) {
-                    deletions.forEach(tombstone -> resurrected |= history.isResurrected(tombstone, state));
+                    if (deletions.stream().anyMatch(tombstone -> history.isResurrected(tombstone, state))) {
+resurrected.set(index);
+}
                     history.seen = state;
                 }
             }
@@ -82,8 +84,7 @@ final class ResurrectionChecker {
         return history;
     }
 
-    /** Returns whether no collected key has ever reappeared. */
-    boolean noneResurrected() {
-        return !resurrected;
+    Symptom symptom() {
+        return Symptom.of("agents at which a collected key has reappeared", resurrected::stream);
     }
 }

@@ -1,8 +1,10 @@
 package io.murmur.sim.run;
 
+import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Tracer;
 import io.murmur.sim.check.Removals;
+import io.murmur.sim.check.Sample;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.DatagramSink;
 import io.murmur.sim.engine.EventSink;
@@ -25,7 +27,8 @@ record RunMonitors(
         PatternChecker patterns,
         OperationEvents operations,
         AvailabilityMonitor availability,
-        Removals removals) {
+        Removals removals,
+        Sample sample) {
     /** Creates the monitors for a new run. */
     static RunMonitors of(Scenario scenario, Plan plan, UpdateTracker tracker) {
         return new RunMonitors(
@@ -36,7 +39,8 @@ record RunMonitors(
                 new PatternChecker(scenario.expectations()),
                 new OperationEvents(),
                 new AvailabilityMonitor(),
-                new Removals());
+                new Removals(),
+ new Sample(plan.capacity(), plan.capacity() <= Sample.COMPLETE_MAX, scenario.faults().size()));
     }
 
     /** Connects the monitors that examine the swarm. */
@@ -58,7 +62,7 @@ record RunMonitors(
     /** Returns sinks that feed these monitors, the telemetry and the run's observer. */
     EventSink.Factory sinks(Scenario scenario, EventSink.Factory telemetry, RunObserver observer) {
         boolean liars = scenario.faults().stream().anyMatch(Fault.Lie.class::isInstance);
-        EventSink.Factory standard = patterns.wrap(standard(telemetry, Simulation.checksEveryRound(scenario)));
+        EventSink.Factory standard = patterns.wrap(standard(telemetry));
         EventSink.Factory judged = scenario.hasOperations() ? both(standard, operations) : standard;
         EventSink.Factory loaded = scenario.machines().isSet() ? both(judged, availability) : judged;
         EventSink.Factory counted = liars ? both(loaded, lies) : loaded;
@@ -71,7 +75,7 @@ record RunMonitors(
         return (first, count) -> new TeeSink(standard.open(first, count), additional.open(first, count));
     }
 
-    private EventSink.Factory standard(EventSink.Factory telemetry, boolean checked) {
+    private EventSink.Factory standard(EventSink.Factory telemetry) {
         return (first, count) -> {
             EventSink spread = tracker.log().open(first, count);
             EventSink deaths = falseDeaths.open(first, count);
@@ -82,7 +86,8 @@ record RunMonitors(
                     spread.observe(agent, nowNanos, event);
                     deaths.observe(agent, nowNanos, event);
                     signals.observe(agent, nowNanos, event);
-                    if (checked) {
+                    sample.observe(agent, event);
+if (sample.contains(agent) || event instanceof CollectionEvent.Reconciled) {
                         removals.observe(agent, event);
                     }
                 }

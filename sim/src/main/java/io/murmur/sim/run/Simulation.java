@@ -22,6 +22,7 @@ import io.murmur.sim.program.ProgramSummary;
 import io.murmur.sim.program.SwarmPrograms;
 import io.murmur.sim.program.Watchdog;
 import io.murmur.sim.scenario.Bootstrap;
+import io.murmur.sim.scenario.Fault;
 import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.signal.OperationTracer;
 import io.murmur.sim.signal.TracingResult;
@@ -40,7 +41,6 @@ import org.jspecify.annotations.Nullable;
  * checkers.
  */
 public final class Simulation {
-    private static final int CHECKED_EVERY_ROUND_MAX = 100_000;
     /** The maximum number of rounds to wait for a tree to become quiet. */
     private static final int QUIET_ROUNDS_MAX = 60;
 
@@ -66,8 +66,11 @@ public final class Simulation {
     private final ExpectationChecks checks;
     private final Checkers checkers;
     private final SwarmView view;
+    private final SwarmView sampled;
+    private final TimeCutOff.Meter cutOff = new TimeCutOff.Meter();
     private final @Nullable SendRateChecker sendRate;
     private long disturbed;
+    private long writtenAtCheck;
     private final QuietDetector quiet;
     private final LoadRecorder load;
     private boolean writing;
@@ -76,6 +79,7 @@ public final class Simulation {
     private SwarmCounters before;
     private long wallNanos;
     private long cpuNanos;
+    private transient long checkNanos;
     private Growth growth = Growth.NONE;
 
     private Simulation(Scenario scenario, Options options, Swarm swarm, RunMonitors watchers, RunObserver observer) {
@@ -95,10 +99,11 @@ public final class Simulation {
         SwarmPrograms loaded = swarm.plan().programs();
         programs = loaded == null ? null : new ProgramRun(scenario, loaded, swarm);
         roundsMax = programs == null ? scenario.roundsMax() : programs.roundsMax();
-        injector = new FaultInjector(scenario, swarm, watchers.falseDeaths(), watchers.lies(), operations);
-        view = new SwarmView(swarm, (LongSupplier & Serializable) () -> disturbed, (BooleanSupplier & Serializable)
+        injector = new FaultInjector(scenario, swarm, watchers, operations);
+        sampled = new SwarmView(swarm, watchers.sample(), (LongSupplier & Serializable) () -> disturbed, (BooleanSupplier & Serializable)
                 () -> injector.seedsRun());
-        checks = new ExpectationChecks(scenario, view, swarm, tracker, writers, expiries, watchers.removals());
+        view = sampled.complete();
+        checks = new ExpectationChecks(scenario, view, swarm, tracker, writers, injector, expiries, watchers.removals());
         Settings settings = swarm.plan().settings();
         // each agent collects in a round of its own, and those of a quiet swarm are seconds apart
         boolean collects = scenario.workload().deletes() + scenario.workload().ending() > 0
@@ -116,7 +121,12 @@ public final class Simulation {
                         .withSlowness(
                                 (sendRate == null ? 1 : scenario.workload().parts()) * scenario.hopRounds()),
                 watchers.removals(),
-                sendRate == null ? List.of() : List.of(sendRate));
+                sendRate == null ? List.of() : List.of(sendRate),
+                scenario.bootstrap() == Bootstrap.SEEDS || scenario.faults().stream().anyMatch(fault -> fault instanceof Fault.Join || fault instanceof Fault.Restart));
+        timed(() -> {
+            watchers.sample().start(swarm);
+            checkers.start(sampled);
+        });
     }
 
     /** Runs a scenario to completion and returns its result. */
@@ -296,7 +306,7 @@ public final class Simulation {
             if (operations != null) {
                 operations.poll();
             }
-            checks.check(injector);
+            timed(checks::check);
             disturbed = checks.wrote() ? swarm.rounds() : disturbed;
             recordGrowth();
             load.onRound();
@@ -347,7 +357,7 @@ public final class Simulation {
         }
         injector.lie(tracker.open());
         swarm.settle();
-        checkers.checkCheap(view); // the commands above count towards the previous interval
+        checkSends(); // the commands above count towards the previous interval
         swarm.advance();
         boolean programsWrote = programs != null && programs.onRound();
         if (writers.merging().agentsWrote() || programsWrote) {
@@ -379,25 +389,33 @@ public final class Simulation {
 
     private void check() {
         quiet.poll();
-        if (checksEveryRound(scenario)) {
-            checkers.check(view);
+        writtenAtCheck = swarm.counters().events(EventKind.ENTRY_WRITTEN);
+        timed(() -> {
+            watchers.sample().update(swarm);
+            checkers.check(sampled);
             watchers.removals().clear();
-        }
+            if (scenario.hierarchy() != null) {
+                cutOff.onRound(swarm, watchers.sample().unbiased());
+            }
+        });
     }
 
-    static boolean checksEveryRound(Scenario scenario) {
-        return scenario.places() <= CHECKED_EVERY_ROUND_MAX;
+    private void checkSends() {
+        timed(() -> checkers.checkCheap(view));
+    }
+
+    private void timed(Runnable check) {
+        long start = System.nanoTime();
+        check.run();
+        checkNanos += System.nanoTime() - start;
     }
 
     /** Returns the result. A tree may first run on until it is quiet, to measure the full cost of dissemination. */
     private Result result(PhaseTimer timer, long heapBefore, OperationTracer telemetry) {
-        checkers.checkCheap(view);
+        checkSends();
         double perAgent = 1.0 / scenario.places();
         long mailBytes = swarm.counters().mailBytes();
         double heapBytes = options.measuresHeap() ? Math.max(0, heap() - heapBefore - mailBytes) * perAgent : 0;
-        if (!checksEveryRound(scenario)) {
-            checkers.check(view);
-        }
         SwarmCounters figures = swarm.counters();
         long elapsed = swarm.rounds();
         ProgramSummary program = programs == null ? null : programs.summary();
@@ -405,9 +423,11 @@ public final class Simulation {
         OperationSummary answers = operations == null ? OperationSummary.NONE : operations.finish();
         List<Violation> missed = checks.violations();
         Costs costs = sendRate == null ? null : costs(sendRate, timer);
-        List<Violation> found = programs != null && programs.failed() ? programs.violations() : violations(missed);
+        boolean failed = hasFailed();
+        List<Violation> found = programs != null && failed ? programs.violations() : violations(missed);
         awaitRecovery(timer);
         timer.enter(Phase.CHECKS);
+        List<Violation> broken = failed ? List.of() : brokenInvariants();
         TracingResult tracing = telemetry.account(swarm.counters().operations());
         return new Result(
                 scenario.name(),
@@ -442,10 +462,12 @@ public final class Simulation {
                 scenario.machines().isSet() ? watchers.availability().result() : null,
                 answers,
                 program,
-                withDiscrepancies(found, tracing));
+                checkers.coverage(watchers.sample()),
+checkNanos / NANOS,
+withDiscrepancies(broken, found, tracing));
     }
 
-    /** Continues until the swarm has recovered from every fault. These rounds affect no counters, hash or checks. */
+    /** Continues until the swarm has recovered from every fault. These rounds affect no counters, hash or expectations. */
     private void awaitRecovery(PhaseTimer timer) {
         Recovery recovery = checks.recovery();
         while (options.end() == Options.End.QUIET
@@ -453,24 +475,43 @@ public final class Simulation {
                 && !hasFailed()
                 && swarm.rounds() < roundsMax) {
             timer.enter(Phase.RECOVERY);
-            injector.inject();
+            disturbed = injector.inject() ? swarm.rounds() : disturbed;
             injector.lie(tracker.open());
             swarm.settle();
+            checkSends();
             swarm.advance();
-            recovery.check(injector);
+            checkExtraRound();
             observer.onRound(swarm);
         }
+    }
+
+    /** Checks a round that follows the verdict on the expectations. Agents and their programs may still write. */
+    private void checkExtraRound() {
+        boolean programsWrote = programs != null && swarm.counters().events(EventKind.ENTRY_WRITTEN) > writtenAtCheck;
+        disturbed = writers.merging().agentsWrote() || programsWrote ? swarm.rounds() : disturbed;
+        check();
+        checkSends();
+        timed(checks.recovery()::check);
+    }
+
+    private List<Violation> brokenInvariants() {
+        if (!watchers.sample().isComplete()) {
+            timed(() -> checkers.finish(view));
+        }
+        return checkers.violations();
     }
 
     private FaultSummary faultSummary() {
         return new FaultSummary(
                 scenario.summary(),
-                checks.recovery().incidents(injector, swarm.rounds() >= roundsMax),
+                checks.recovery().incidents(swarm.rounds() >= roundsMax),
                 tracker.written(),
                 writers.gone(),
                 swarm.counters().lies(),
                 watchers.lies().count(),
-                checks.limits());
+                checks.limits(),
+checks.recovery().unrecovered(swarm.rounds() >= roundsMax),
+scenario.hierarchy() == null ? null : cutOff.result(scenario));
     }
 
     private Costs costs(SendRateChecker counted, PhaseTimer timer) {
@@ -478,9 +519,7 @@ public final class Simulation {
         for (int i = 0; waits && !quiet.quiet() && i < QUIET_ROUNDS_MAX; i++) {
             timer.enter(openPhase());
             swarm.advance();
-            check();
-            checkers.checkCheap(view);
-            checks.recovery().check(injector);
+            checkExtraRound();
             observer.onRound(swarm);
         }
         double perAgent = 1.0 / scenario.places();
@@ -496,8 +535,7 @@ public final class Simulation {
     }
 
     private List<Violation> violations(List<Violation> missed) {
-        List<Violation> all = new ArrayList<>(checkers.violations());
-        all.addAll(watchers.falseVerdicts(scenario));
+        List<Violation> all = new ArrayList<>(watchers.falseVerdicts(scenario));
         all.addAll(missed);
         all.addAll(load.violations(scenario.expectations().datagramsPerSecondMax()));
         all.addAll(operations == null ? List.of() : operations.violations());
@@ -505,8 +543,9 @@ public final class Simulation {
         return all;
     }
 
-    private List<Violation> withDiscrepancies(List<Violation> others, TracingResult tracing) {
-        List<Violation> all = new ArrayList<>(others);
+    private List<Violation> withDiscrepancies(List<Violation> broken, List<Violation> others, TracingResult tracing) {
+        List<Violation> all = new ArrayList<>(broken);
+        all.addAll(others);
         tracing.discrepancies().forEach(found -> all.add(new Violation(TRACING_ADDS_UP, swarm.rounds(), found)));
         return List.copyOf(all);
     }

@@ -1,14 +1,19 @@
 package io.murmur.sim.run;
 
+import io.murmur.sim.check.Expectation;
 import io.murmur.sim.check.Violation;
+import io.murmur.sim.engine.Swarm;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A condition that must stay true for a number of rounds after a deadline is met. */
-final class StabilityCheck {
+/** Deleted keys must stay gone for a number of rounds after a deadline is met. */
+final class StabilityCheck implements Expectation {
+    private final Swarm swarm;
     private final String expectation;
     private final Deadline awaited;
     private final int rounds;
-    private final Condition condition;
+    private final ResurrectionChecker resurrections;
     private long startRound = -1;
     private boolean passed;
     private @Nullable Violation broken;
@@ -17,42 +22,42 @@ final class StabilityCheck {
      * Creates the check.
      *
      * @param awaited the deadline that must be met first
-     * @param rounds how long the condition must then stay true
+     * @param rounds how long the keys must then stay gone
      */
-    StabilityCheck(String expectation, Deadline awaited, int rounds, Condition condition) {
+    StabilityCheck(Swarm swarm, String expectation, Deadline awaited, int rounds, ResurrectionChecker resurrections) {
         this.expectation = expectation;
         this.awaited = awaited;
         this.rounds = rounds;
-        this.condition = condition;
+        this.resurrections = resurrections;
+        this.swarm = swarm;
     }
 
-    /** Evaluates the condition after a round. */
-    void check(long round) {
-        if (over() || !awaited.met()) {
+    @Override
+    public void check() {
+        long round = swarm.rounds();
+        resurrections.check();
+        if (isOver() || !awaited.met()) {
             return;
         }
         startRound = startRound < 0 ? round : startRound;
-        if (!condition.getAsBoolean()) {
+        if (resurrections.symptom().isPresent()) {
             broken = new Violation(
-                    expectation, round, "no longer so " + (round - startRound) + " rounds after " + startRound);
+                    expectation, round, "no longer so " + (round - startRound) + " rounds after " + startRound + "; " + resurrections.symptom().describe());
         }
         passed = round >= startRound + rounds;
     }
 
-    /** Records a violation if the run has ended before the check is decided. */
-    void end(long round) {
-        if (!over()) {
-            broken = new Violation(expectation, round, "the run ended before it was watched for " + rounds + " rounds");
+    @Override
+    public List<Violation> violations() {
+        if (!isOver()) {
+            broken = new Violation(expectation, swarm.rounds(), "the run ended before it was watched for " + rounds + " rounds");
         }
+        return Stream.ofNullable(broken).toList();
     }
 
     /** Returns whether the check is decided. */
-    boolean over() {
+    @Override
+    public boolean isOver() {
         return passed || broken != null || awaited.missed() != null;
-    }
-
-    @Nullable
-    Violation broken() {
-        return broken;
     }
 }

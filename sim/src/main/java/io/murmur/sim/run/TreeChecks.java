@@ -2,7 +2,6 @@ package io.murmur.sim.run;
 
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.agent.TreeView;
-import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.roster.Member;
@@ -10,94 +9,87 @@ import io.murmur.sim.engine.Population;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.network.Regions;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.Locale;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the groups and the tree that the agents have formed. */
 final class TreeChecks {
     private final Swarm swarm;
+    private transient @Nullable TreeSurvey survey;
 
     TreeChecks(Swarm swarm) {
         this.swarm = swarm;
     }
 
-    /** Returns whether all live agents are in groups of valid size, each with an acting leader. */
-    boolean areGroups() {
-        HierarchySettings settings = swarm.plan().hierarchy();
-        Map<Long, Integer> sizes = new HashMap<>();
-        Set<Long> led = new HashSet<>();
-        for (int index = 0; index < swarm.capacity(); index++) {
-            Hierarchy hierarchy = UpdateTracker.live(swarm, index) ? hierarchy(index) : null;
-            Descriptor group = hierarchy == null ? null : hierarchy.tree().unit(0);
-            if (hierarchy != null && group == null) {
-                return false;
-            }
-            if (hierarchy != null && group != null) {
-                sizes.merge(group.group(), 1, Integer::sum);
-                led.addAll(hierarchy.led(swarm.nowNanos()));
-            }
+    private TreeSurvey survey() {
+        if (survey == null || survey.age != swarm.age()) {
+            survey = new TreeSurvey(swarm);
         }
-        return settings != null && fit(sizes, settings) && led.containsAll(sizes.keySet());
+        return survey;
     }
 
-    /**
-     * Returns whether all live agents are in one tree and in contact with its root, and every group has a valid size
-     * and an acting leader.
-     */
-    boolean isOneTree() {
-        HierarchySettings settings = swarm.plan().hierarchy();
-        Map<Long, Integer> sizes = new HashMap<>();
-        Set<Long> led = new HashSet<>();
-        Set<Long> tops = new HashSet<>();
-        for (int index = 0; index < swarm.capacity(); index++) {
-            if (UpdateTracker.live(swarm, index)) {
-                TreeView view = view(index);
-                if (view == null || view.memberships().isEmpty() || view.cutOff()) {
-                    return false;
-                }
-                sizes.merge(view.group(0).group(), 1, Integer::sum);
-                tops.add(view.group(view.tree().top()).group());
-                view.memberships().stream()
-                        .filter(membership -> membership.holdsLease(swarm.nowNanos()))
-                        .forEach(membership -> led.add(membership.group()));
-            }
-        }
-        return settings != null
-                && tops.size() == 1
-                && led.containsAll(tops)
-                && fit(sizes, settings)
-                && led.containsAll(sizes.keySet());
+    /** All live agents must be in groups of valid size, each with an acting leader. */
+    List<Symptom> groups() {
+        return List.of(
+                Symptom.of("agents without a group", () -> survey().groupless.stream()),
+                Symptom.of("agents whose group is too large or too small", () -> survey().inInvalidGroup.stream()),
+                Symptom.ofLoss("agents whose group has no acting leader", () -> survey().inLeaderlessGroup.stream()));
     }
 
-    /** Returns whether an acting leader of the swarm counts exactly the live agents. True in a flat swarm. */
-    boolean isCounted() {
-        int live = 0;
-        int counted = 0;
-        for (int index = 0; swarm.plan().hierarchy() != null && index < swarm.capacity(); index++) {
-            Hierarchy hierarchy = UpdateTracker.live(swarm, index) ? hierarchy(index) : null;
-            live += hierarchy == null ? 0 : 1;
-            if (hierarchy != null && !hierarchy.led(swarm.nowNanos()).isEmpty()) {
-                TreeView view = hierarchy.view();
-                TreeView.GroupView highest = view.memberships().getLast();
-                if (highest.level() == view.tree().top() && highest.holdsLease(swarm.nowNanos())) {
-                    counted = Math.max(counted, highest.summary().live());
-                }
-            }
-        }
-        return counted == live;
+    /** Those {@link #groups} must also form one tree, and all live agents must be in contact with its leader. */
+    List<Symptom> oneTree() {
+        List<Symptom> all = new ArrayList<>(groups());
+        all.add(Symptom.of("stopped agents", () -> IntStream.range(0, survey().live.isEmpty() ? swarm.capacity() : 0)));
+        all.add(Symptom.of("agents that have not entered their group", () -> survey().outside.stream()));
+        all.add(Symptom.of("agents outside the largest tree", () -> survey().inSmallerTree.stream()));
+        all.add(Symptom.ofLoss("agents whose tree has no acting leader", () -> survey().inLeaderlessTree.stream()));
+        all.add(Symptom.ofLoss("agents cut off from the leader of the swarm", () -> survey().cutOff.stream()));
+        return all;
     }
 
-    /** Returns whether any live agent lists a lost group. */
-    boolean isAnyLost() {
-        return IntStream.range(0, swarm.capacity())
-                .filter(index -> UpdateTracker.judged(swarm, index))
-                .mapToObj(this::view)
-                .anyMatch(view -> view != null && !view.lost().isEmpty());
+    /** An acting leader of the swarm must count exactly the live agents. A wrong count affects them all. */
+    Symptom counted() {
+        return new Symptom(
+                "count",
+                true,
+                () -> count(leader()) == survey().live.cardinality() ? IntStream.empty() : survey().live.stream(),
+                this::describeCount);
+    }
+
+    private String describeCount() {
+        int leader = leader();
+        return String.format(
+                Locale.ROOT,
+                "%s counts %,d of %,d live agents",
+                leader < 0 ? "the swarm has no acting leader, and" : "the leader of the swarm, agent " + leader + ",",
+                count(leader),
+                survey().live.cardinality());
+    }
+
+    /** Returns the acting leader of a tree that counts most agents, or -1. */
+    private int leader() {
+        return survey().leaders.stream().filter(index -> count(index) > 0).boxed().max(Comparator.comparingInt(this::count)).orElse(-1);
+    }
+
+    private int count(int index) {
+        Hierarchy hierarchy = index < 0 ? null : hierarchy(index);
+        Descriptor top = hierarchy == null ? null : hierarchy.tree().unit(hierarchy.tree().top());
+        if (hierarchy == null || (top != null && !hierarchy.led(swarm.nowNanos()).contains(top.group()))) {
+            return 0; // the view of a leader is expensive
+        }
+        TreeView view = hierarchy.view();
+        TreeView.GroupView highest = view.memberships().getLast();
+        return highest.level() == view.tree().top() && highest.holdsLease(swarm.nowNanos()) ? highest.summary().live() : 0;
+    }
+
+    Symptom noneLost() {
+        return Symptom.of("agents that list a lost group", () -> UpdateTracker.judged(swarm).filter(index -> {
+            Hierarchy hierarchy = hierarchy(index);
+            return hierarchy != null && !hierarchy.view().lost().isEmpty();
+        }));
     }
 
     /** Returns the mean fraction of an agent's group peers that are in its own region. */
@@ -127,20 +119,6 @@ final class TreeChecks {
             }
         });
         return peers;
-    }
-
-    private static boolean fit(Map<Long, Integer> sizes, HierarchySettings settings) {
-        int max = settings.formation().groupMax();
-        List<Integer> sorted = sizes.values().stream().sorted().toList();
-        boolean mustMerge = sorted.size() > 1
-                && sorted.get(0) < settings.formation().groupMin()
-                && sorted.get(0) + sorted.get(1) <= max;
-        return !mustMerge && sorted.stream().allMatch(size -> size <= max);
-    }
-
-    private @Nullable TreeView view(int index) {
-        Hierarchy hierarchy = hierarchy(index);
-        return hierarchy == null ? null : hierarchy.view();
     }
 
     private @Nullable Hierarchy hierarchy(int index) {

@@ -14,6 +14,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -217,6 +219,15 @@ final class UpdateTracker {
                 .orElse(Long.MAX_VALUE);
     }
 
+    /** Returns the live agents that lack a write from before a round. */
+    IntStream lacking(Swarm swarm, long round) {
+        List<Update> due = updates().stream().filter(update -> update.writtenRound < round).toList();
+        return judged(swarm).filter(index -> {
+            Cohort own = new Cohort(Objects.requireNonNull(swarm.agent(index)).state());
+            return !due.stream().allMatch(update -> own.holdsValue(update.entry));
+        });
+    }
+
     /** Returns the number of written updates that no live agent has any more. */
     long gone(Swarm swarm) {
         if (counted) {
@@ -252,6 +263,10 @@ final class UpdateTracker {
     /** Returns whether expectations apply to an agent, because it is live and honest. */
     static boolean judged(Swarm swarm, int index) {
         return swarm.honest(index) && live(swarm, index);
+    }
+
+    static IntStream judged(Swarm swarm) {
+        return IntStream.range(0, swarm.capacity()).filter(index -> judged(swarm, index));
     }
 
     /** Returns whether every update has reached all live agents or was lost with its last holder. */

@@ -52,6 +52,7 @@ public final class ScenarioReader {
             "tree-calm",
             "tree-million",
             "tree-million-churn",
+            "million-recovers",
             "tree-third-crashes",
             "tree-lossy-minute",
             "tree-overload",

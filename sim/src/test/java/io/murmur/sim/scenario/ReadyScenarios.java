@@ -10,6 +10,7 @@ final class ReadyScenarios {
     /** These last too long for that size, or have faults that must shrink with the swarm. */
     private static final Map<String, Map<String, String>> SMALLER = Map.of(
             "tree-third-crashes", Map.of("agents", "1000"),
+            "million-recovers", Map.of("agents", "5000"),
             "tree-lossy-minute", Map.of("agents", "300"),
             "tree-million-churn", Map.of("agents", "5000", "faults.0.count", "150", "faults.1.perRound", "1"));
 
