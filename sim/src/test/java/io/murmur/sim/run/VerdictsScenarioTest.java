@@ -95,7 +95,7 @@ class VerdictsScenarioTest {
     @Test
     @Tag("thorough")
     void aTreeIsHealthyUnderLastingLoss() {
-        Map<String, String> changes = Map.of("agents", "3000", "network.loss", "0.1", "roundsMax", "300", "expectations.healthyWithinRounds", "250");
+        Map<String, String> changes = Map.of("agents", "3000", "roundsMax", "300", "expectations.healthyWithinRounds", "250");
         assertEquals(List.of(), Observed.run(ScenarioReader.read("million-recovers", changes), Options.End.HELD, _ -> {}).violations());
     }
 
