@@ -36,7 +36,9 @@ public final class ConvergenceChecker implements Checker {
     private record Totals(long watermarks, long membership, int tombstones) {
         Totals plus(Totals other) {
             return new Totals(
-                    watermarks + other.watermarks, membership + other.membership, Math.max(tombstones, other.tombstones));
+                    watermarks + other.watermarks,
+                    membership + other.membership,
+                    Math.max(tombstones, other.tombstones));
         }
     }
 
@@ -71,22 +73,26 @@ public final class ConvergenceChecker implements Checker {
         } else if (disagreeing > 0) {
             findings.add(
                     view.round(),
-                    disagreeing + " live agents, such as agent " + differing(view).min().orElseThrow() + ", still hold another root than the first, " + calm
+                    disagreeing + " live agents, such as agent "
+                            + differing(view).min().orElseThrow() + ", still hold another root than the first, " + calm
                             + " calm rounds on; the bound is " + roundsMax);
         }
     }
 
     /** Returns whether every agent has the state of the running members that it lists as alive. */
     private static boolean peersAgree(ObservedSwarm view) {
-        return IntStream.range(0, view.slots()).map(view::agentAt).filter(view::running).noneMatch(agent -> {
-            Roster roster = view.roster(agent);
-            return roster != null
-                    && roster.any(member -> {
-                        int peer = view.indexOf(member);
-                        State theirs = member.status().live() && view.running(peer) ? view.state(peer) : null;
-                        return theirs != null && !theirs.equals(view.state(agent));
-                    });
-        });
+        return IntStream.range(0, view.slots())
+                .map(view::agentAt)
+                .filter(view::running)
+                .noneMatch(agent -> {
+                    Roster roster = view.roster(agent);
+                    return roster != null
+                            && roster.any(member -> {
+                                int peer = view.indexOf(member);
+                                State theirs = member.status().live() && view.running(peer) ? view.state(peer) : null;
+                                return theirs != null && !theirs.equals(view.state(agent));
+                            });
+                });
     }
 
     @SuppressWarnings("ReferenceEquality") // neighbours share one state

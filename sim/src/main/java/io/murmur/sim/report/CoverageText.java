@@ -13,7 +13,8 @@ final class CoverageText {
     static String of(Result result) {
         Coverage coverage = result.coverage();
         Coverage.Parts sample = coverage.sample();
-        String start = "Invariants were checked in every round (" + ResultTable.whole((double) coverage.rounds()) + "), on ";
+        String start =
+                "Invariants were checked in every round (" + ResultTable.whole((double) coverage.rounds()) + "), on ";
         if (sample == null) {
             return start + "all agents.";
         }
@@ -25,6 +26,12 @@ final class CoverageText {
         if (sample.touchedByFaults() > 0) {
             parts.add(FaultDescriptions.plural(sample.touchedByFaults(), "agent") + " that faults touched");
         }
-        return String.format(Locale.ROOT, "%sa sample of %,d of %,d agents:%n  %s.", start, coverage.agents(), result.places(), String.join(", ", parts));
+        return String.format(
+                Locale.ROOT,
+                "%sa sample of %,d of %,d agents:%n  %s.",
+                start,
+                coverage.agents(),
+                result.places(),
+                String.join(", ", parts));
     }
 }

@@ -198,10 +198,16 @@ public final class ResultTable {
     }
 
     private void cutOff(List<Result> results) {
-        List<TimeCutOff> all = results.stream().map(result -> result.aftermath().cutOff()).filter(Objects::nonNull).toList();
+        List<TimeCutOff> all = results.stream()
+                .map(result -> result.aftermath().cutOff())
+                .filter(Objects::nonNull)
+                .toList();
         if (!all.isEmpty()) {
             double peak = all.stream().mapToDouble(TimeCutOff::peak).max().orElseThrow();
-            row("time cut off from the leader", Percent.of(mean(all, TimeCutOff::share)), peak > 0 ? "up to " + Percent.of(peak) + " of the agents at once" : "");
+            row(
+                    "time cut off from the leader",
+                    Percent.of(mean(all, TimeCutOff::share)),
+                    peak > 0 ? "up to " + Percent.of(peak) + " of the agents at once" : "");
             if (peak > 0 && all.getFirst().overstated()) {
                 row("", "", "lockstep overstates this under loss: try --timing network");
             }

@@ -53,7 +53,8 @@ final class Deadline implements Expectation {
 
     private void miss(long round) {
         String why = round <= startRound ? "the run ended first" : verdict.describe();
-        missed = new Violation(expectation, round, "not within " + rounds + " rounds of round " + startRound + "; " + why);
+        missed = new Violation(
+                expectation, round, "not within " + rounds + " rounds of round " + startRound + "; " + why);
     }
 
     /** Returns whether this deadline belongs to the named expectation. */

@@ -78,7 +78,8 @@ final class ExpectationChecks {
         this.memberships = membership;
         this.shape = new TreeChecks(swarm);
         this.recovery = new Recovery(scenario, swarm, injector, this::recovered, tracker);
-        this.health = expectations.healthyWithinRounds() > 0 ? new HealthCheck(scenario, swarm, view, shape, injector) : null;
+        this.health =
+                expectations.healthyWithinRounds() > 0 ? new HealthCheck(scenario, swarm, view, shape, injector) : null;
         this.single = health == null
                 && scenario.hasFixedPopulation()
                 && scenario.workload().distinct()
@@ -160,7 +161,8 @@ final class ExpectationChecks {
     }
 
     private boolean met(String expectation) {
-        return followed.stream().anyMatch(each -> each instanceof Deadline deadline && deadline.isOf(expectation) && deadline.met());
+        return followed.stream()
+                .anyMatch(each -> each instanceof Deadline deadline && deadline.isOf(expectation) && deadline.met());
     }
 
     /**
@@ -181,11 +183,16 @@ final class ExpectationChecks {
     }
 
     private List<Symptom> collects() {
-        return agentsThat("wait for an absent member or group", agent -> agent.roster().dead() > 0 || !agent.extension().allGroupsReachable());
+        return agentsThat(
+                "wait for an absent member or group",
+                agent -> agent.roster().dead() > 0 || !agent.extension().allGroupsReachable());
     }
 
     private List<Symptom> agentsThat(String what, Predicate<Agent> wrong) {
-        return List.of(Symptom.of("agents that " + what, () -> UpdateTracker.judged(swarm).filter(index -> wrong.test(Objects.requireNonNull(swarm.agent(index))))));
+        return List.of(Symptom.of(
+                "agents that " + what,
+                () -> UpdateTracker.judged(swarm)
+                        .filter(index -> wrong.test(Objects.requireNonNull(swarm.agent(index))))));
     }
 
     /** Returns whether a check has just written to the swarm. */
@@ -226,7 +233,8 @@ final class ExpectationChecks {
             nearby(all);
         }
         followed.forEach(expectation -> all.addAll(expectation.violations()));
-        all.addAll(writers.merging().violations(UpdateTracker.judged(swarm), name -> audit != null && audit.isExact(name)));
+        all.addAll(writers.merging()
+                .violations(UpdateTracker.judged(swarm), name -> audit != null && audit.isExact(name)));
         all.addAll(writers.largeValues().violations());
         return all;
     }
@@ -265,7 +273,8 @@ final class ExpectationChecks {
         if (!overdue.isEmpty()) {
             String what = overdue.size() + " updates were not held by all live agents "
                     + expectations.heldWithinRounds() + " rounds after they were written; the first by "
-                    + overdue.getFirst().holders() + " of " + tracker.live() + " when it was looked at last" + lacking();
+                    + overdue.getFirst().holders() + " of " + tracker.live() + " when it was looked at last"
+                    + lacking();
             all.add(new Violation(HELD, swarm.rounds(), what));
         }
     }
@@ -297,6 +306,8 @@ final class ExpectationChecks {
 
     private List<Symptom> keysGone() {
         List<Entry> deletions = writers.deletions();
-        return agentsThat("store a deleted key or its tombstone", agent -> deletions.stream().anyMatch(deletion -> agent.state().get(deletion.key()) != null));
+        return agentsThat(
+                "store a deleted key or its tombstone",
+                agent -> deletions.stream().anyMatch(deletion -> agent.state().get(deletion.key()) != null));
     }
 }

@@ -59,11 +59,7 @@ final class FaultInjector {
     private int joined;
     private long lastCrash = -1;
 
-    FaultInjector(
-            Scenario scenario,
-            Swarm swarm,
-RunMonitors monitors,
-            @Nullable Operations operations) {
+    FaultInjector(Scenario scenario, Swarm swarm, RunMonitors monitors, @Nullable Operations operations) {
         this.scenario = scenario;
         this.swarm = swarm;
         this.falseDeaths = monitors.falseDeaths();

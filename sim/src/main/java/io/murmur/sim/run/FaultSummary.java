@@ -25,7 +25,8 @@ public record FaultSummary(
         long lies,
         long refused,
         List<Limit> limits,
- @Nullable String unrecovered, @Nullable TimeCutOff cutOff) {
+        @Nullable String unrecovered,
+        @Nullable TimeCutOff cutOff) {
     public FaultSummary {
         incidents = List.copyOf(incidents);
     }

@@ -76,7 +76,9 @@ final class HealthCheck implements Expectation {
             return;
         }
         if (UpdateTracker.judged(swarm).limit(2).count() == 1
-                && failing(agent -> agent.lifecycle() == Lifecycle.JOINING).findAny().isEmpty()
+                && failing(agent -> agent.lifecycle() == Lifecycle.JOINING)
+                        .findAny()
+                        .isEmpty()
                 && injector.running() == 1) {
             healthy = true; // its seeds are all gone, so it waits
             over = true;
@@ -91,7 +93,8 @@ final class HealthCheck implements Expectation {
             over = true;
             return;
         }
-        boolean isLast = swarm.rounds() >= scenario.quiescentFrom() + scenario.expectations().healthyWithinRounds();
+        boolean isLast = swarm.rounds()
+                >= scenario.quiescentFrom() + scenario.expectations().healthyWithinRounds();
         checkWindow(isLast || swarm.rounds() >= scenario.roundsMax());
         over = probe == null && isLast;
     }
@@ -108,7 +111,8 @@ final class HealthCheck implements Expectation {
             window = swarm.counters();
             windowRound = swarm.rounds();
         } else if (swarm.rounds() - windowRound >= WINDOW_ROUNDS) {
-            Symptom differing = Symptom.of("agents whose state differs from the first", () -> ConvergenceChecker.differing(view));
+            Symptom differing =
+                    Symptom.of("agents whose state differs from the first", () -> ConvergenceChecker.differing(view));
             if (differing.isPresent()) {
                 trouble = differing.describe(); // they do briefly whenever tombstones are collected
             } else {
@@ -120,7 +124,8 @@ final class HealthCheck implements Expectation {
 
     private List<Symptom> symptoms() {
         List<Symptom> all = new ArrayList<>();
-        all.add(Symptom.of("agents that are not ready", () -> failing(agent -> agent.sync().isSynchronised())));
+        all.add(Symptom.of(
+                "agents that are not ready", () -> failing(agent -> agent.sync().isSynchronised())));
         all.addAll(memberships.accurate(injector));
         if (scenario.hierarchy() != null) {
             all.addAll(tree.oneTree());
@@ -169,7 +174,9 @@ final class HealthCheck implements Expectation {
     }
 
     private void awaitProbe(Entry entry) {
-        Symptom slow = Symptom.of("agents that a write did not reach in time", () -> failing(agent -> agent.state().get(entry.key()) != null));
+        Symptom slow = Symptom.of(
+                "agents that a write did not reach in time",
+                () -> failing(agent -> agent.state().get(entry.key()) != null));
         healthy = !slow.isPresent();
         trouble = slow.describe();
         int roundsMax = scenario.hopRounds()

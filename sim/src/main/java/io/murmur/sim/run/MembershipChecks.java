@@ -34,7 +34,8 @@ final class MembershipChecks {
 
     /** Returns the symptoms of any wrong roster. */
     List<Symptom> accurate(FaultInjector injector) {
-        return Stream.concat(deadKnown(List.copyOf(injector.crashed())).stream(), allKnown().stream()).toList();
+        return Stream.concat(deadKnown(List.copyOf(injector.crashed())).stream(), allKnown().stream())
+                .toList();
     }
 
     /** No live agent may consider any of the dead live. Restarted agents are ignored. */
@@ -65,14 +66,17 @@ final class MembershipChecks {
         if (tree) {
             return rosters.mapMultiToInt((roster, doubted) -> roster.forEach(member -> {
                 // an agent that moved to another group is LEFT in its former one
-                int index = member.status() == Status.ALIVE || member.status() == Status.LEFT ? -1 : view.indexOf(member);
+                int index =
+                        member.status() == Status.ALIVE || member.status() == Status.LEFT ? -1 : view.indexOf(member);
                 if (index >= 0 && UpdateTracker.judged(swarm, index)) {
                     doubted.accept(index);
                 }
             }));
         }
         int[] live = UpdateTracker.judged(swarm).toArray();
-        return rosters.map(roster -> IntStream.of(live).filter(index -> !believesAlive(roster, index)).toArray())
+        return rosters.map(roster -> IntStream.of(live)
+                        .filter(index -> !believesAlive(roster, index))
+                        .toArray())
                 .filter(doubted -> doubted.length > 0)
                 .limit(Math.ceilDiv(MEMBERS_MAX, swarm.capacity()))
                 .flatMapToInt(IntStream::of);
@@ -94,7 +98,8 @@ final class MembershipChecks {
     /** Returns the agents with such a roster. Many share one, which needs only one test. */
     private IntStream holders(Predicate<Roster> wrong) {
         Map<Long, Boolean> tested = new HashMap<>();
-        return UpdateTracker.judged(swarm).filter(index -> tested.computeIfAbsent(roster(index).mark(), _ -> wrong.test(roster(index))));
+        return UpdateTracker.judged(swarm)
+                .filter(index -> tested.computeIfAbsent(roster(index).mark(), _ -> wrong.test(roster(index))));
     }
 
     private Roster roster(int index) {

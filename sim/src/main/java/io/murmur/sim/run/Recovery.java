@@ -78,7 +78,8 @@ final class Recovery implements Expectation {
     }
 
     /** Returns why the swarm has not recovered from an injected fault, or null if that is not known to be so. */
-    @Nullable String unrecovered(boolean isTimeUp) {
+    @Nullable
+    String unrecovered(boolean isTimeUp) {
         return IntStream.range(0, measured && isTimeUp ? recovered.length : 0)
                 .filter(number -> recovered[number] < 0 && faults.get(number).from() < swarm.rounds())
                 .mapToObj(this::trouble)
@@ -125,7 +126,8 @@ final class Recovery implements Expectation {
                         + faults.get(number).recoveryStart() + ", and the swarm "
                         + (recovered[number] < 0
                                 ? "did not recover; " + trouble(number)
-                                : "recovered after " + recovered[number] + " rounds, not " + within + "; " + overdue.get(number));
+                                : "recovered after " + recovered[number] + " rounds, not " + within + "; "
+                                        + overdue.get(number));
                 late.add(new Violation(RECOVERED, swarm.rounds(), what));
             }
         }

@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param operations the results of gathers, lookups and measurements
  * @param program what the agents' programs did; null if there were none
  * @param coverage what the checks of the invariants covered
- * @param checkSeconds the part of {@code totalSeconds} that went into checking invariants and expectations
+ * @param checkSeconds the wall-clock time that went into checking invariants and expectations
  * @param violations the violated invariants and expectations
  */
 public record Result(

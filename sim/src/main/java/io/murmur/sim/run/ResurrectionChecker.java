@@ -66,8 +66,8 @@ final class ResurrectionChecker {
                 State state = agent.state();
                 if (!same || history.seen != state) {
                     if (deletions.stream().anyMatch(tombstone -> history.isResurrected(tombstone, state))) {
-resurrected.set(index);
-}
+                        resurrected.set(index);
+                    }
                     history.seen = state;
                 }
             }

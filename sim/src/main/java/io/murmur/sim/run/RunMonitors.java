@@ -40,7 +40,10 @@ record RunMonitors(
                 new OperationEvents(),
                 new AvailabilityMonitor(),
                 new Removals(),
- new Sample(plan.capacity(), plan.capacity() <= Sample.COMPLETE_MAX, scenario.faults().size()));
+                new Sample(
+                        plan.capacity(),
+                        plan.capacity() <= Sample.COMPLETE_MAX,
+                        scenario.faults().size()));
     }
 
     /** Connects the monitors that examine the swarm. */
@@ -87,7 +90,7 @@ record RunMonitors(
                     deaths.observe(agent, nowNanos, event);
                     signals.observe(agent, nowNanos, event);
                     sample.observe(agent, event);
-if (sample.contains(agent) || event instanceof CollectionEvent.Reconciled) {
+                    if (sample.contains(agent) || event instanceof CollectionEvent.Reconciled) {
                         removals.observe(agent, event);
                     }
                 }

@@ -100,10 +100,13 @@ public final class Simulation {
         programs = loaded == null ? null : new ProgramRun(scenario, loaded, swarm);
         roundsMax = programs == null ? scenario.roundsMax() : programs.roundsMax();
         injector = new FaultInjector(scenario, swarm, watchers, operations);
-        sampled = new SwarmView(swarm, watchers.sample(), (LongSupplier & Serializable) () -> disturbed, (BooleanSupplier & Serializable)
-                () -> injector.seedsRun());
+        sampled =
+                new SwarmView(swarm, watchers.sample(), (LongSupplier & Serializable) () -> disturbed, (BooleanSupplier
+                                & Serializable)
+                        () -> injector.seedsRun());
         view = sampled.complete();
-        checks = new ExpectationChecks(scenario, view, swarm, tracker, writers, injector, expiries, watchers.removals());
+        checks =
+                new ExpectationChecks(scenario, view, swarm, tracker, writers, injector, expiries, watchers.removals());
         Settings settings = swarm.plan().settings();
         // each agent collects in a round of its own, and those of a quiet swarm are seconds apart
         boolean collects = scenario.workload().deletes() + scenario.workload().ending() > 0
@@ -122,7 +125,9 @@ public final class Simulation {
                                 (sendRate == null ? 1 : scenario.workload().parts()) * scenario.hopRounds()),
                 watchers.removals(),
                 sendRate == null ? List.of() : List.of(sendRate),
-                scenario.bootstrap() == Bootstrap.SEEDS || scenario.faults().stream().anyMatch(fault -> fault instanceof Fault.Join || fault instanceof Fault.Restart));
+                scenario.bootstrap() == Bootstrap.SEEDS
+                        || scenario.faults().stream()
+                                .anyMatch(fault -> fault instanceof Fault.Join || fault instanceof Fault.Restart));
         timed(() -> {
             watchers.sample().start(swarm);
             checkers.start(sampled);
@@ -463,8 +468,8 @@ public final class Simulation {
                 answers,
                 program,
                 checkers.coverage(watchers.sample()),
-checkNanos / NANOS,
-withDiscrepancies(broken, found, tracing));
+                checkNanos / NANOS,
+                withDiscrepancies(broken, found, tracing));
     }
 
     /** Continues until the swarm has recovered from every fault. These rounds affect no counters, hash or expectations. */
@@ -510,8 +515,8 @@ withDiscrepancies(broken, found, tracing));
                 swarm.counters().lies(),
                 watchers.lies().count(),
                 checks.limits(),
-checks.recovery().unrecovered(swarm.rounds() >= roundsMax),
-scenario.hierarchy() == null ? null : cutOff.result(scenario));
+                checks.recovery().unrecovered(swarm.rounds() >= roundsMax),
+                scenario.hierarchy() == null ? null : cutOff.result(scenario));
     }
 
     private Costs costs(SendRateChecker counted, PhaseTimer timer) {

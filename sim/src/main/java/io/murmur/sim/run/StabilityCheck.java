@@ -42,7 +42,10 @@ final class StabilityCheck implements Expectation {
         startRound = startRound < 0 ? round : startRound;
         if (resurrections.symptom().isPresent()) {
             broken = new Violation(
-                    expectation, round, "no longer so " + (round - startRound) + " rounds after " + startRound + "; " + resurrections.symptom().describe());
+                    expectation,
+                    round,
+                    "no longer so " + (round - startRound) + " rounds after " + startRound + "; "
+                            + resurrections.symptom().describe());
         }
         passed = round >= startRound + rounds;
     }
@@ -50,7 +53,8 @@ final class StabilityCheck implements Expectation {
     @Override
     public List<Violation> violations() {
         if (!isOver()) {
-            broken = new Violation(expectation, swarm.rounds(), "the run ended before it was watched for " + rounds + " rounds");
+            broken = new Violation(
+                    expectation, swarm.rounds(), "the run ended before it was watched for " + rounds + " rounds");
         }
         return Stream.ofNullable(broken).toList();
     }

@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param agents finds them lazily, and may repeat one
  * @param description replaces the usual one, for a symptom of the whole swarm
  */
-record Symptom(String name, boolean fromLoss, Supplier<IntStream> agents, @Nullable Supplier<String> description) {
+record Symptom(
+        String name,
+        boolean fromLoss,
+        Supplier<IntStream> agents,
+        @Nullable Supplier<String> description) {
     /** Lists symptoms. It is serializable, so that it can be part of a checkpoint. */
     interface Source extends Supplier<List<Symptom>>, Serializable {}
 

@@ -38,8 +38,12 @@ public record TimeCutOff(double share, double peak, boolean overstated) {
         }
 
         TimeCutOff result(Scenario scenario) {
-            boolean lossy = scenario.network().lossMax() > 0 || scenario.faults().stream().anyMatch(Fault.Loss.class::isInstance);
-            return new TimeCutOff((double) cutOffRounds / Math.max(1, memberRounds), peak, lossy && scenario.timing() == TimingKind.LOCKSTEP);
+            boolean lossy = scenario.network().lossMax() > 0
+                    || scenario.faults().stream().anyMatch(Fault.Loss.class::isInstance);
+            return new TimeCutOff(
+                    (double) cutOffRounds / Math.max(1, memberRounds),
+                    peak,
+                    lossy && scenario.timing() == TimingKind.LOCKSTEP);
         }
     }
 }

@@ -42,7 +42,8 @@ final class TreeChecks {
     /** Those {@link #groups} must also form one tree, and all live agents must be in contact with its leader. */
     List<Symptom> oneTree() {
         List<Symptom> all = new ArrayList<>(groups());
-        all.add(Symptom.of("stopped agents", () -> IntStream.range(0, survey().live.isEmpty() ? swarm.capacity() : 0)));
+        all.add(Symptom.of(
+                "stopped agents", () -> IntStream.range(0, survey().live.isEmpty() ? swarm.capacity() : 0)));
         all.add(Symptom.of("agents that have not entered their group", () -> survey().outside.stream()));
         all.add(Symptom.of("agents outside the largest tree", () -> survey().inSmallerTree.stream()));
         all.add(Symptom.ofLoss("agents whose tree has no acting leader", () -> survey().inLeaderlessTree.stream()));
@@ -71,25 +72,36 @@ final class TreeChecks {
 
     /** Returns the acting leader of a tree that counts most agents, or -1. */
     private int leader() {
-        return survey().leaders.stream().filter(index -> count(index) > 0).boxed().max(Comparator.comparingInt(this::count)).orElse(-1);
+        return survey().leaders.stream()
+                .filter(index -> count(index) > 0)
+                .boxed()
+                .max(Comparator.comparingInt(this::count))
+                .orElse(-1);
     }
 
     private int count(int index) {
         Hierarchy hierarchy = index < 0 ? null : hierarchy(index);
-        Descriptor top = hierarchy == null ? null : hierarchy.tree().unit(hierarchy.tree().top());
-        if (hierarchy == null || (top != null && !hierarchy.led(swarm.nowNanos()).contains(top.group()))) {
+        Descriptor top = hierarchy == null
+                ? null
+                : hierarchy.tree().unit(hierarchy.tree().top());
+        if (hierarchy == null
+                || (top != null && !hierarchy.led(swarm.nowNanos()).contains(top.group()))) {
             return 0; // the view of a leader is expensive
         }
         TreeView view = hierarchy.view();
         TreeView.GroupView highest = view.memberships().getLast();
-        return highest.level() == view.tree().top() && highest.holdsLease(swarm.nowNanos()) ? highest.summary().live() : 0;
+        return highest.level() == view.tree().top() && highest.holdsLease(swarm.nowNanos())
+                ? highest.summary().live()
+                : 0;
     }
 
     Symptom noneLost() {
-        return Symptom.of("agents that list a lost group", () -> UpdateTracker.judged(swarm).filter(index -> {
-            Hierarchy hierarchy = hierarchy(index);
-            return hierarchy != null && !hierarchy.view().lost().isEmpty();
-        }));
+        return Symptom.of(
+                "agents that list a lost group",
+                () -> UpdateTracker.judged(swarm).filter(index -> {
+                    Hierarchy hierarchy = hierarchy(index);
+                    return hierarchy != null && !hierarchy.view().lost().isEmpty();
+                }));
     }
 
     /** Returns the mean fraction of an agent's group peers that are in its own region. */

@@ -48,7 +48,10 @@ final class TreeSurvey {
             }
         });
         IntPredicate fits = fits(groups, Objects.requireNonNull(swarm.plan().hierarchy()));
-        long largest = trees.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey).orElse(0L);
+        long largest = trees.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .orElse(0L);
         forEachRun(positions, (position, from, to) -> {
             boolean grouped = position.group != 0;
             groupless.set(from, to, !grouped);
@@ -98,7 +101,9 @@ final class TreeSurvey {
     private static IntPredicate fits(Map<Long, Integer> sizes, HierarchySettings settings) {
         int max = settings.formation().groupMax();
         List<Integer> sorted = sizes.values().stream().sorted().toList();
-        int min = sorted.size() > 1 && sorted.get(0) + sorted.get(1) <= max ? settings.formation().groupMin() : 0;
+        int min = sorted.size() > 1 && sorted.get(0) + sorted.get(1) <= max
+                ? settings.formation().groupMin()
+                : 0;
         return size -> size >= min && size <= max;
     }
 }

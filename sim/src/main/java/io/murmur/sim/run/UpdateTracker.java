@@ -221,7 +221,8 @@ final class UpdateTracker {
 
     /** Returns the live agents that lack a write from before a round. */
     IntStream lacking(Swarm swarm, long round) {
-        List<Update> due = updates().stream().filter(update -> update.writtenRound < round).toList();
+        List<Update> due =
+                updates().stream().filter(update -> update.writtenRound < round).toList();
         return judged(swarm).filter(index -> {
             Cohort own = new Cohort(Objects.requireNonNull(swarm.agent(index)).state());
             return !due.stream().allMatch(update -> own.holdsValue(update.entry));

@@ -36,8 +36,8 @@ class CheckersTest {
 
     @Test
     void allCheckersAcceptAQuietSwarm() {
-        Checkers checkers =
-                new Checkers(FakeSwarm.bounds(), removals, List.of(new SendRateChecker(new SendBudget(32, 20, 0, 1))), true);
+        Checkers checkers = new Checkers(
+                FakeSwarm.bounds(), removals, List.of(new SendRateChecker(new SendBudget(32, 20, 0, 1))), true);
         swarm.calm = 10_000;
         for (int i = 0; i < 3; i++) {
             swarm.round++;

@@ -24,6 +24,7 @@ final class Observed {
             }
         };
         Options options = new Options(1, scenario.agents() > Sample.COMPLETE_MAX ? 2 : 1, 0, end);
-        return Simulation.run(scenario, options, Progress.NONE, OperationTracer.disabled((_, _) -> EventSink.none()), observer);
+        return Simulation.run(
+                scenario, options, Progress.NONE, OperationTracer.disabled((_, _) -> EventSink.none()), observer);
     }
 }

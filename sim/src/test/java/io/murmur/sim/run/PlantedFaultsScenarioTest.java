@@ -67,25 +67,34 @@ class PlantedFaultsScenarioTest {
     private static void plantAmong(int agents) {
         Random random = new Random(1);
         Map<String, IntStream> layouts = Map.of(
-                "scattered", IntStream.of(random.ints(0, agents).distinct().limit(PLANTED).toArray()),
+                "scattered",
+                        IntStream.of(
+                                random.ints(0, agents).distinct().limit(PLANTED).toArray()),
                 "adjacent", IntStream.range(0, PLANTED).map(i -> agents / 3 + i),
-                "groups", random.ints(1, agents / GROUP).distinct().limit(PLANTED / GROUP)
-                        .flatMap(group -> IntStream.range(group * GROUP, (group + 1) * GROUP)));
-        Result result = Observed.run(ScenarioReader.read("tree-million").withAgents(agents), Options.End.HELD, swarm -> {
-            Sample sample = new Sample(agents, false, 0);
-            sample.start(swarm);
-            assertTrue(IntStream.range(0, agents).filter(sample::contains).count() < agents / 25);
-            layouts.forEach((layout, indices) -> {
-                BitSet planted = indices.collect(BitSet::new, BitSet::set, BitSet::or);
-                for (Plant plant : Plant.values()) {
-                    // nobody is left to notice the crash of a whole group
-                    if (plant != Plant.UNNOTICED_CRASH || !layout.equals("groups")) {
-                        List<String> found = violated(swarm, new Planted(swarm, sample, planted, plant));
-                        assertTrue(plant == Plant.NONE ? found.isEmpty() : found.contains(plant.invariant), plant + ", " + layout + ": " + found);
-                    }
-                }
-            });
-        });
+                "groups",
+                        random.ints(1, agents / GROUP)
+                                .distinct()
+                                .limit(PLANTED / GROUP)
+                                .flatMap(group -> IntStream.range(group * GROUP, (group + 1) * GROUP)));
+        Result result =
+                Observed.run(ScenarioReader.read("tree-million").withAgents(agents), Options.End.HELD, swarm -> {
+                    Sample sample = new Sample(agents, false, 0);
+                    sample.start(swarm);
+                    assertTrue(
+                            IntStream.range(0, agents).filter(sample::contains).count() < agents / 25);
+                    layouts.forEach((layout, indices) -> {
+                        BitSet planted = indices.collect(BitSet::new, BitSet::set, BitSet::or);
+                        for (Plant plant : Plant.values()) {
+                            // nobody is left to notice the crash of a whole group
+                            if (plant != Plant.UNNOTICED_CRASH || !layout.equals("groups")) {
+                                List<String> found = violated(swarm, new Planted(swarm, sample, planted, plant));
+                                assertTrue(
+                                        plant == Plant.NONE ? found.isEmpty() : found.contains(plant.invariant),
+                                        plant + ", " + layout + ": " + found);
+                            }
+                        }
+                    });
+                });
         assertEquals(1, result.coverage().rounds());
     }
 
@@ -98,7 +107,10 @@ class PlantedFaultsScenarioTest {
             view.round += restarts ? 1 : bounds.deathRounds() + bounds.refutationRounds();
             checkers.check(view);
         }
-        return checkers.violations().stream().map(Violation::invariant).distinct().toList();
+        return checkers.violations().stream()
+                .map(Violation::invariant)
+                .distinct()
+                .toList();
     }
 
     /** Shows a real swarm in which time passes, and some agents misbehave from the first step. */
@@ -114,7 +126,11 @@ class PlantedFaultsScenarioTest {
             super(swarm, sample, () -> 0, () -> true);
             this.planted = planted;
             this.plant = plant;
-            written = Objects.requireNonNull(swarm.agent(0)).state().trie().iterator().next();
+            written = Objects.requireNonNull(swarm.agent(0))
+                    .state()
+                    .trie()
+                    .iterator()
+                    .next();
         }
 
         private boolean has(int agent, Plant kind) {
@@ -138,7 +154,9 @@ class PlantedFaultsScenarioTest {
 
         @Override
         public @Nullable State state(int agent) {
-            if (has(agent, Plant.DROPPED_VALUE) || restarts(agent) || (plant == Plant.MISSED_WRITE && planted.get(agent))) {
+            if (has(agent, Plant.DROPPED_VALUE)
+                    || restarts(agent)
+                    || (plant == Plant.MISSED_WRITE && planted.get(agent))) {
                 return State.of(List.of());
             }
             if (has(agent, Plant.OLDER_VERSION) || has(agent, Plant.UNSEALED_ENTRY)) {
@@ -152,7 +170,9 @@ class PlantedFaultsScenarioTest {
         @Override
         public @Nullable Roster roster(int agent) {
             Roster roster = Objects.requireNonNull(super.roster(agent));
-            return has(agent, Plant.BURIED_PEER) ? roster.with(Objects.requireNonNull(roster.at(0)).with(Status.DEAD)) : roster;
+            return has(agent, Plant.BURIED_PEER)
+                    ? roster.with(Objects.requireNonNull(roster.at(0)).with(Status.DEAD))
+                    : roster;
         }
 
         @Override

@@ -33,7 +33,8 @@ class VerdictsScenarioTest {
     @Test
     @Tag("campaign")
     void aMillionRecoversUnderLoss() {
-        Coverage.Parts sample = Objects.requireNonNull(assertRecovers(1_000_000).coverage().sample());
+        Coverage.Parts sample =
+                Objects.requireNonNull(assertRecovers(1_000_000).coverage().sample());
         assertTrue(sample.leaders() > 10_900 && sample.touchedByFaults() > 11_000, sample::toString);
     }
 
@@ -65,7 +66,9 @@ class VerdictsScenarioTest {
             }
         });
         assertTrue(
-                result.violations().stream().anyMatch(each -> each.invariant().equals(Recovery.RECOVERED) && each.what().contains("such as agent " + STUCK)),
+                result.violations().stream()
+                        .anyMatch(each -> each.invariant().equals(Recovery.RECOVERED)
+                                && each.what().contains("such as agent " + STUCK)),
                 result.violations()::toString);
     }
 
@@ -85,7 +88,9 @@ class VerdictsScenarioTest {
                     new Verdict(recovering(1_000), swarm, () -> List.of(changing)),
                     new Verdict(calm, swarm, () -> List.of(changing)));
             for (; round[0] < 30; round[0]++) {
-                assertEquals(List.of(round[0] > 0, false, false, false, false, false), verdicts.stream().map(Verdict::check).toList());
+                assertEquals(
+                        List.of(round[0] > 0, false, false, false, false, false),
+                        verdicts.stream().map(Verdict::check).toList());
                 assertEquals(round[0] < 25, verdicts.get(1).isTolerable());
             }
             assertEquals("late: 2, such as agent " + STUCK, verdicts.get(1).describe());
@@ -95,8 +100,12 @@ class VerdictsScenarioTest {
     @Test
     @Tag("thorough")
     void aTreeIsHealthyUnderLastingLoss() {
-        Map<String, String> changes = Map.of("agents", "3000", "roundsMax", "300", "expectations.healthyWithinRounds", "250");
-        assertEquals(List.of(), Observed.run(ScenarioReader.read("million-recovers", changes), Options.End.HELD, _ -> {}).violations());
+        Map<String, String> changes =
+                Map.of("agents", "3000", "roundsMax", "300", "expectations.healthyWithinRounds", "250");
+        assertEquals(
+                List.of(),
+                Observed.run(ScenarioReader.read("million-recovers", changes), Options.End.HELD, _ -> {})
+                        .violations());
     }
 
     @Test
@@ -105,12 +114,14 @@ class VerdictsScenarioTest {
         Result result = Observed.run(scenario, Options.End.QUIET, swarm -> {
             if (swarm.rounds() == 17) {
                 swarm.command(7, VerdictsScenarioTest::dropEntries);
-swarm.pause(7, true);
+                swarm.pause(7, true);
             }
         });
         assertTrue(result.elapsedRounds() < 17);
         assertEquals(18, result.coverage().rounds());
-        assertTrue(result.violations().stream().anyMatch(each -> each.invariant().equals("only the deleted vanishes")), result.violations()::toString);
+        assertTrue(
+                result.violations().stream().anyMatch(each -> each.invariant().equals("only the deleted vanishes")),
+                result.violations()::toString);
         assertTrue(Objects.requireNonNull(result.aftermath().unrecovered()).contains("such as agent"));
     }
 
