@@ -17,6 +17,7 @@ import io.murmur.sidecar.cli.EvidenceKinds.Kind;
 import io.murmur.sidecar.testing.CommandRun;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ class AlteredEvidenceIT {
     void start(@TempDir Path folder) throws Exception {
         kinds = EvidenceKinds.all(folder);
         file = folder.resolve("evidence");
-        lyingAgent.bind(new InetSocketAddress("127.0.0.1", 0), 0);
+        lyingAgent.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         lyingAgent.createContext("/", exchange -> {
             try (exchange) {
                 byte[] response = Files.readAllBytes(file);

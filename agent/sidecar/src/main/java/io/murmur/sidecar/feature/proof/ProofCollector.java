@@ -30,7 +30,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +66,12 @@ final class ProofCollector {
             this.name = name;
         }
 
+        void cancel() {
+            if (pending != null) {
+                pending.cancel(false);
+            }
+        }
+
         boolean signed(KeyClaim claim) {
             return proof != null && proof.claim().agreesWith(claim);
         }
@@ -96,9 +101,7 @@ final class ProofCollector {
         } catch (InterruptedException e) {
             throw ApiException.interrupted();
         } finally {
-            candidates.values().stream()
-                    .flatMap(each -> Stream.ofNullable(each.pending))
-                    .forEach(call -> call.cancel(false));
+            candidates.values().forEach(Candidate::cancel);
         }
         List<ProofSignerDocument> others = others(held.getLast());
         throw new ApiException(
@@ -125,11 +128,9 @@ final class ProofCollector {
             held.removeFirst();
         }
         int missing = Math.max(0, wanted - signers(held.getLast()).size());
-        if (chooses
-                && candidates.values().stream()
-                                .filter(each -> each.requests == 0)
-                                .count()
-                        < missing) {
+        long unasked =
+                candidates.values().stream().filter(each -> each.requests == 0).count();
+        if (chooses && unasked < missing && candidates.size() < CANDIDATES_MAX) {
             add(swarm.inOtherGroups());
         }
         ask(missing);

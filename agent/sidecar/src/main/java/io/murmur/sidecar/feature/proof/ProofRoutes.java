@@ -16,6 +16,7 @@ import io.murmur.telemetry.FeatureSignals;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The route of signed proofs. */
 public record ProofRoutes(Signers signers, Entries entries, RequestKeys keys, FeatureSignals signals)
@@ -52,15 +53,21 @@ public record ProofRoutes(Signers signers, Entries entries, RequestKeys keys, Fe
                         ProblemKind.NOT_RUNNING));
     }
 
+    /** Splits a list of agents, and shortens each identity to the id that it starts with. */
+    private static List<String> agents(@Nullable String list) {
+        return list == null
+                ? List.of()
+                : Stream.of(list.split(",", -1))
+                        .map(String::strip)
+                        .map(agent -> agent.matches("\\p{XDigit}{32}") ? agent.substring(0, 16) : agent)
+                        .distinct()
+                        .toList();
+    }
+
     private ApiResponse collect(ApiRequest request) throws ApiException {
         byte[] key = keys.forRead(request);
         entries.requireKeySize(key);
-        List<String> named = Stream.ofNullable(request.text(SIGNER))
-                .flatMap(text -> Stream.of(text.split(",", -1)))
-                .map(agent -> agent.strip()
-                        .replaceFirst("^(\\p{XDigit}{16})\\p{XDigit}{16}$", "$1")) // an identity starts with the id
-                .distinct()
-                .toList();
+        List<String> named = agents(request.text(SIGNER));
         int wanted = request.text(SIGNERS) == null ? Math.max(1, named.size()) : request.number(SIGNERS);
         if (named.contains("")
                 || named.size() > SignedProof.SIGNERS_MAX
