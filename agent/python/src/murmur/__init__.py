@@ -37,6 +37,7 @@ from .errors import (
     Conflict,
     DeclineCall,
     Denied,
+    InvalidProof,
     LockHeld,
     LockLost,
     MurmurError,
@@ -50,6 +51,7 @@ from .errors import (
     UnknownAgent,
 )
 from .messages import Event, Gap, Query, QueryResult, Question, Reply
+from .proofs import AskedAgent, ProvenEntry, SignedProof, Signer, VerifiedProof, verify_proof
 from .state import Change, Delete, Entry, Field, Holder, LedgerKey, LockState, Put, Snapshot
 from .swarm import (
     Access,
@@ -72,6 +74,7 @@ __all__ = [
     "Aggregate",
     "Aggregates",
     "Application",
+    "AskedAgent",
     "AsyncAggregates",
     "AsyncApplication",
     "AsyncCalls",
@@ -124,6 +127,7 @@ __all__ = [
     "Health",
     "Holder",
     "Instance",
+    "InvalidProof",
     "Leader",
     "Ledger",
     "LedgerKey",
@@ -142,6 +146,7 @@ __all__ = [
     "OutcomeUnknown",
     "Pages",
     "PartialAnswer",
+    "ProvenEntry",
     "Put",
     "Queries",
     "Query",
@@ -152,6 +157,8 @@ __all__ = [
     "Service",
     "Services",
     "Set",
+    "SignedProof",
+    "Signer",
     "Snapshot",
     "Tags",
     "TooFewCopies",
@@ -159,7 +166,9 @@ __all__ = [
     "TransactionRefused",
     "Unavailable",
     "UnknownAgent",
+    "VerifiedProof",
     "Version",
     "Watch",
     "Worker",
+    "verify_proof",
 ]

@@ -64,6 +64,13 @@ class PartialAnswer(MurmurError):
     """A list would lack a part of the swarm. Pass `partial=True` to accept that."""
 
 
+class InvalidProof(MurmurError):
+    """The file is no valid proof, or does not meet the verifier's conditions."""
+
+    def __init__(self, message: str) -> None:
+        super().__init__(message, "invalid-proof")
+
+
 class UnknownAgent(NotFound):
     """No live agent has the name or id that the call is for."""
 

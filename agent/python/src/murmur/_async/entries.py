@@ -5,6 +5,7 @@ from typing import Literal
 
 from .._wire import Document, Value, duration, escape, extend, present, query, read_document, to_bytes, to_json
 from ..errors import Conflict, NotFound
+from ..proofs import SignedProof
 from ..state import Change, Delete, Entry, Put
 from ..writes import Batch
 from .connection import AsyncConnection, Headers
@@ -80,6 +81,21 @@ class AsyncEntries:
         body = to_json(changes=[change | self._space for change in batch._changes])
         written = await self._connection.call("POST", "entries", "once", body)
         return [self._read(entry, value) for entry, value in zip(written["entries"], batch._values(), strict=True)]
+
+    async def proof(
+        self, key: str, *, signers: int | None = None, signed_by: str | Sequence[str] = (), within: float = 5
+    ) -> SignedProof:
+        """Has `signers` agents sign what they hold under a key: by default all names or ids in `signed_by`, or one.
+
+        If too few agree `within` that many seconds, it raises `Unavailable` with the kind `signers`.
+        """
+        if self._space.get("scope", "swarm") != "swarm":
+            raise ValueError("only keys of scope swarm have signed proofs")
+        names = signed_by if isinstance(signed_by, str) else ",".join(signed_by)
+        writers = self._space.get("writers")
+        options = query(signers=signers, signer=names or None, within=duration(within), writers=writers)
+        target, timeout = f"signed-proofs/{escape(key)}{options}", self._connection.timeout + within
+        return SignedProof._read(read_document(await self._connection.send("GET", target, "none", timeout=timeout)))
 
     def list(self, prefix: str = "", *, large: bool = False) -> AsyncPages[Entry]:
         """Lists entries in order. Large values are omitted, unless `large` allows a further read for each."""

@@ -28,7 +28,7 @@ what another client wrote in between. A `counted` one has an id, and counts once
 Headers: TypeAlias = Sequence[tuple[bytes, bytes]]
 
 _CONCURRENT_REQUESTS = 32
-_NOT_RETRIED = ("timeout", "refused", "internal", "not-saved")
+_NOT_RETRIED = ("timeout", "refused", "internal", "not-saved", "signers")
 # A waiter for a lock loses its place in the queue when its poll ends.
 _POLL_SECONDS = 600
 # An idle watch has a heartbeat at least every 30 s, unless `api.heartbeat` is raised.

@@ -279,6 +279,30 @@ public final class SwarmEntries {
         return deleted;
     }
 
+    /** Like {@link #proof(String, int, Duration, String...)}, within five seconds and from any agents. */
+    public SignedProof proof(String key, int signers) {
+        return proof(key, signers, Duration.ofSeconds(5));
+    }
+
+    /**
+     * Has agents sign what they hold under a key, or that they hold nothing. Only swarm-wide entries have such proofs.
+     *
+     * @param signers how many must agree, from 1 to 16
+     * @param within how long to wait for them, at most a minute
+     * @param signedBy the names or ids of the agents to ask; if there are none, the agent chooses
+     * @throws MurmurException of kind {@code signers} if too few agree in time
+     */
+    public SignedProof proof(String key, int signers, Duration within, String... signedBy) {
+        if (!scope.equals("swarm")) {
+            throw new IllegalStateException("only keys of scope swarm have signed proofs");
+        }
+        return SignedProof.of(requests.send(Request.get("signed-proofs", key)
+                .with("signers", Integer.toString(signers))
+                .with("signer", String.join(",", signedBy))
+                .with("writers", writers)
+                .within(within)));
+    }
+
     /** Creates a batch of changes to apply together. */
     public EntryBatch batch() {
         return new EntryBatch(requests, scope, writers, lifetime);

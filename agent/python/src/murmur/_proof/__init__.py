@@ -1,0 +1,1 @@
+"""Verifies signed proofs, as docs/internals/protocol/proofs.md specifies. It needs the extra `proofs`."""

@@ -1,0 +1,59 @@
+"""What a verifier trusts, and so which statements count."""
+
+import re
+from collections.abc import Iterable
+
+from ..proofs import File, Signer
+from .encoding import require, unarmour
+from .file import Statement
+
+_AHEAD_MILLIS_MAX = 60_000
+
+
+def from_hex(texts: str | Iterable[str], digits: int, what: str) -> set[bytes]:
+    texts = [texts] if isinstance(texts, str) else list(texts)
+    for text in texts:
+        if not re.fullmatch(f"[0-9a-fA-F]{{{digits}}}", text):
+            raise ValueError(f"{what} must have {digits} hexadecimal digits, not {text!r}")
+    return set(map(bytes.fromhex, texts))
+
+
+class Trust:
+    def __init__(
+        self, authority: File | None, identities: str | Iterable[str] | None, max_age: float | None, now: float
+    ) -> None:
+        self._authorities = [] if authority is None else unarmour(authority, "AUTHORITY PUBLIC KEY", "authority")
+        require(all(len(key) == 32 for key in self._authorities), "authority is malformed: a key must have 32 bytes")
+        self._identities = None if identities is None else from_hex(identities, 32, "an identity")
+        self._max_age = max_age
+        self._now_millis = round(now * 1000)
+
+    def signers(self, statements: list[Statement], required: int) -> tuple[Signer, ...]:
+        signers, reasons = [], ""
+        for each in statements:
+            if reason := self._objection(each):
+                reasons += f"; {each.identity.hex()} {reason}"
+            else:
+                name = each.passport.name if each.passport and self._authorities else None
+                signers.append(Signer(each.identity.hex(), name, each.millis, each.root.hex()))
+        require(len(signers) >= required, f"too few trusted signers: {len(signers)} of {required}{reasons}")
+        return tuple(signers)
+
+    def _objection(self, statement: Statement) -> str | None:
+        if self._identities is not None and statement.identity not in self._identities:
+            return "is not among the trusted identities"
+        if self._authorities:
+            passport = statement.passport
+            if passport is None or passport.public_key != statement.public_key:
+                return "has no passport of its own"
+            if not any(map(passport.chains_to, self._authorities)):
+                return "has no passport from this authority"
+            if not passport.start <= statement.millis < passport.end:
+                return "signed while its passport was not valid"
+        if self._max_age is not None:
+            age = self._now_millis - statement.millis
+            if age / 1000 > self._max_age:
+                return f"signed {age / 1000:.0f} s ago"
+            if -age > _AHEAD_MILLIS_MAX:
+                return f"signed {-age / 1000:.0f} s in the future"
+        return None
