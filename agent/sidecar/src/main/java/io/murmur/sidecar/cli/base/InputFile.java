@@ -115,6 +115,6 @@ public record InputFile(String name) {
 
     @Override
     public String toString() {
-        return name.equals("-") ? "standard input" : name;
+        return name.equals("-") ? "standard input" : name.isEmpty() ? "a file without a name" : name;
     }
 }

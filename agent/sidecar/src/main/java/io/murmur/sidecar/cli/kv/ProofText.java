@@ -15,6 +15,9 @@ final class ProofText {
     private ProofText() {}
 
     static String verdict(String verdict, @Nullable EntryDocument content) {
+        if (content != null && content.reference() != null && verdict.equals("present")) {
+            return "present, " + content.referenceBytes() + " bytes with the hash " + content.reference();
+        }
         return content == null || !verdict.equals("present") ? verdict : "present = " + content.content();
     }
 
@@ -43,9 +46,6 @@ final class ProofText {
                     + (report.writer() == null
                             ? ", without its owner's signature"
                             : ", signed by its owner " + report.writer()));
-            if (content.reference() != null) {
-                out.println("large  " + content.referenceBytes() + " bytes with that hash; --value-file compares them");
-            }
         }
         if (report.root() != null) {
             out.println("root   " + report.root());

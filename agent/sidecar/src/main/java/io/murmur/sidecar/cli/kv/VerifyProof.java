@@ -2,6 +2,7 @@ package io.murmur.sidecar.cli.kv;
 
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Writer;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
@@ -32,17 +33,20 @@ import picocli.CommandLine.Option;
 
 /** The part of {@code murmur verify} that verifies the proof of a key. */
 public final class VerifyProof {
+    /** A default of one would let any member pass for the swarm. */
+    public static final String SAY_SIGNERS =
+            "for the proof of a key, say with --signers N how many agents must have signed it";
+
     @Option(
             names = "--signers",
             paramLabel = "N",
-            description = "For a proof: how many trusted agents must have signed it (default: 1).")
+            description = "For a proof: how many trusted agents must have signed it (default: all of --signer).")
     private @Nullable Integer signers;
 
     @Option(
             names = "--signer",
-            paramLabel = "IDENTITY",
-            split = ",",
-            description = "For a proof: trust only these agents, as `murmur version` shows them.")
+            paramLabel = "IDENTITIES",
+            description = "For a proof: trust only these agents, as `murmur version` shows them, separated by commas.")
     private @Nullable List<String> identities;
 
     @Option(names = "--root", paramLabel = "HEX", description = "For a proof: a trusted root that it must lead to.")
@@ -60,8 +64,14 @@ public final class VerifyProof {
     @Option(
             names = "--key",
             paramLabel = "KEY",
-            description = "For a proof: the key that it must be about, of scope swarm and not owned.")
+            description = "For a proof: the key that it must be about, of scope swarm.")
     private @Nullable String key;
+
+    @Option(
+            names = "--writers",
+            paramLabel = "IDENTITIES",
+            description = "With --key: the identities of the agents that own it.")
+    private @Nullable String writers;
 
     @Option(
             names = "--value-file",
@@ -69,28 +79,34 @@ public final class VerifyProof {
             description = "For a proof: the key must be present, with exactly this file's bytes.")
     private @Nullable Path value;
 
+    /** The only evidence in the JSON of a signed proof. */
+    private record Enclosing(@Nullable String file) {}
+
     private record Refused(boolean verified, String reason) {}
 
     /** The options say that a proof is expected, and never the file: a proof must not pass for a certificate. */
     public boolean isWanted() {
-        return Stream.<@Nullable Object>of(signers, identities, root, maxAge, swarm, key, value)
+        return Stream.<@Nullable Object>of(signers, identities, root, maxAge, swarm, key, writers, value)
                 .anyMatch(Objects::nonNull);
     }
 
     /** Prints the report or the refusal, and returns the exit code. */
     public int verify(InputFile file, List<Bytes> authorities, boolean json, PrintWriter out) {
         ProofPolicy policy = policy(authorities);
+        String expectedKey = expectedKey();
         try {
             ProofReport report = report(file.head(SignedProof.FILE_BYTES_MAX + 1), policy);
             NotProvedException.unless(
-                    key == null
+                    expectedKey == null
                             || (report.scope().equals("swarm")
-                                    && report.keyBase64()
-                                            .equals(Encodings.base64(
-                                                    Bytes.utf8(key).toArray()))),
-                    "the proof is about another key");
-            NotProvedException.unless(
-                    value == null || hasValue(report, ApiCommand.content(value)), "the key does not have this value");
+                                    && report.keyBase64().equals(expectedKey)),
+                    "the proof is about another key, or one with other --writers");
+            if (value != null) {
+                NotProvedException.unless(report.verdict().equals("present"), "the key is " + report.verdict());
+                NotProvedException.unless(
+                        hasValue(report, ApiCommand.content(value)),
+                        "the key does not have this value; every byte counts, a final line feed too");
+            }
             if (json) {
                 out.println(Json.text(report));
             } else {
@@ -102,6 +118,27 @@ public final class VerifyProof {
         }
     }
 
+    /** Returns the whole key in Base64, or null if any will do. */
+    private @Nullable String expectedKey() {
+        List<Writer> owners = writers == null ? List.of() : identities("--writers", writers);
+        if (owners.size() > (key == null ? 0 : OwnedName.WRITERS_MAX)) {
+            throw new Failure(
+                    Failure.MISUSE, "--writers needs --key, and at most " + OwnedName.WRITERS_MAX + " identities");
+        }
+        byte[] name = key == null ? null : key.getBytes(StandardCharsets.UTF_8);
+        return name == null
+                ? null
+                : Encodings.base64(
+                        owners.isEmpty() ? name : OwnedName.of(owners, name).key());
+    }
+
+    private static List<Writer> identities(String option, String list) {
+        return Stream.of(list.split(",", -1))
+                .map(each -> parse(option, each, Writer::parse))
+                .distinct()
+                .toList();
+    }
+
     static int refuse(NotProvedException refusal, boolean json, PrintWriter out) {
         String reason = Display.line(String.valueOf(refusal.getMessage()));
         out.println(json ? Json.text(new Refused(false, reason)) : "NOT PROVED: " + reason);
@@ -110,21 +147,25 @@ public final class VerifyProof {
 
     private static ProofReport report(byte[] file, ProofPolicy policy) throws NotProvedException {
         NotProvedException.unless(file.length <= SignedProof.FILE_BYTES_MAX, "the file is too large to be a proof");
-        if (!new String(file, StandardCharsets.ISO_8859_1).matches("(?s)[^!-~]*+\\{.*")) {
-            return ProofReport.of(file, policy, System.currentTimeMillis(), new VoteSignatures());
+        byte[] signed = file;
+        if (new String(file, StandardCharsets.ISO_8859_1).matches("(?s)[^!-~]*+\\{.*")) {
+            try {
+                String enclosed = Json.read(file, Enclosing.class).file();
+                if (enclosed == null) {
+                    return ProofReport.of(Json.readStrictly(file, ProofDocument.class), policy);
+                }
+                signed = enclosed.getBytes(StandardCharsets.UTF_8);
+            } catch (JsonException e) {
+                throw new NotProvedException(
+                        "the file is damaged, or is for `murmur ledger verify` or `murmur aggregate verify`");
+            }
         }
-        try {
-            return ProofReport.of(Json.readStrictly(file, ProofDocument.class), policy);
-        } catch (JsonException e) {
-            throw new NotProvedException(
-                    "the file is damaged, or is JSON other than an unsigned proof of a gossiped key");
-        }
+        return ProofReport.of(signed, policy, System.currentTimeMillis(), new VoteSignatures());
     }
 
     private static boolean hasValue(ProofReport report, byte[] bytes) {
         EntryDocument content = report.content();
         return content != null
-                && report.verdict().equals("present")
                 && (content.reference() != null
                         ? content.reference()
                                 .equals(new Hasher()
@@ -136,15 +177,14 @@ public final class VerifyProof {
     }
 
     private ProofPolicy policy(List<Bytes> authorities) {
-        int required = Objects.requireNonNullElse(signers, 1);
+        List<Writer> trusted = identities == null ? List.of() : identities("--signer", String.join(",", identities));
+        if (signers == null && trusted.isEmpty() && !authorities.isEmpty()) {
+            throw new Failure(Failure.MISUSE, SAY_SIGNERS);
+        }
+        int required = Objects.requireNonNullElse(signers, Math.max(1, trusted.size()));
         if (required < 1 || required > SignedProof.SIGNERS_MAX) {
             throw new Failure(Failure.MISUSE, "--signers must be 1 to " + SignedProof.SIGNERS_MAX);
         }
-        List<Writer> trusted = identities == null
-                ? List.of()
-                : (identities.isEmpty() ? Stream.of("") : identities.stream())
-                        .map(each -> parse("--signer", each, Writer::parse))
-                        .toList();
         Hash trustedRoot = root == null ? null : parse("--root", root, Hash::parse);
         Duration age = maxAge == null ? null : StepTimeout.duration("--max-age", maxAge);
         try {

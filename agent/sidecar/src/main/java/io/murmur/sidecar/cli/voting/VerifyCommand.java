@@ -18,6 +18,7 @@ import io.murmur.voting.proof.CertificateCheck.Verification;
 import io.murmur.voting.proof.EpochTrail;
 import io.murmur.voting.proof.EquivocationProof;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -106,10 +107,8 @@ public final class VerifyCommand implements Callable<Integer> {
             throw new Failure(
                     Failure.MISUSE, "specify what you trust with --authority FILE or, for a proof, --signer or --root");
         }
-        if (SwarmFile.PROOF.matches(file)) {
-            throw new Failure(
-                    Failure.MISUSE,
-                    file + " is the proof of a key: say with --signers N how many agents must have signed it");
+        if ((file.toString().equals("-") && !Files.exists(file)) || SwarmFile.PROOF.matches(file)) {
+            throw new Failure(Failure.MISUSE, VerifyProof.SAY_SIGNERS);
         }
         Bytes trusted = SwarmFile.AUTHORITY.read(authority);
         if (roll != null || SwarmFile.CENSUS.matches(file)) {

@@ -59,7 +59,7 @@ final class ProofCollector {
         private int requests;
         private @Nullable CompletableFuture<OpenCalls.Response> pending;
         private @Nullable SignedProof proof;
-        private String failure = "did not respond";
+        private String failure = "did not respond in time";
 
         Candidate(@Nullable String id, String name) {
             this.id = id;
@@ -224,6 +224,9 @@ final class ProofCollector {
     private static String describe(Problem problem) {
         if (problem.is(ProblemKind.NO_INSTANCE)) {
             return "is starting, or runs a release that signs no proofs";
+        }
+        if (problem.is(ProblemKind.UNKNOWN_AGENT)) {
+            return "is not a live member";
         }
         String detail = problem.detail();
         return problem.is(ProblemKind.CALLEE_UNREACHABLE) || problem.is(ProblemKind.CALL_TIMEOUT)

@@ -50,7 +50,7 @@ public record ProofReport(
         UnsignedProof proof = UnsignedProof.verify(document);
         NotProvedException.unless(
                 !policy.needsStatements(),
-                "nobody signed this proof's root; verify it with --root, or request one with --signers");
+                "nobody signed this proof's root; verify it with --root or one --signer, or request it with --signers");
         policy.requireRoot(List.of(proof.root()));
         ProofReport report = of(new KeyClaim("", proof.key(), false, proof.entry()), proof.scope(), policy, List.of());
         NotProvedException.unless(

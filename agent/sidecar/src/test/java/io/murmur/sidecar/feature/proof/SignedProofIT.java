@@ -75,12 +75,17 @@ class SignedProofIT {
                 CommandRun.of("verify", file, authority, "--signers=3").expect(1));
         assertHas(
                 "another key",
-                CommandRun.of("verify", file, authority, "--key=debt").expect(1));
+                CommandRun.of("verify", file, authority, "--signers=2", "--key=debt")
+                        .expect(1));
         assertHas(
                 "this value",
-                CommandRun.of("verify", file, authority, "--value-file", file).expect(1));
+                CommandRun.of("verify", file, authority, "--signers=2", "--value-file", file)
+                        .expect(1));
         assertHas("--signers N", CommandRun.of("verify", file, authority).expectError(2));
         assertHas("whom you trust", CommandRun.of("verify", file, "--signers=2").expectError(2));
+        assertHas(
+                "--signers N",
+                CommandRun.of("verify", file, authority, "--max-age=1h").expectError(2));
         Files.write(Path.of(file), new byte[SignedProof.FILE_BYTES_MAX + 1]);
         assertHas(
                 "too large",
@@ -112,6 +117,32 @@ class SignedProofIT {
             assertHas(
                     "readable fields differ",
                     CommandRun.of("verify", file, root).expect(1));
+        }
+    }
+
+    @Test
+    void anOwnedKeyNeedsItsWritersAndAllNamedIdentitiesMustSign(@TempDir Path folder) throws Exception {
+        try (TestSwarm swarm = new TestSwarm()) {
+            Sidecar agent = swarm.start();
+            CommandRun.soon(agent, "put", "balance", "100", "--own");
+            String saved = CommandRun.soon(agent, "proof", "balance", "--own", "--signers=1", "--json");
+            String file = Files.writeString(folder.resolve("saved"), saved).toString();
+            String self = agent.node().writer().hex();
+
+            assertHas(
+                    "owned  balance",
+                    CommandRun.succeed("verify", file, "--signer", self, "--key=balance", "--writers", self));
+            assertHas(
+                    "another key",
+                    CommandRun.of("verify", file, "--signer", self, "--key=balance")
+                            .expect(1));
+            assertHas(
+                    "1 of 2",
+                    CommandRun.of("verify", file, "--signer", self + "," + "1".repeat(32))
+                            .expect(1));
+            assertHas(
+                    "--signer",
+                    CommandRun.of("verify", file, "--signer", self + ",").expectError(2));
         }
     }
 
