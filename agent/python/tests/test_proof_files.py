@@ -123,6 +123,7 @@ UNUSABLE: dict[str, File] = {
     "is truncated": USUAL["file"][:-100],
     "is damaged": USUAL["file"][:-100] + USUAL["file"][-99:],
     "is larger than 1 MiB": USUAL["file"] + " " * (1 << 20),
+    "is JSON": json.dumps({"file": USUAL["file"]}),
     "more than one": USUAL["file"] * 2,
     "has format 2": armour(b"\2"),
     "bytes are missing": armour(content_of(USUAL["file"])[:-1]),
@@ -136,7 +137,7 @@ def test_an_unusable_file_is_refused_with_the_reason(reason: str) -> None:
         verify(USUAL, UNUSABLE[reason])
 
 
-@pytest.mark.parametrize("empty", [{"identities": []}, {"authority": ""}])
+@pytest.mark.parametrize("empty", [{"identities": []}, {"authority": "", "signers": 1}])
 def test_an_empty_condition_trusts_nobody(empty: Vector) -> None:
     with pytest.raises(InvalidProof):
         verify_proof(USUAL["file"], **empty)
@@ -147,6 +148,8 @@ def test_an_empty_condition_trusts_nobody(empty: Vector) -> None:
     [
         {},
         {"max_age": 60},
+        {"authority": USUAL["authority"], "max_age": 60},
+        {"identities": [], "key": "balance", "writers": []},
         {"root": ""},
         {"root": "0" * 64, "max_age": 60},
         {"root": "0" * 64, "signers": 2},

@@ -62,7 +62,7 @@ def verified(
     header = b"\1" + sized(b"bank") + sized(key) + bytes([expired])
     statement += sized(path) + sign(SIGNER, "signed root", header + sized(entry[-96:-64]) + statement)
     file = armour(header + sized(entry) + bytes([count]) + statement * count)
-    return verify_proof(file, authority=armour(public(AUTHORITY), "AUTHORITY PUBLIC KEY"))
+    return verify_proof(file, authority=armour(public(AUTHORITY), "AUTHORITY PUBLIC KEY"), signers=1)
 
 
 def test_the_honest_file_verifies() -> None:

@@ -35,7 +35,7 @@ def test_each_entry_under_a_shared_seal_verifies(client: Client, swarm: Swarm, n
         batch.put(f"{name}/{number}", str(number))
     for entry in client.entries.commit(batch):
         file = client.entries.proof(entry.key, signers=2, within=TIMEOUT).file
-        assert verify_proof(file, authority=Path(swarm.authority), key=entry.key).text == entry.text
+        assert verify_proof(file, authority=Path(swarm.authority), signers=1, key=entry.key).text == entry.text
 
 
 @pytest.mark.anyio
@@ -44,9 +44,9 @@ async def test_an_owned_key_does_not_pass_for_the_ordinary_one(aclient: AsyncCli
     written = await owned.put(name, "fine")
     proof = await owned.proof(name, signed_by=swarm.names[3:], within=TIMEOUT)
     assert {signer.name for signer in proof.signers} == set(swarm.names[3:])
-    assert verify_proof(proof.file, authority=authority, key=name, writers=written.writers).text == "fine"
+    assert verify_proof(proof.file, authority=authority, signers=1, key=name, writers=written.writers).text == "fine"
     with pytest.raises(InvalidProof, match="with the writers"):
-        verify_proof(proof.file, authority=authority, key=name)
+        verify_proof(proof.file, authority=authority, signers=1, key=name)
 
 
 def test_a_missing_signer_is_named(client: Client, name: str) -> None:

@@ -106,10 +106,10 @@ def verify_proof(
     authority: File | None = None,
     identities: str | Iterable[str] | None = None,
     root: str | None = None,
-    signers: int = 1,
+    signers: int | None = None,
     max_age: float | None = None,
     key: str | None = None,
-    writers: str | Iterable[str] = (),
+    writers: str | Iterable[str] | None = None,
     swarm: str | None = None,
     now: float | None = None,
 ) -> VerifiedProof:
@@ -117,6 +117,7 @@ def verify_proof(
 
     Name what you trust: an `authority.pub`, the `identities` of agents, or a swarm `root`. All that you name applies.
     At least `signers` trusted agents must have signed, at most `max_age` seconds before `now`, a Unix time.
+    By default that is all `identities`. An authority alone has no default.
     `key` and `swarm` are what the proof must be about. An owned key also takes the identities of its `writers`.
     """
     try:
@@ -128,15 +129,17 @@ def verify_proof(
     trusts_signers = authority is not None or identities is not None
     if not trusts_signers and root is None:
         raise ValueError("anybody can sign a proof, so name what you trust: authority, identities or root")
-    if not trusts_signers and (signers != 1 or max_age is not None or swarm is not None):
+    if not trusts_signers and (signers not in (None, 1) or max_age is not None or swarm is not None):
         raise ValueError("a root vouches only for the entry: signers, max_age and swarm need authority or identities")
-    if not 1 <= signers <= 16:
+    if signers is None and authority is not None and identities is None:
+        raise ValueError("say with signers how many holders of passports must have signed")
+    if signers is not None and not 1 <= signers <= 16:
         raise ValueError(f"signers must be from 1 to 16, not {signers}")
     if max_age is not None and not max_age >= 0:
         raise ValueError(f"max_age must be at least 0 seconds, not {max_age}")
-    owners = tuple(sorted(writer.hex() for writer in from_hex(writers, 32, "a writer's identity")))
-    if owners and key is None:
-        raise ValueError("writers needs key")
+    owners = tuple(sorted(writer.hex() for writer in from_hex(writers or (), 32, "a writer's identity")))
+    if writers is not None and (key is None or not owners):
+        raise ValueError("writers needs key, and at least one identity")
     roots = None if root is None else from_hex(root, 64, "root")
     trust = Trust(authority, identities, max_age, time.time() if now is None else now)
 

@@ -48,6 +48,7 @@ def unarmour(file: File, title: str, what: str) -> list[bytes]:
         file = file[: FILE_BYTES_MAX + 1].encode(errors="replace")
     require(len(file) <= FILE_BYTES_MAX, f"{what} is larger than 1 MiB")
     text = file.decode("latin-1").replace("\0", "")  # which also reads UTF-16
+    require(not re.match("[^!-~]*{", text), f"{what} is JSON: pass its field `file`, or use `murmur verify`")
     _, *blocks = text.split(f"-----BEGIN MURMUR {title}-----")
     if not blocks:
         if other := re.search("-----BEGIN MURMUR ([A-Z ]{1,40})-----", text):

@@ -28,7 +28,8 @@ class Trust:
         self._max_age = max_age
         self._now_millis = round(now * 1000)
 
-    def signers(self, statements: list[Statement], required: int) -> tuple[Signer, ...]:
+    def signers(self, statements: list[Statement], required: int | None) -> tuple[Signer, ...]:
+        required = required or max(1, len(self._identities or ()))
         signers, reasons = [], ""
         for each in statements:
             if reason := self._objection(each):
