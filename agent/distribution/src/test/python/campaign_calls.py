@@ -12,33 +12,16 @@ from typing import Any
 from machines import Machine
 from measure.system import stop, write
 from support import BARE, MODULE, program, run, until
-from test_networks import InternetTest, reachability
+from test_networks import InternetTest
 
 PYTHON = MODULE.parent / "python"
 
 
 class CallsTest(InternetTest):
     def setUp(self) -> None:
-        """The workers' machines are a laptop, and two servers. Only the last can be in the caller's group."""
         super().setUp()
         self.env = {**BARE, "PYTHONPATH": str(PYTHON / "src"), "PYTHONDONTWRITEBYTECODE": "1"}
-        self.config = write(Path("tree.yaml"), "tree: {groupMax: 4, groupMin: 2}\n")
-        servers = [self.machine(f"server{n}").plug(self.internet, f"10.{n}.0.") for n in range(5)]
-        laptop = self.machine("laptop").plug(self.router(1), "192.168.1.")
-        token = self.init(servers[0], "--config", str(self.config))
-        for server in servers[1:]:
-            server.start("join", token, "--config", self.config)
-        until(lambda: len({self.group(server) for server in servers}) == 2)
-        laptop.start("join", token, "--config", self.config)
-        until(lambda: reachability([laptop]) == ["relayed"] and self.group(laptop))
-        *others, self.caller = until(lambda: sorted(servers, key=lambda each: self.group(each) != self.group(laptop)))
-        self.assertNotEqual(self.group(laptop), self.group(self.caller))
-        self.callees = [laptop, *others[:2]]
-
-    def group(self, machine: Machine) -> str:
-        health = machine.get("health")
-        assert health["ready"] and not health.get("troubles"), health
-        return str(machine.get("leader")["group"])
+        self.caller, self.callees = self.two_groups()
 
     def load(self, machine: Machine, output: Path, *words: str) -> subprocess.Popen[bytes]:
         command = [*machine.enter, program("python3"), str(PYTHON / "tools/call_load.py"), *words]

@@ -27,6 +27,10 @@ TUN_WITHOUT_HEADER = 0x1001
 LINKS = itertools.count()
 
 
+def connect(timeout: float | None = 90) -> closing[http.client.HTTPConnection]:
+    return closing(http.client.HTTPConnection("127.0.0.1", 7947, timeout=timeout))
+
+
 class Machine:
     """Has its own network, host name and home directory, and forwards packets."""
 
@@ -113,7 +117,7 @@ class Machine:
 
     def http(self, method: str, path: str, body: bytes | None = None) -> tuple[int, bytes]:
         def send() -> tuple[int, bytes]:
-            with closing(http.client.HTTPConnection("127.0.0.1", 7947, timeout=90)) as connection:
+            with connect() as connection:
                 connection.request(method, "/v1/" + path, body)
                 response = connection.getresponse()
                 return response.status, response.read()

@@ -1,4 +1,4 @@
-"""What relays and checks cost: `agent/distribution/check measure_networks`.
+"""What relays, checks and proofs cost: `agent/distribution/check measure_networks`.
 
 LAUNCHERS names this build's `murmur` and the last release's, separated by a colon.
 """
@@ -8,18 +8,28 @@ import json
 import os
 import statistics
 import time
-from contextlib import closing, suppress
+from contextlib import suppress
 from pathlib import Path
 
-from machines import Machine
-from support import until
+from machines import Machine, connect
+from measure.system import write
+from proof_load import Proofs, shown, writing
+from support import MODULE, run, until
 from test_networks import InternetTest, call, call_all, is_healthy, timed
 
 BODY = b"x" * 1024
-
-
-def connect() -> closing[http.client.HTTPConnection]:
-    return closing(http.client.HTTPConnection("127.0.0.1", 7947))
+# Runs a command with each line of the input as its last argument, all in one JVM.
+FOR_EACH = """
+void main(String[] words) {
+    String[] command = Arrays.copyOf(words, words.length + 1);
+    while ((command[words.length] = IO.readln()) != null) {
+        var out = new StringWriter();
+        int code = io.murmur.sidecar.cli.Murmur.run(new PrintWriter(out), new PrintWriter(System.err), command);
+        if (code != 0) System.exit(code);
+        IO.println(String.join("", out.toString().lines().toList()));
+    }
+}
+"""
 
 
 def post(connection: http.client.HTTPConnection, path: str) -> float:
@@ -32,7 +42,7 @@ def post(connection: http.client.HTTPConnection, path: str) -> float:
 
 
 def serve() -> None:
-    with connect() as stream, connect() as responses, suppress(OSError, http.client.HTTPException):
+    with connect(None) as stream, connect() as responses, suppress(OSError, http.client.HTTPException):
         stream.request("GET", "/v1/calls/quick?concurrency=4")
         for line in stream.getresponse():
             if line.startswith(b"data: ") and b'"body"' in line:
@@ -68,6 +78,26 @@ class Costs(InternetTest):
                 self.internet.degrade(0.04, 0)
             one, two = (caller.inside.submit(median_millis, callee, calls).result() for callee in (direct, laptop))
             print(f"\n{turn}: direct {one:.2f} ms, relayed {two:.2f} ms: {two / one:.2f} times", end=" ")
+
+    def test_proofs(self) -> None:
+        java = Path(run(MODULE.parents[1] / "murmur", "jdk", env=os.environ)) / "bin/java"
+        collector, (laptop, server, other) = self.two_groups()
+        proofs = Proofs(collector, [collector, laptop, server])
+        for turn in "cold", "warm", "warm", "warm", "warm", "each after a write":
+            print(f"\n{turn}: ", end="")
+            millis, began = [], time.monotonic()
+            with writing([collector, laptop, server, other]):
+                for number in range(200):
+                    time.sleep(max(0, began + number / 10 - time.monotonic()))
+                    millis.append(proofs.collect(after_write=not number or turn == "each after a write"))
+            median, tail = statistics.median(millis), statistics.quantiles(millis, n=20)[-1]
+            print(f"median {median:.1f} ms, 95th percentile {tail:.0f} ms, at most {max(millis):.0f} ms", end=" ")
+        expected, files = list(proofs.expected.values()), "\n".join(map(str, proofs.expected))
+        self.assertEqual(expected, proofs.in_python())
+        source = write(Path("ForEach.java"), FOR_EACH)
+        printed = run(java, "-cp", "lib/murmur.jar:lib/ledger.jar", source, *proofs.verify_command(), stdin=files)
+        self.assertEqual(expected, list(map(shown, printed.splitlines())))
+        print(f"\n{len(expected)} verified, of up to {max(file.stat().st_size for file in proofs.expected)} bytes")
 
     def test_twenty_laptops_change_their_relay(self) -> None:
         servers = [self.machine(f"server{n}").plug(self.internet, f"10.{n}.0.") for n in range(2)]

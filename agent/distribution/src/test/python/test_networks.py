@@ -1,6 +1,7 @@
 """Installed agents behind NAT, firewalls and broken links, with only `init` and `join`.
 
 Times are printed, not asserted. NETWORKS_LONG=1 adds ten idle minutes, and lets a laptop sleep for five.
+The `python3` on the PATH needs .ci/requirements.txt.
 """
 
 import itertools
@@ -15,6 +16,7 @@ from pathlib import Path
 
 from machines import Machine
 from measure.system import stop, swarm_key, write
+from proof_load import Proofs, shown, writing
 from support import WorkspaceTest, built, program, require_isolation, run, until
 
 LONG = "NETWORKS_LONG" in os.environ
@@ -101,6 +103,26 @@ class InternetTest(WorkspaceTest):
         timed("healthy", lambda: is_settled(machines), began)
         call_all(machines)
 
+    def two_groups(self) -> tuple[Machine, list[Machine]]:
+        """Of six agents, returns a caller, and a relayed laptop with two servers. Only the last can be in its group."""
+        self.config = write(Path("tree.yaml"), "tree: {groupMax: 4, groupMin: 2}\n")
+        servers = [self.machine(f"server{n}").plug(self.internet, f"10.{n}.0.") for n in range(5)]
+        laptop = self.machine("laptop").plug(self.router(1), "192.168.1.")
+        token = self.init(servers[0], "--config", str(self.config))
+        for server in servers[1:]:
+            server.start("join", token, "--config", self.config)
+        until(lambda: len({self.group(server) for server in servers}) == 2)
+        laptop.start("join", token, "--config", self.config)
+        until(lambda: reachability([laptop]) == ["relayed"] and self.group(laptop))
+        *others, caller = until(lambda: sorted(servers, key=lambda each: self.group(each) != self.group(laptop)))
+        self.assertNotEqual(self.group(laptop), self.group(caller))
+        return caller, [laptop, *others[:2]]
+
+    def group(self, machine: Machine) -> str:
+        health = machine.get("health")
+        assert health["ready"] and not health.get("troubles"), health
+        return str(machine.get("leader")["group"])
+
 
 class NetworksTest(InternetTest):
     def cloud_and_homes(self) -> tuple[list[Machine], list[Machine]]:
@@ -171,6 +193,16 @@ class NetworksTest(InternetTest):
             return response == body
 
         timed("1 MiB each way", echoed)
+
+    def test_proofs_are_signed_across_groups_and_through_a_relay_while_others_write(self) -> None:
+        collector, (laptop, server, _) = self.two_groups()
+        proofs = Proofs(collector, [collector, laptop, server])
+        with writing([laptop, server]):
+            for _turn in range(10):
+                proofs.collect(after_write=True)
+        file, expected = next(iter(proofs.expected.items()))
+        self.assertEqual(expected, shown(self.machine("stranger").murmur(*proofs.verify_command(), str(file))))
+        self.assertEqual(list(proofs.expected.values()), proofs.in_python())
 
     def test_a_vpn_beside_a_lan_with_one_broken_link(self) -> None:
         machines = [self.machine(f"host{n}").plug(self.machine("lan"), "192.168.1.") for n in range(3)]
