@@ -199,6 +199,7 @@
     const kind = data.settings.topology === 'flat' ? 'in a flat swarm' : 'in a tree of groups';
     const unnamed = chosen.program ? chosen.program.class : 'one update';
     const title = agents + ' agents ' + kind + ': ' + (data.scenarioText === null ? unnamed : chosen.scenario);
+    const counted = 'from the first write until ' + fine(mean('swarmSeconds')) + ' s';
     document.title = title;
     report.append(
       make('h1', {}, title),
@@ -214,8 +215,8 @@
         spread.updates === 0 ? null : figure(span(all.median), spread.updates === 1
           ? 'to reach all agents' : 'to reach all agents, median'),
         spread.updates < 2 ? null : figure(span(all.most), 'for the slowest update that reached all agents'),
-        figure(fine(mean('datagramsPerAgent')), 'datagrams sent per agent since the first write'),
-        figure(bytes(mean('bytesPerAgent')), 'sent per agent since the first write'),
+        figure(fine(mean('datagramsPerAgent')), 'datagrams sent per agent ' + counted),
+        figure(bytes(mean('bytesPerAgent')), 'sent per agent ' + counted),
         figure(fine(mean('totalSwarmSeconds')) + ' s', 'simulated time')));
   }
 

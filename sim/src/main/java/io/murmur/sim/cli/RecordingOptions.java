@@ -52,8 +52,9 @@ final class RecordingOptions implements AutoCloseable {
             arity = "0..1",
             fallbackValue = "0",
             paramLabel = "PORT",
-            description = "Serves a live view of the run on localhost, with one pixel per agent. Without PORT, uses"
-                    + " any free port.")
+            description =
+                    "Serves a live view of the run on localhost, with its agents, groups and leaders. Without PORT, uses"
+                            + " any free port.")
     @Nullable
     Integer live;
 

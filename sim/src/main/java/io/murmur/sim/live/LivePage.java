@@ -12,7 +12,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.Base64;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -70,20 +69,21 @@ public final class LivePage implements AutoCloseable {
                 return;
             }
             switch (exchange.getRequestURI().getPath()) {
-                case "/" -> page(exchange);
+                case "/" -> resource(exchange, "live.html", "text/html");
+                case "/live.js" -> resource(exchange, "live.js", "text/javascript");
                 case "/changes" -> changes(exchange);
                 default -> exchange.sendResponseHeaders(NOT_FOUND, -1);
             }
         }
     }
 
-    private static void page(HttpExchange exchange) throws IOException {
-        try (InputStream in = LivePage.class.getResourceAsStream("/report/live.html")) {
+    private static void resource(HttpExchange exchange, String name, String type) throws IOException {
+        try (InputStream in = LivePage.class.getResourceAsStream("/report/" + name)) {
             if (in == null) {
-                throw new IOException("missing in this build: live.html");
+                throw new IOException("missing in this build: " + name);
             }
             byte[] page = in.readAllBytes();
-            exchange.getResponseHeaders().set("Content-Type", "text/html; charset=utf-8");
+            exchange.getResponseHeaders().set("Content-Type", type + "; charset=utf-8");
             exchange.sendResponseHeaders(OK, page.length);
             exchange.getResponseBody().write(page);
         }
@@ -95,18 +95,14 @@ public final class LivePage implements AutoCloseable {
         exchange.getResponseHeaders().set("Cache-Control", "no-store");
         exchange.sendResponseHeaders(OK, 0);
         OutputStream out = exchange.getResponseBody();
-        int run = 0;
-        byte[] shown = new byte[0];
+        Client client = new Client();
         boolean ended = false;
         while (!ended) {
             ended = awaitNextPicture();
-            LivePicture.Frame frame = picture.frame();
-            boolean fresh = frame.run() != run;
-            if (fresh) {
-                run = frame.run();
-                shown = new byte[frame.pixels().length];
-            }
-            event(out, ended ? "end" : "picture", fresh, shown, frame.pixels());
+            ObjectNode data = MAPPER.valueToTree(picture.status());
+            client.update(picture.frame(), data);
+            out.write(("event: " + (ended ? "end" : "picture") + "\ndata: " + data + "\n\n").getBytes(UTF_8));
+            out.flush();
         }
     }
 
@@ -120,18 +116,30 @@ public final class LivePage implements AutoCloseable {
         }
     }
 
-    /**
-     * Sends the changes since the previous event.
-     *
-     * @param fresh whether a new run has started, so that the client must clear its picture
-     */
-    private void event(OutputStream out, String name, boolean fresh, byte[] shown, byte[] now) throws IOException {
-        ObjectNode data = MAPPER.valueToTree(picture.status());
-        data.put("agents", now.length);
-        data.put("fresh", fresh);
-        data.put("changes", Base64.getEncoder().encodeToString(PixelChanges.diff(shown, now)));
-        out.write(("event: " + name + "\ndata: " + data + "\n\n").getBytes(UTF_8));
-        out.flush();
+    /** What one client has been sent. */
+    private static final class Client {
+        private int run;
+        private int[] pixels = new int[0];
+        private int[] groupOf = new int[0];
+        private LiveTree tree = LiveTree.NONE;
+
+        /** Adds the changes since the previous event. With {@code fresh}, the client first clears its picture. */
+        @SuppressWarnings("ReferenceEquality") // each round has its own tree
+        void update(LivePicture.Frame frame, ObjectNode data) {
+            int agents = frame.pixels().length;
+            data.put("agents", agents).put("fresh", frame.run() != run);
+            if (frame.run() != run) {
+                run = frame.run();
+                pixels = new int[agents];
+                groupOf = new int[agents];
+            }
+            data.put("changes", PixelChanges.diff(pixels, frame.pixels()));
+            if (frame.tree() != tree) {
+                tree = frame.tree();
+                data.put("moves", PixelChanges.diff(groupOf, tree.groupOf()));
+                data.set("tiles", MAPPER.valueToTree(tree.tiles()));
+            }
+        }
     }
 
     /** Sends the {@code end} event to connected clients and stops the server. */

@@ -11,18 +11,17 @@ import org.jspecify.annotations.Nullable;
  * replaces it. Readers may see slightly stale pixels.
  */
 final class LivePicture implements RunListener {
-    static final byte ABSENT = 0;
-    static final byte LACKS = 1;
-    static final byte HOLDS = 2;
-    static final byte STOPPED = 3;
+    static final int ABSENT = 0;
+    static final int LACKS = 1;
+    static final int HOLDS = 2;
+    static final int STOPPED = 3;
 
     private static final double NANOS = 1e9;
 
-    private volatile Frame frame = new Frame(0, new byte[0]);
+    private volatile Frame frame = new Frame(0, new int[0], LiveTree.NONE);
     private volatile Status status = Status.NONE;
     private volatile @Nullable WrittenUpdate shown;
     private boolean reachedAll;
-    private long holders;
     private long inputs;
     private long refreshedNanos;
 
@@ -51,7 +50,7 @@ final class LivePicture implements RunListener {
      * @param pixels mutated while the run is in progress
      */
     @SuppressWarnings("ArrayRecordComponent") // frames are never compared
-    record Frame(int run, byte[] pixels) {}
+    record Frame(int run, int[] pixels, LiveTree tree) {}
 
     Frame frame() {
         return frame;
@@ -65,12 +64,11 @@ final class LivePicture implements RunListener {
     public void onStart(Swarm swarm) {
         shown = null;
         reachedAll = false;
-        holders = 0;
         inputs = 0;
         refreshedNanos = System.nanoTime();
-        byte[] fresh = new byte[swarm.capacity()];
+        int[] fresh = new int[swarm.capacity()];
         status = refresh(swarm, fresh);
-        frame = new Frame(frame.run + 1, fresh);
+        frame = new Frame(frame.run + 1, fresh, tree(swarm));
     }
 
     @Override
@@ -78,7 +76,7 @@ final class LivePicture implements RunListener {
         if (shown == null || reachedAll) {
             reachedAll = false;
             shown = update;
-            byte[] all = frame.pixels;
+            int[] all = frame.pixels;
             for (int agent = 0; agent < all.length; agent++) {
                 all[agent] = all[agent] == HOLDS ? LACKS : all[agent];
             }
@@ -100,7 +98,6 @@ final class LivePicture implements RunListener {
     @Override
     public void onProgress(WrittenUpdate update, long sinceNanos, long now, long live) {
         if (isShown(update)) {
-            holders = now;
             reachedAll = now == live || now == 0;
         }
     }
@@ -108,16 +105,25 @@ final class LivePicture implements RunListener {
     @Override
     public void onRoundEnd(Swarm swarm) {
         status = refresh(swarm, frame.pixels);
+        frame = new Frame(frame.run, frame.pixels, tree(swarm));
+    }
+
+    private static LiveTree tree(Swarm swarm) {
+        return swarm.plan().hierarchy() == null ? LiveTree.NONE : new LiveTree(swarm);
     }
 
     /** Marks running and stopped agents, and returns the statistics. */
-    private Status refresh(Swarm swarm, byte[] all) {
+    private Status refresh(Swarm swarm, int[] all) {
+        int holders = 0;
         int live = 0;
         int stopped = 0;
         for (int agent = 0; agent < all.length; agent++) {
             if (swarm.running(agent)) {
                 live++;
-                all[agent] = all[agent] == ABSENT || all[agent] == STOPPED ? started(swarm, agent) : all[agent];
+                if (all[agent] != HOLDS && (all[agent] != LACKS || reachedAll)) {
+                    all[agent] = inspect(swarm, agent);
+                }
+                holders += all[agent] == HOLDS ? 1 : 0;
             } else if (swarm.agent(agent) != null) {
                 stopped++;
                 all[agent] = STOPPED;
@@ -127,7 +133,7 @@ final class LivePicture implements RunListener {
         return new Status(
                 swarm.plan().seed(),
                 swarm.rounds(),
-                (swarm.nowNanos() - Swarm.EPOCH_NANOS) / NANOS,
+                swarm.rounds() * swarm.plan().settings().gossip().intervalNanos() / NANOS,
                 update == null ? 0 : update.number(),
                 holders,
                 live,
@@ -135,8 +141,8 @@ final class LivePicture implements RunListener {
                 rate(swarm.counters().inputs()));
     }
 
-    /** Returns the pixel of an agent that just started. It may have restored the update from disk. */
-    private byte started(Swarm swarm, int index) {
+    /** Returns an agent's pixel. No event tells that it restored the update from disk, or got a later version. */
+    private int inspect(Swarm swarm, int index) {
         WrittenUpdate update = shown;
         Agent agent = swarm.agent(index);
         return update != null && agent != null && update.isHeldBy(agent) ? HOLDS : LACKS;

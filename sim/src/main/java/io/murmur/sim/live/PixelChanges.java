@@ -3,7 +3,7 @@ package io.murmur.sim.live;
 import java.io.ByteArrayOutputStream;
 
 /**
- * Encodes the difference between two pictures that have one byte per agent. The encoding is a sequence of runs: the
+ * Encodes the difference between two pictures that have one number per agent. The encoding is a sequence of runs: the
  * number of agents to skip, the number to change, and their new value. Numbers are unsigned LEB128 varints.
  */
 final class PixelChanges {
@@ -13,12 +13,12 @@ final class PixelChanges {
     private PixelChanges() {}
 
     /** Returns the changes from {@code shown} to {@code now}, and applies them to {@code shown}. */
-    static byte[] diff(byte[] shown, byte[] now) {
+    static byte[] diff(int[] shown, int[] now) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         int written = 0;
         int at = 0;
         while (at < now.length) {
-            byte value = now[at];
+            int value = now[at];
             if (value == shown[at]) {
                 at++;
                 continue;
@@ -29,7 +29,7 @@ final class PixelChanges {
             }
             number(out, start - written);
             number(out, at - start);
-            out.write(value);
+            number(out, value);
             written = at;
         }
         return out.toByteArray();

@@ -103,8 +103,8 @@ public final class ProgressText implements Progress {
         return switch (now) {
             case SETUP -> SETTING_UP;
             case GROWTH -> live < schedule.places() ? share(live, schedule.places(), "have joined") : "all have joined";
-            case FAULTS -> elapsed(rounds, schedule.faultsUntil(), "through the faults");
-            case WORKLOAD -> elapsed(rounds, schedule.writesUntil(), "through the workload");
+            case FAULTS -> elapsed(rounds, schedule.faultsUntil(), "of the faults");
+            case WORKLOAD -> elapsed(rounds, schedule.writesUntil(), "of the workload");
             case SPREADING -> holders > 0 && holders < live ? share(holders, live, "have the update") : "spreading";
             case RECOVERY -> "waiting for recovery";
             case SETTLING -> "settling";

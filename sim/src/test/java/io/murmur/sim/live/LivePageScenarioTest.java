@@ -13,6 +13,7 @@ import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Progress;
 import io.murmur.sim.run.Simulation;
 import io.murmur.sim.scenario.Scenario;
+import io.murmur.sim.scenario.ScenarioReader;
 import io.murmur.sim.signal.OperationTracer;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -23,11 +24,14 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class LivePageScenarioTest {
     private static final int AGENTS = 500;
@@ -35,7 +39,9 @@ class LivePageScenarioTest {
     /** A client that, like a browser, builds its picture from the events alone. */
     private static final class Viewer {
         private final BufferedReader events;
-        private byte[] pixels = new byte[0];
+        private int[] pixels = new int[0];
+        private int[] groupOf = new int[0];
+        private List<LiveTree.Tile> tiles = List.of();
         private String last = "";
 
         Viewer(LivePage page) throws IOException {
@@ -49,20 +55,25 @@ class LivePageScenarioTest {
             JsonNode data = new ObjectMapper().readTree(events.readLine().substring("data: ".length()));
             assertEquals("", events.readLine());
             if (data.get("fresh").asBoolean()) {
-                pixels = new byte[data.get("agents").asInt()];
+                pixels = new int[data.get("agents").asInt()];
+                groupOf = new int[pixels.length];
+            }
+            if (data.has("tiles")) {
+                tiles = List.of(new ObjectMapper().treeToValue(data.get("tiles"), LiveTree.Tile[].class));
+                apply(groupOf, Base64.getDecoder().decode(data.get("moves").asText()));
             }
             apply(pixels, Base64.getDecoder().decode(data.get("changes").asText()));
             return data;
         }
     }
 
-    private static void apply(byte[] pixels, byte[] changes) {
+    private static void apply(int[] pixels, byte[] changes) {
         int[] at = {0};
         int agent = 0;
         while (at[0] < changes.length) {
             agent += number(changes, at);
             int end = agent + number(changes, at);
-            Arrays.fill(pixels, agent, end, changes[at[0]++]);
+            Arrays.fill(pixels, agent, end, number(changes, at));
             agent = end;
         }
     }
@@ -78,10 +89,13 @@ class LivePageScenarioTest {
     }
 
     private static void play(LivePage page, int agents, long seed) {
-        Scenario update = Scenario.update(agents, 3, TimingKind.LOCKSTEP, 0);
-        RunRecorder recorder = new RunRecorder(List.of(page.listener()), update);
+        play(page, Scenario.update(agents, 3, TimingKind.LOCKSTEP, 0), seed);
+    }
+
+    private static void play(LivePage page, Scenario scenario, long seed) {
+        RunRecorder recorder = new RunRecorder(List.of(page.listener()), scenario);
         Simulation.run(
-                update,
+                scenario,
                 new Options(seed, 2, 0),
                 Progress.NONE,
                 OperationTracer.disabled((first, count) -> (agent, nowNanos, event) -> {}),
@@ -106,22 +120,58 @@ class LivePageScenarioTest {
         }
         assertEquals("end", viewer.last);
         assertEquals(2, end.get("seed").asInt());
-        byte[] all = new byte[2 * AGENTS];
+        int[] all = new int[2 * AGENTS];
         Arrays.fill(all, LivePicture.HOLDS);
         assertArrayEquals(all, viewer.pixels);
+    }
+
+    @Test
+    void aClientSeesGroupsInTheirUnitAndOnlyRunningLeaders(@TempDir Path directory) throws IOException {
+        try (LivePage page = new LivePage(0)) {
+            for (int roundsMax : new int[] {2, 80}) {
+                Path file = Files.writeString(directory.resolve("tree.yaml"), """
+                    agents: 300
+                    topology: hierarchical
+                    roundsMax: %d
+                    faults: [{kind: crash, at: 1, share: 0.34, of: leaders}]
+                    """.formatted(roundsMax));
+                play(page, ScenarioReader.read(file.toString()), 1);
+                Viewer viewer = new Viewer(page);
+                JsonNode status = viewer.next();
+
+                assertEquals(
+                        0.2 * status.get("round").asInt(),
+                        status.get("swarmSeconds").asDouble(),
+                        1e-9);
+                // agents may still remember a unit that has been replaced
+                assertEquals(
+                        4, viewer.tiles.stream().filter(LiveTree.Tile::live).count());
+                int leaders = 0;
+                for (int agent = 0; agent < 300; agent++) {
+                    assertEquals(viewer.groupOf[agent - agent % 100], viewer.groupOf[agent]);
+                    LiveTree.Tile group = viewer.tiles.get(viewer.groupOf[agent] - 1);
+                    LiveTree.Tile unit = viewer.tiles.get(group.parent() - 1);
+                    assertEquals(new LiveTree.Tile(1, 0, unit.leader(), true), unit);
+                    leaders += group.leader() == agent ? 1 : 0;
+                }
+                int crashed = status.get("stopped").asInt();
+                assertTrue(crashed > 0);
+                assertEquals(roundsMax == 2 ? 3 - crashed : 3, leaders, "after round " + status.get("round"));
+            }
+        }
     }
 
     @Test
     void applyingTheChangesYieldsTheNewPicture() {
         Random random = new Random(7);
         for (int round = 0; round < 200; round++) {
-            byte[] before = new byte[1 + random.nextInt(700)];
-            byte[] now = new byte[before.length];
+            int[] before = new int[1 + random.nextInt(700)];
+            int[] now = new int[before.length];
             for (int i = 0; i < now.length; i++) {
-                before[i] = (byte) random.nextInt(2);
-                now[i] = (byte) (random.nextInt(200) < round ? random.nextInt(4) : before[i]);
+                before[i] = random.nextInt(2);
+                now[i] = random.nextInt(200) < round ? random.nextInt(4) * 5_000 : before[i];
             }
-            byte[] page = before.clone();
+            int[] page = before.clone();
             apply(page, PixelChanges.diff(before, now));
             assertArrayEquals(now, page);
             assertArrayEquals(now, before, "the first picture is updated in place");
@@ -132,6 +182,7 @@ class LivePageScenarioTest {
     void rejectsForeignHostsUnknownPathsAndAPortInUse() throws IOException {
         try (LivePage page = new LivePage(0)) {
             assertTrue(get(page, "/", "localhost").startsWith("HTTP/1.1 200"));
+            assertTrue(get(page, "/live.js", "localhost").contains("text/javascript"));
             assertTrue(get(page, "/", "other.example").startsWith("HTTP/1.1 403"), "a foreign Host header");
             assertTrue(get(page, "/etc/passwd", "localhost").startsWith("HTTP/1.1 404"));
             int port = URI.create(page.address()).getPort();

@@ -116,7 +116,7 @@ final class ProgressTest {
         run(10, 1, 1_000, 1_000);
 
         text.entered(Phase.FAULTS);
-        assertEquals("0:10 [##........] 25.0 % through the faults, round 11, 31 s to 90 s left", text.line());
+        assertEquals("0:10 [##........] 25.0 % of the faults, round 11, 31 s to 90 s left", text.line());
         run(40, 1, 1_000, 1_000);
         text.entered(Phase.RECOVERY);
         assertEquals("0:50 waiting for recovery, round 51, up to 50 s left", text.line());
