@@ -4,7 +4,6 @@ import io.murmur.sim.check.Expectation;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.Swarm;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A condition that must become true within a number of rounds. */
@@ -48,7 +47,7 @@ final class Deadline implements Expectation {
         if (!isOver()) {
             miss(swarm.rounds());
         }
-        return Stream.ofNullable(missed).toList();
+        return missed == null ? List.of() : List.of(missed);
     }
 
     private void miss(long round) {

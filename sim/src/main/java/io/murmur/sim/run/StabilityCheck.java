@@ -4,7 +4,6 @@ import io.murmur.sim.check.Expectation;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.Swarm;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Deleted keys must stay gone for a number of rounds after a deadline is met. */
@@ -56,7 +55,7 @@ final class StabilityCheck implements Expectation {
             broken = new Violation(
                     expectation, swarm.rounds(), "the run ended before it was watched for " + rounds + " rounds");
         }
-        return Stream.ofNullable(broken).toList();
+        return broken == null ? List.of() : List.of(broken);
     }
 
     /** Returns whether the check is decided. */
