@@ -53,6 +53,9 @@ final class ProofCollector {
     private final BlockingQueue<Candidate> responded = new LinkedBlockingQueue<>();
     private final List<KeyClaim> held = new ArrayList<>();
 
+    /** The length of a round in which all have responded. Short at first, because a new write is usually on its way. */
+    private long retryNanos = ROUND_NANOS / 8;
+
     private static final class Candidate {
         private @Nullable String id;
         private String name;
@@ -134,15 +137,18 @@ final class ProofCollector {
             add(swarm.inOtherGroups());
         }
         ask(missing);
-        long endNanos = System.nanoTime() + Math.min(ROUND_NANOS, deadlineNanos - System.nanoTime());
+        long startNanos = System.nanoTime();
         while (true) {
             for (KeyClaim claim : held.reversed()) {
                 if (signers(claim).size() >= wanted) {
                     return document(claim);
                 }
             }
+            boolean waits = candidates.values().stream().anyMatch(each -> each.pending != null);
+            long endNanos = startNanos + Math.min(waits ? ROUND_NANOS : retryNanos, deadlineNanos - startNanos);
             Candidate next = responded.poll(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
             if (next == null) {
+                retryNanos = Math.min(2 * retryNanos, ROUND_NANOS);
                 return null;
             }
             receive(next, chooses);

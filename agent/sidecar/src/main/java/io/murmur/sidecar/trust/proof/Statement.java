@@ -83,6 +83,7 @@ public record Statement(Bytes publicKey, Bytes passport, long millis, Hash root,
                 from.sized(Proof.BYTES_MAX),
                 from.bytes(OwnerKey.SEAL_BYTES - OwnerKey.PUBLIC_BYTES));
         from.check(statement.millis >= 0 && statement.millis < MILLIS_END);
+        from.check(statement.passport.length() == 0 || Credential.read(statement.passport) != null);
         return statement;
     }
 }

@@ -136,6 +136,12 @@ class ProofVectorsTest {
         expect("a signer of another authority", foreign, "2 of 3");
         expect("two suffice beside a foreign signer", foreign.text(), policy(2), "present 100, 2 signers");
         expect("a borrowed passport", proof(BALANCE, statement(BALANCE, 2, passport(AUTHORITY, 1), MILLIS)), "2 of 3");
+        expect(
+                "a malformed passport",
+                proof(BALANCE, statement(BALANCE, 2, passport.part(0, 50), MILLIS))
+                        .text(),
+                policy(2),
+                "malformed");
         expect("no passport", proof(BALANCE, statement(BALANCE, 2, Bytes.NONE, MILLIS)), "2 of 3");
         expect("a time in the future", proof(BALANCE, statement(BALANCE, 2, passport, MILLIS + 61_001)), "ahead");
         expect("an old signature", proof(BALANCE, statement(BALANCE, 2, passport, MILLIS - 3_599_001)), "too long ago");
