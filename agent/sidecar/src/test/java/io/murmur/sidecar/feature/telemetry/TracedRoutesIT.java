@@ -165,6 +165,7 @@ class TracedRoutesIT {
             new Call("POST /v1/queries/uptime", "", "query", AGENTS),
             new Call("POST /v1/calls?service=echo", "", "call", 1),
             new Call("POST /v1/call-streams?service=echo", "", "call", 1),
+            new Call("GET /v1/signed-proofs/{key}?signers=2", "", "call", 2),
             new Call("PUT /v1/tags/{tag}", "web", "process", 1),
             new Call("DELETE /v1/tags/{tag}", "", "process", 1),
             new Call("PUT /v1/services/{service}", "{\"port\": 80}", "process", 1),
