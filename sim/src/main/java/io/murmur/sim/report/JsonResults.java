@@ -164,13 +164,7 @@ public final class JsonResults {
         node.put(RUN_HASH, hash(result.runHash()));
         Costs costs = result.costs();
         if (costs != null) {
-            node.put("roundsUntilQuiet", costs.roundsUntilQuiet());
-            node.put("datagramsPerAgentUntilQuiet", costs.datagramsPerAgentUntilQuiet());
-            node.put("payloadsPerAgentUntilQuiet", costs.payloadsPerAgentUntilQuiet());
-            node.put("datagramsPerAgentAndRoundMost", costs.datagramsMost());
-            node.put("payloadsPerAgentAndRoundMost", costs.payloadsMost());
-            node.put("bytesPerAgentAndRoundMost", costs.bytesMost());
-            node.put("datagramsThrottled", costs.throttled());
+            putCosts(costs, node);
         }
         Growth growth = result.growth();
         if (growth != null) {
@@ -189,6 +183,16 @@ public final class JsonResults {
         node.set("tracing", object(result.tracing()));
         putVerdict(result, node);
         return node;
+    }
+
+    private static void putCosts(Costs costs, ObjectNode node) {
+        node.put("roundsUntilQuiet", costs.roundsUntilQuiet());
+        node.put("datagramsPerAgentUntilQuiet", costs.datagramsPerAgentUntilQuiet());
+        node.put("payloadsPerAgentUntilQuiet", costs.payloadsPerAgentUntilQuiet());
+        node.put("datagramsPerAgentAndRoundMost", costs.datagramsMost());
+        node.put("payloadsPerAgentAndRoundMost", costs.payloadsMost());
+        node.put("bytesPerAgentAndRoundMost", costs.bytesMost());
+        node.put("datagramsThrottled", costs.throttled());
     }
 
     private static void putVerdict(Result result, ObjectNode node) {
