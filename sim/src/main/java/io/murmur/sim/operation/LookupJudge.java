@@ -75,8 +75,11 @@ final class LookupJudge {
         BitSet owners = owners(service).agents;
         BitSet listed = listed(service, answer);
         int known = listed.cardinality();
-        judgement.count(
-                "rows", answer.rows().size(), new Truth.Range(known, known, known + truth.replaced(asked).length));
+        // the last known instances may be those of any former identity
+        int former = Math.max(
+                truth.replaced(asked).length,
+                status.freshness() == LookupStatus.Freshness.STALE ? truth.renewals() : 0);
+        judgement.count("rows", answer.rows().size(), new Truth.Range(known, known, known + former));
         listed.stream().filter(index -> !truth.isLive(index)).forEach(index -> judgement.lists(index, true));
         if (status.partial()) {
             return judgement;
