@@ -59,6 +59,9 @@ final class Truth {
 
     private final List<Renewal> renewals = new ArrayList<>();
 
+    /** The agents that have restarted in another group, with the same identity. */
+    private final BitSet regrouped = new BitSet();
+
     /** An agent returned with a new identity. */
     private record Renewal(int index, int round) {}
 
@@ -81,6 +84,10 @@ final class Truth {
             Arrays.fill(upRounds, LONG_AGO);
             unmet.clear();
         }
+    }
+
+    private static long group(Agent agent) {
+        return agent.extension() instanceof Hierarchy tree ? tree.persistedGroup() : 0;
     }
 
     static int[] longAgo(int agents) {
@@ -110,6 +117,9 @@ final class Truth {
                 if (before != null && agent != null && before.id() != agent.id()) {
                     renewals.add(new Renewal(index, round));
                 }
+                regrouped.set(
+                        index,
+                        before != null && agent != null && before.id() == agent.id() && group(before) != group(agent));
                 started.set(index);
                 processes[index] = agent;
             }
@@ -299,7 +309,9 @@ final class Truth {
                 boolean unsure = changing.test(index);
                 least += match && !unsure && isCertain(index, asked) ? 1 : 0;
                 exact += match && live.get(index) ? 1 : 0;
-                most += match || unsure || isNew(index, asked) ? 1 : 0;
+                // its former group counts the stopped process until it detects that
+                int copies = regrouped.get(index) && mayBeUndetected(downRounds[index], asked) ? 2 : 1;
+                most += match || unsure || isNew(index, asked) ? copies : 0;
             }
         }
         return new Range(least, exact, most + replaced(asked).length);
