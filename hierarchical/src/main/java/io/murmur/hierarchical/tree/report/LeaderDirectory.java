@@ -155,7 +155,7 @@ public final class LeaderDirectory {
         }
         Ids deputies = membership.election().deputies();
         for (int i = 0; i < deputies.size(); i++) {
-            if (membership.level() == 0 || members.contains(deputies.at(i))) { // the holder of a seat is no node
+            if (members.contains(deputies.at(i))) { // a deputy may have left, or only hold a seat
                 add(nodes, membership.level(), Ids.of(deputies.at(i)), max);
             }
         }
