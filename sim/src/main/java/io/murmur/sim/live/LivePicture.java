@@ -141,7 +141,7 @@ final class LivePicture implements RunListener {
                 rate(swarm.counters().inputs()));
     }
 
-    /** Returns an agent's pixel. No event tells that it restored the update from disk, or got a later version. */
+    /** Returns an agent's pixel. No event reports an update that is restored from disk, or a later version. */
     private int inspect(Swarm swarm, int index) {
         WrittenUpdate update = shown;
         Agent agent = swarm.agent(index);

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A sample catches a violation of each invariant by 1,000 agents, of which it was not told. */
+/** A sample catches a violation of each invariant by 1,000 agents that are chosen independently of it. */
 class PlantedFaultsScenarioTest {
     private static final int PLANTED = 1_000;
     private static final int GROUP = 100;
