@@ -1,6 +1,7 @@
 """The chart and the manifests on a real node. campaign_kubernetes has the long tests."""
 
 import http.client
+import itertools
 import json
 import os
 import re
@@ -253,6 +254,49 @@ class ChartTest(WorkspaceTest):
         pod = self.ledger_object("StatefulSet", "--set=issuer.enabled=true,secretFiles={extra.pem}")["spec"]["template"]
         (secret,) = (volume["secret"] for volume in pod["spec"]["volumes"] if "secret" in volume)
         self.assertEqual({"join.token", "murmur.tokens", "extra.pem"}, {item["key"] for item in secret["items"]})
+
+    def sidecar_patches(self, values: Json) -> Json:
+        options = "--set=issuer.enabled=true", "--show-only=templates/sidecar.yaml"
+        file = write(Path("values.json"), json.dumps(values))
+        return dict(yaml.safe_load(self.helm("template", "murmur", CHART, "--values", file, *options))["data"])
+
+    def patched(self, workload: Json, patch: str) -> Json:
+        words = "patch", "--local", "--filename=-", "--output=json", "--patch", patch
+        return dict(json.loads(run(program("kubectl"), *words, stdin=json.dumps(workload))))
+
+    def test_patching_again_equals_patching_once_and_keeps_what_the_workload_has(self) -> None:
+        bare, rich = application("shop", 1), application("shop", 1)
+        own = {name: [{"name": "own"}] for name in ("initContainers", "volumes", "imagePullSecrets")}
+        rich["spec"]["template"]["spec"] |= own
+        rich["spec"]["template"]["metadata"]["annotations"] = {"team": "shop"}
+        other = {
+            "env": [{"name": "MURMUR_AGENT_ZONE", "value": "east"}],
+            "agent": {"resources": {"limits": {"cpu": "1"}, "requests": None}},
+            "issuer": {"storage": {"size": "2Gi"}},
+            "secret": "other",
+        }
+        # Pull secrets belong to the whole pod, so the patch removes none.
+        common = {"image": {"pullSecrets": [{"name": "registry"}]}}
+        patches = [self.sidecar_patches(each | common)["patch"] for each in ({}, yaml.safe_load(EVERY_VALUE), other)]
+        for workload in bare, rich:
+            once = {patch: self.patched(workload, patch) for patch in patches}
+            for old, new in itertools.product(patches, repeat=2):
+                self.assertEqual(once[new], self.patched(once[old], new))
+            self.assertNotIn("$patch", json.dumps(list(once.values())))
+            before, after = (each["spec"]["template"] for each in (workload, once[patches[1]]))
+            for name in own:
+                kept = [each for each in after["spec"].pop(name) if not re.match("murmur|registry", each["name"])]
+                self.assertEqual(before["spec"].pop(name, []), kept)
+            self.assertEqual(before["spec"], after["spec"])
+            for name, pairs in before["metadata"].items():
+                self.assertLessEqual(pairs.items(), after["metadata"][name].items())
+
+    def test_kustomize_gives_the_same_workload_as_the_patch(self) -> None:
+        workload, patches = application("shop", 1), self.sidecar_patches({})
+        write(Path("shop.json"), json.dumps(workload))
+        write(Path("patch.json"), json.dumps(workload | yaml.safe_load(patches["kustomize"])))
+        write(Path("kustomization.yaml"), "{resources: [shop.json], patches: [{path: patch.json}]}")
+        self.assertEqual(self.patched(workload, patches["patch"]), yaml.safe_load(run(program("kubectl"), "kustomize")))
 
     def ledger_object(self, kind: str, *options: str) -> Json:
         rendered = yaml.safe_load_all(self.helm("template", "murmur", CHART, "--set=ledger.enabled=true", *options))

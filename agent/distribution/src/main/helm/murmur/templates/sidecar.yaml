@@ -8,8 +8,17 @@ metadata:
   labels:
     {{- include "murmur.labels" . | nindent 4 }}
 data:
-  patch: |
+  # Kustomize always starts from the unpatched workload, and cannot both delete and add a container.
+  kustomize: |
     spec:
       template:
         {{- include "murmur.sidecar" . | nindent 8 }}
+  # Kubernetes deletes before it merges, so nothing remains of an earlier patch's container.
+  # A directive in `env` would become a nameless variable in a pod that has only other init containers.
+  patch: |
+    {{- $pod := include "murmur.sidecar" . | fromYaml }}
+    {{- $_ := set $pod.spec "initContainers" (append $pod.spec.initContainers (dict "name" "murmur" "$patch" "delete")) }}
+    spec:
+      template:
+        {{- toYaml $pod | nindent 8 }}
 {{- end }}
