@@ -156,7 +156,7 @@ public final class OtelVariables implements Config.Section {
             String pair = "\\s*(" + key + "\\s*=" + valueCharacter + "*+)?";
             return new Format(
                     "(?s)(?!.*%(?!\\p{XDigit}{2}))" + pair + "(," + pair + ")*+",
-                    "key=value pairs, separated by commas, with percent-encoded values",
+                    "key=value pairs, separated by commas, with short ASCII keys and percent-encoded values",
                     false);
         }
 
@@ -165,7 +165,7 @@ public final class OtelVariables implements Config.Section {
             all.put("OTEL_SDK_DISABLED", words("true", "false"));
             all.put("OTEL_CONFIG_FILE", TEXT);
             all.put("OTEL_SERVICE_NAME", TEXT);
-            all.put("OTEL_RESOURCE_ATTRIBUTES", pairs("[^,=\\s][^,=]*", "[^,]"));
+            all.put("OTEL_RESOURCE_ATTRIBUTES", pairs("[!-~&&[^,=]][ -~&&[^,=]]{0,254}", "[^,]"));
             all.put(
                     "OTEL_PROPAGATORS",
                     new Format("(?i).*\\btracecontext\\b.*", "tracecontext, the only one that the agent uses", true));

@@ -118,6 +118,7 @@ class OtelVariablesTest {
                 "OTEL_TRACES_SAMPLER_ARG=1.5",
                 "OTEL_METRIC_EXPORT_INTERVAL=0",
                 "OTEL_RESOURCE_ATTRIBUTES=a=1,b",
+                "OTEL_RESOURCE_ATTRIBUTES=équipe=secret",
                 "OTEL_PROPAGATORS=b3",
                 "OTEL_BSP_MAX_QUEUE_SIZE=999999999",
                 "OTEL_SDK_DISABLED=yes"

@@ -40,9 +40,11 @@ public record AgentResource(long id, String name, String swarm, String zone, Str
         try {
             return ResourceConfiguration.createEnvironmentResource(DefaultConfigProperties.createFromMap(variables))
                     .getAttributes();
-        } catch (ConfigurationException _) {
+        } catch (ConfigurationException | IllegalArgumentException _) {
             System.getLogger(AgentResource.class.getName())
-                    .log(Level.WARNING, "ignoring the variable OTEL_RESOURCE_ATTRIBUTES: expected key=value pairs");
+                    .log(
+                            Level.WARNING,
+                            "ignoring the variable OTEL_RESOURCE_ATTRIBUTES: expected key=value pairs with short ASCII keys");
             return Attributes.empty();
         }
     }

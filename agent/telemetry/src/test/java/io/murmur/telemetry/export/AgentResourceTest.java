@@ -41,6 +41,7 @@ class AgentResourceTest {
     @Test
     void aMalformedListIsIgnoredEntirely() {
         assertNull(value(resource(Map.of("OTEL_RESOURCE_ATTRIBUTES", "a=1,b")), "a"));
+        assertNull(value(resource(Map.of("OTEL_RESOURCE_ATTRIBUTES", "a=1,équipe=data")), "a"));
     }
 
     @Test

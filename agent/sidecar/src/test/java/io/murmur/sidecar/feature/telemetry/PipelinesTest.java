@@ -81,6 +81,45 @@ class PipelinesTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SERVICE_NAME",
+                "RESOURCE_ATTRIBUTES",
+                "CONFIG_FILE",
+                "PROPAGATORS",
+                "TRACES_SAMPLER_ARG",
+                "METRIC_EXPORT_INTERVAL",
+                "ATTRIBUTE_COUNT_LIMIT",
+                "ATTRIBUTE_VALUE_LENGTH_LIMIT",
+                "SPAN_ATTRIBUTE_COUNT_LIMIT",
+                "SPAN_ATTRIBUTE_VALUE_LENGTH_LIMIT",
+                "SPAN_EVENT_COUNT_LIMIT",
+                "SPAN_LINK_COUNT_LIMIT",
+                "BSP_SCHEDULE_DELAY",
+                "BSP_EXPORT_TIMEOUT",
+                "BSP_MAX_QUEUE_SIZE",
+                "BLRP_MAX_EXPORT_BATCH_SIZE",
+                "EXPORTER_OTLP_HEADERS",
+                "EXPORTER_OTLP_TIMEOUT",
+                "EXPORTER_OTLP_CERTIFICATE",
+                "EXPORTER_OTLP_CLIENT_KEY",
+                "EXPORTER_OTLP_LOGS_ENDPOINT"
+            })
+    void noValueOfAnInheritedVariableStopsTheAgent(String name) throws Exception {
+        List<String> values =
+                new ArrayList<>(List.of("0 1 20000 999999999 é=a a=é %C3%A9=a a=%FF a= =a , a\tb=c".split(" ", -1)));
+        values.addAll(List.of(
+                "k".repeat(255) + "=a", "k".repeat(256) + "=a", "a=" + "v".repeat(30_000), "a=b,".repeat(5_000)));
+        for (String value : values) {
+            Config config = ConfigReader.read(
+                    "test",
+                    "telemetry: {endpoint: 'http://127.0.0.1:1'}",
+                    Map.of("OTEL_" + name, value, "OTEL_TRACES_SAMPLER", "traceidratio"));
+            Assertions.assertDoesNotThrow(() -> Pipelines.check(config, _ -> {}), "value " + values.indexOf(value));
+        }
+    }
+
     @Test
     void theManualsFileIsValid() throws Exception {
         String page = Files.readString(Path.of("../../docs/operate/exporting.md"));
