@@ -17,6 +17,7 @@ from a2a.server.routes import create_agent_card_routes, create_jsonrpc_routes
 from a2a.server.tasks import InMemoryTaskStore
 from a2a.types import AgentCapabilities, AgentCard, AgentInterface, AgentSkill
 from starlette.applications import Starlette
+from starlette.routing import Mount
 
 from murmur import Client
 from support import CHECKOUT, TIMEOUT, eventually
@@ -36,18 +37,23 @@ class Echo(AgentExecutor):
         raise NotImplementedError
 
 
+def mounted(url: str, path: str, skill: str) -> Mount:
+    interface = AgentInterface(url=f"{url}{path}/rpc", protocol_binding="JSONRPC", protocol_version="1.0")
+    card = AgentCard(
+        name=skill,
+        skills=[AgentSkill(id=skill), AgentSkill(id="chat")],
+        capabilities=AgentCapabilities(streaming=True),
+        supported_interfaces=[interface],
+    )
+    handler = DefaultRequestHandler(Echo(skill), InMemoryTaskStore(), card)
+    return Mount(path, routes=[*create_agent_card_routes(card), *create_jsonrpc_routes(handler, "/rpc")])
+
+
 @contextlib.contextmanager
-def a2a_server(skill: str) -> Iterator[str]:
+def a2a_server(skills_by_path: dict[str, str]) -> Iterator[str]:
     with socket.create_server(("127.0.0.1", 0)) as listener:
         url = f"http://127.0.0.1:{listener.getsockname()[1]}"
-        card = AgentCard(
-            name=skill,
-            skills=[AgentSkill(id=skill), AgentSkill(id="chat")],
-            capabilities=AgentCapabilities(streaming=True),
-            supported_interfaces=[AgentInterface(url=url + "/rpc", protocol_binding="JSONRPC", protocol_version="1.0")],
-        )
-        handler = DefaultRequestHandler(Echo(skill), InMemoryTaskStore(), card)
-        app = Starlette(routes=[*create_agent_card_routes(card), *create_jsonrpc_routes(handler, "/rpc")])
+        app = Starlette(routes=[mounted(url, path, skill) for path, skill in skills_by_path.items()])
         server = uvicorn.Server(uvicorn.Config(app, log_config=None))
         (thread := threading.Thread(target=server.run, args=([listener],), daemon=True)).start()
         try:
@@ -67,14 +73,14 @@ def test_an_unchanged_server_is_found_by_skill_until_it_stops(
         return capsys.readouterr().out
 
     host, caller = clients[:2]
-    with a2a_server("write_poem") as poet, a2a_server("review") as critic:
-        for url in (poet, critic):
+    with a2a_server({"": "write_poem"}) as poet, a2a_server({"/a2a/a_b": "review", "/a2a/A-b": "edit"}) as shared:
+        for url in (poet, shared + "/a2a/a_b", shared + "/a2a/A-b/"):
             run(REGISTER, host, url)
-        eventually(lambda: len(caller.services.nearest("a2a").instances) == 2)
-        for skill in ("write_poem", "review"):
+        eventually(lambda: len(caller.services.nearest("a2a").instances) == 3)
+        for skill in ("write_poem", "review", "edit"):
             assert run(ASK, caller, skill, "starlings") == f"{skill}: starlings\n"
-        chosen = {caller.services.nearest("a2a", 1, shuffle=True).instances[0].id for _ in range(40)}
-        assert len(chosen) == 2
+        chosen = {caller.services.nearest("a2a", 1, shuffle=True).instances[0].id for _ in range(70)}
+        assert len(chosen) == 3
         assert list(eventually(lambda: caller.services.find({"skills": "write_poem"}, partial=True))) == ["a2a"]
     eventually(lambda: not caller.services.nearest("a2a").instances)
     for id in chosen:
