@@ -41,7 +41,7 @@ public final class Troubles {
             raised = active.put(trouble, new Report(trouble, reason)) == null;
         }
         if (raised) {
-            LOG.log(Logger.Level.WARNING, reason);
+            logger(trouble).log(Logger.Level.WARNING, reason);
             listener.changed(new Report(trouble, reason), true);
         }
     }
@@ -53,9 +53,14 @@ public final class Troubles {
             cleared = active.remove(trouble) != null;
         }
         if (cleared) {
-            LOG.log(Logger.Level.INFO, message);
+            logger(trouble).log(Logger.Level.INFO, message);
             listener.changed(new Report(trouble, message), false);
         }
+    }
+
+    /** Log filters know isolation by a logger of its own. */
+    private static Logger logger(Trouble trouble) {
+        return trouble == Trouble.ISOLATED ? System.getLogger("io.murmur.sidecar.log.CutOffWatch") : LOG;
     }
 
     /** Returns the reason for a trouble, or an empty string if it is not active. */

@@ -57,6 +57,15 @@ class CutOffWatchTest {
         assertEquals("", troubleAfter(Status.DEAD, Lifecycle.LEAVING));
     }
 
+    @Test
+    void isolationAndItsEndAreLoggedUnderTheReleasedName() {
+        try (Lines lines = new Lines(CutOffWatch.class).all()) {
+            troubleAfter(Status.DEAD, Lifecycle.READY);
+            troubleAfter(Status.ALIVE, Lifecycle.READY);
+            assertEquals(2, lines.seen().size());
+        }
+    }
+
     private String troubleAfter(Status other, Lifecycle lifecycle) {
         for (int i = 0; i < CutOffWatch.TICKS_MIN; i++) {
             watch.tick(view(other, lifecycle));
