@@ -8353,7 +8353,7 @@ components:
           description: distinguishes instances of one service at the same agent
         address:
           type: string
-          description: its IP address
+          description: its IP address; empty for a worker at a relayed agent
         port:
           type: integer
           format: int32

@@ -226,6 +226,54 @@ class NetworksTest(InternetTest):
         # It is "filtered", and healthy, between a search for a relay that has timed out and the next.
         until(lambda: reachability(machines) == ["direct", "direct", "relayed"])
 
+    def with_temporary_address(self, number: int) -> Machine:
+        """Returns a machine whose stable address is fd00:NUMBER::2, and whose routes prefer another."""
+        machine = self.machine(f"host{number}").plug(self.internet, f"fd00:{number}::")
+        machine.sh("echo 2 >/proc/sys/net/ipv6/conf/eth0/use_tempaddr")
+        machine.sh(f"ip address change fd00:{number}::2/64 dev eth0 mngtmpaddr")
+        until(lambda: f"src fd00:{number}::2 " not in machine.sh("ip route get fd00:99::1"))
+        return machine
+
+    def test_agents_advertise_stable_ipv6_addresses_and_leave_deprecated_ones(self) -> None:
+        machines = [self.with_temporary_address(n) for n in (1, 2, 3)]
+        machines[2].rule("input", "udp dport 7946 ct state new drop")
+        self.form(machines, "--address", "eth0")
+        until(lambda: is_reached(machines, ["direct", "direct", "relayed"]))
+
+        def workers_are_at(*hosts: int) -> bool:
+            found = sorted(each["address"] for each in machines[0].get("services/echo")["instances"])
+            assert found == ["", *(f"fd00:{n}:0:0:0:0:0:{host}" for n, host in enumerate(hosts, 1))], found
+            return True
+
+        until(lambda: workers_are_at(2, 2))
+        for n, machine in enumerate(machines[:2], 1):
+            machine.sh(f"ip address add fd00:{n}::3/64 dev eth0")
+            machine.sh(f"ip address change fd00:{n}::2/64 dev eth0 preferred_lft 0")
+        timed("new addresses", lambda: workers_are_at(3, 3))
+        call_all(machines)
+
+    def test_without_a_relay_an_agent_behind_a_firewall_advertises_its_temporary_address(self) -> None:
+        server, laptop = self.machine("server").plug(self.internet, "fd00:1::"), self.with_temporary_address(2)
+        laptop.rule("input", "udp dport 7946 ct state new drop")
+        config = write(Path("plain.yaml"), f"security: {{keyFile: {write(self.work / 'swarm.key', swarm_key())}}}")
+        for machine in server, laptop:
+            machine.start("agent", "--config", config, "--bind", "[::]:7946", "--join", "[fd00:1::2]:7946")
+        until(lambda: is_reached([laptop], ["filtered"]))
+
+    def test_a_neighbour_in_a_wide_subnet_confirms_no_private_address(self) -> None:
+        """The router forwards its port to the desktop, also from inside."""
+        router = self.machine("router").plug(self.internet, "198.18.1.")
+        router.rule("prerouting", "ip daddr 198.18.1.2 udp dport 7946 dnat ip to 192.168.4.2", "nat")
+        router.rule("postrouting", "oifname eth0 ip saddr 192.168.4.2 masquerade", "nat")
+        router.rule("postrouting", "ip saddr 192.168.4.0/22 ct status dnat snat ip to 198.18.1.2", "nat")
+        router.translate("fully-random").sh("echo 1 >/proc/sys/net/ipv4/conf/all/proxy_arp")
+        machines = [self.machine("server").plug(self.internet, "10.1.0.")]
+        for name, prefix in ("desktop", "192.168.4."), ("laptop", "192.168.5."):
+            machines.append(self.machine(name).plug(router, prefix))
+            machines[-1].sh(f"ip address add {prefix}2/22 dev eth0; ip address delete {prefix}2/24 dev eth0")
+        self.form(machines, in_turn=True)
+        until(lambda: is_reached(machines, ["direct", "direct", "relayed"]), 30)
+
     def dual_stack(self) -> list[Machine]:
         machines = [self.machine(f"host{n}").plug(self.internet, f"10.{n}.0.", f"fd00:{n}::") for n in range(2)]
         return [*machines, self.machine("six").plug(self.internet, "fd00:6::")]

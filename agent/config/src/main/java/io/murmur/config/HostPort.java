@@ -7,7 +7,6 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -99,7 +98,7 @@ public record HostPort(String host, int port) {
         return new InetSocketAddress(InetAddress.getByName(resolveInterface().host), port);
     }
 
-    /** Replaces the name of one of this machine's interfaces with its address, IPv4 if it has one. Looks up no name. */
+    /** Replaces the name of one of this machine's interfaces with its best address. Looks up no name. */
     public HostPort resolveInterface() throws UnknownHostException {
         NetworkInterface link;
         try {
@@ -111,10 +110,10 @@ public record HostPort(String host, int port) {
             return this;
         }
         // On Linux, the JDK lists an interface's primary address last.
-        byte[] best = link.inetAddresses().toList().reversed().stream()
-                .filter(address -> !address.isLinkLocalAddress())
-                .map(InetAddress::getAddress)
-                .min(Comparator.comparingInt(bytes -> bytes.length))
+        byte[] best = LocalAddress.of(link, LocalAddress.ipv6Table()).reversed().stream()
+                .filter(each -> !each.address().isLinkLocalAddress())
+                .min(LocalAddress.BEST_FIRST)
+                .map(each -> each.address().getAddress())
                 .orElseThrow(() -> new UnknownHostException("the interface " + host + " has no routable address"));
         return new HostPort(InetAddress.getByAddress(best).getHostAddress(), port);
     }

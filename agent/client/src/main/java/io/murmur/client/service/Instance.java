@@ -8,7 +8,7 @@ import java.util.Map;
  * An instance of a service.
  *
  * @param id distinguishes instances of one service at the same agent
- * @param address its IP address
+ * @param address its IP address; empty for a worker at a relayed agent
  * @param port the port that it listens on
  * @param isHealthy whether its last check passed
  * @param reason why it is unhealthy; empty if it is healthy

@@ -114,7 +114,7 @@ final class AddressCheck {
             }
         }
         Address distant = needsFar && rounds > 1
-                ? agents.draw(true, each -> asked.contains(each) || each.isNear(candidates.getFirst()))
+                ? agents.draw(true, each -> asked.contains(each) || agents.areNeighbours(each, candidates.getFirst()))
                 : null;
         if (distant != null) {
             ask(distant, false);
@@ -187,7 +187,7 @@ final class AddressCheck {
             witness.dialled.set(offset);
         } else if (offset < candidates.size() && !from.equals(witness.address)) {
             witness.dialled.set(offset);
-            witness.far.set(offset, !from.isNear(candidates.get(offset)));
+            witness.far.set(offset, !agents.areNeighbours(from, candidates.get(offset)));
         }
     }
 
@@ -223,7 +223,7 @@ final class AddressCheck {
         return isReached(address, false)
                 && find(witness -> !witness.caller
                                 && witness.counts()
-                                && !witness.address.isNear(address)
+                                && !agents.areNeighbours(witness.address, address)
                                 && !reaches(witness, candidates.indexOf(address)))
                         == null;
     }

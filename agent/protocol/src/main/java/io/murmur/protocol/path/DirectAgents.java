@@ -19,6 +19,7 @@ final class DirectAgents {
     private final List<Address> learned = new ArrayList<>(0);
 
     private SeedList seeds = SeedList.of(List.of());
+    private List<Subnet> subnets = List.of();
 
     DirectAgents(AgentContext local) {
         this.local = local;
@@ -26,6 +27,15 @@ final class DirectAgents {
 
     void seeds(SeedList list) {
         seeds = list;
+    }
+
+    void subnets(List<Subnet> list) {
+        subnets = List.copyOf(list);
+    }
+
+    /** A subnet counts as at least a /24 or /64, because clouds and VPNs give an interface a single address. */
+    boolean areNeighbours(Address one, Address other) {
+        return one.isNear(other) || subnets.stream().anyMatch(each -> each.contains(one) && each.contains(other));
     }
 
     void learn(Address address) {
@@ -46,7 +56,8 @@ final class DirectAgents {
 
     /** Returns whether the operator has placed the swarm outside an address's subnet. */
     boolean areSeedsFarFrom(Address address) {
-        return !seeds.configured().isEmpty() && seeds.configured().stream().noneMatch(address::isNear);
+        return !seeds.configured().isEmpty()
+                && seeds.configured().stream().noneMatch(seed -> areNeighbours(seed, address));
     }
 
     /**

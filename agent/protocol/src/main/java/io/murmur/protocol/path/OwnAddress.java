@@ -196,7 +196,14 @@ final class OwnAddress {
         if (agreed != null) {
             succeed(agreed);
         } else if (open.answeredRounds() >= needed) {
-            fail(filtered ? Kind.FILTERED : Kind.UNREACHABLE, open.evidence());
+            // A firewall admits responses only at the source address, which in IPv6 may be a temporary one.
+            Address source =
+                    addresses.stream().filter(open::isSource).findFirst().orElse(null);
+            if (source != null && !filtered && client == null) {
+                enter(new Reachability(Kind.UNCHECKED, source, null));
+            } else {
+                fail(filtered ? Kind.FILTERED : Kind.UNREACHABLE, open.evidence());
+            }
         }
         return check == null;
     }

@@ -61,6 +61,11 @@ public final class Paths implements Connectivity {
         agents.seeds(seeds);
     }
 
+    /** Sets the subnets of the host's interfaces. */
+    public void subnets(List<Subnet> subnets) {
+        agents.subnets(subnets);
+    }
+
     /**
      * Sets the addresses at which the host receives.
      *

@@ -78,7 +78,7 @@ public final class ServiceCommand extends ApiCommand {
         Table table = new Table("PLACE", "AGENT", "ZONE", "ID", "HEALTH", "TAGS");
         for (InstanceDocument instance : service.instances()) {
             table.row(
-                    endpoint(instance),
+                    instance.address().isEmpty() ? "relayed" : endpoint(instance),
                     Display.line(instance.agentName()),
                     Display.line(instance.zone()),
                     instance.id(),

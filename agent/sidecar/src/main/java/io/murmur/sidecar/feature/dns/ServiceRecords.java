@@ -29,6 +29,7 @@ final class ServiceRecords {
         int remaining = INSTANCES_MAX;
         for (List<Instance> equidistant : found) {
             List<Instance> instances = new ArrayList<>(equidistant);
+            instances.removeIf(Instance::isRelayed);
             Collections.shuffle(instances, ThreadLocalRandom.current()); // varies which ones exceed the limit
             add(instances.subList(0, Math.min(remaining, instances.size())), known);
             remaining = Math.max(0, remaining - instances.size());

@@ -8,7 +8,9 @@ import io.murmur.config.Tags;
 import io.murmur.hierarchical.query.facts.EntryFields;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.os.transport.Addresses;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,6 +43,11 @@ public record Instance(
 
     public InetAddress address() {
         return InetAddress.ofLiteral(spec.address());
+    }
+
+    /** Returns whether this is a worker whose address names a slot at a relay, which only calls can use. */
+    public boolean isRelayed() {
+        return callPort != 0 && Addresses.isRelayed(new InetSocketAddress(address(), callPort));
     }
 
     public boolean healthy() {

@@ -58,7 +58,7 @@ public final class ServiceDocuments {
      * One instance of a service.
      *
      * @param id distinguishes instances of one service at the same agent
-     * @param address its IP address
+     * @param address its IP address; empty for a worker at a relayed agent
      * @param port the port that it listens on; 0 for a worker, which serves only calls
      * @param healthy whether its last check passed
      * @param reason why it is unhealthy; absent if it is healthy
@@ -84,7 +84,7 @@ public final class ServiceDocuments {
         static InstanceDocument of(Instance instance) {
             return new InstanceDocument(
                     instance.spec().effectiveId(),
-                    instance.spec().address(),
+                    instance.isRelayed() ? "" : instance.spec().address(),
                     instance.spec().port(),
                     instance.healthy(),
                     instance.healthy() ? null : instance.health().reason(),

@@ -1,7 +1,9 @@
 package io.murmur.sidecar.host.node;
 
 import io.murmur.config.HostPort;
+import io.murmur.config.LocalAddress.Lifetime;
 import io.murmur.protocol.path.Paths;
+import io.murmur.protocol.path.Subnet;
 import io.murmur.protocol.roster.Address;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.os.transport.Links;
@@ -22,9 +24,10 @@ import java.util.stream.Stream;
  *
  * @param address the best, which the agent advertises first
  * @param others the machine's other addresses, if the agent may take them
+ * @param subnets those of the machine's interfaces
  * @param reason the reason for the choice, for the log
  */
-public record AdvertisedAddress(Address address, List<Address> others, String reason) {
+public record AdvertisedAddress(Address address, List<Address> others, List<Subnet> subnets, String reason) {
     private static final String CONFIGURED = "agent.advertise";
     private static final String BOUND = "agent.bind";
 
@@ -42,14 +45,16 @@ public record AdvertisedAddress(Address address, List<Address> others, String re
      */
     public static AdvertisedAddress of(String configured, InetSocketAddress bound, List<Address> seeds, Links links) {
         if (!configured.isEmpty()) {
-            return new AdvertisedAddress(configured(configured, bound.getPort()), List.of(), CONFIGURED);
+            return new AdvertisedAddress(
+                    configured(configured, bound.getPort()), List.of(), links.subnets(), CONFIGURED);
         }
         if (!bound.getAddress().isAnyLocalAddress()) {
-            return new AdvertisedAddress(Addresses.of(bound), List.of(), BOUND);
+            return new AdvertisedAddress(Addresses.of(bound), List.of(), links.subnets(), BOUND);
         }
         boolean ipv4Only = bound.getAddress() instanceof Inet4Address;
         for (Address seed : seeds) {
-            Optional<InetAddress> from = sourceAddress(seed, links.routing(), ipv4Only);
+            Optional<InetAddress> from =
+                    sourceAddress(seed, links.routing(), ipv4Only).map(links::stable);
             if (from.isPresent()) {
                 return chosen(
                         from.get(), bound, links, "the source address of the route to seed " + Addresses.text(seed));
@@ -74,10 +79,11 @@ public record AdvertisedAddress(Address address, List<Address> others, String re
 
     private static AdvertisedAddress chosen(InetAddress address, InetSocketAddress bound, Links links, String reason) {
         List<Address> all = Stream.concat(Stream.of(address), routable(links))
+                .filter(each -> each.equals(address) || !links.has(each, Lifetime.DEPRECATED))
                 .map(each -> Addresses.of(new InetSocketAddress(each, bound.getPort())))
                 .distinct()
                 .toList();
-        return new AdvertisedAddress(all.getFirst(), all.subList(1, all.size()), reason);
+        return new AdvertisedAddress(all.getFirst(), all.subList(1, all.size()), links.subnets(), reason);
     }
 
     /** Returns the IPv4 addresses first, because a machine can have many temporary IPv6 ones. */
@@ -108,7 +114,20 @@ public record AdvertisedAddress(Address address, List<Address> others, String re
                 .toList();
     }
 
-    boolean isConfigured() {
+    /** Chooses again. A configured interface is followed, but a DNS name is resolved only once. */
+    AdvertisedAddress refresh(String configured, InetSocketAddress bound, List<Address> seeds, Links links) {
+        if (!isConfigured()) {
+            return of("", bound, seeds, links);
+        }
+        try {
+            HostPort now = HostPort.parse(configured, bound.getPort()).resolveInterface();
+            return now.isLiteral() ? of(now.toString(), bound, seeds, links) : this;
+        } catch (IOException e) {
+            return this; // the interface has no address at the moment
+        }
+    }
+
+    private boolean isConfigured() {
         return reason.equals(CONFIGURED);
     }
 
@@ -159,6 +178,7 @@ public record AdvertisedAddress(Address address, List<Address> others, String re
     /** Has the agent check these addresses. On loopback all agents reach each other, or the network has yet to come up. */
     void applyTo(Paths paths) {
         if (!Addresses.socket(address).getAddress().isLoopbackAddress()) {
+            paths.subnets(subnets);
             paths.addresses(Stream.concat(Stream.of(address), others.stream()).toList(), isConfigured());
         }
     }

@@ -398,8 +398,7 @@ public final class Node implements AutoCloseable {
             return;
         }
         Links links = Links.now();
-        AdvertisedAddress next =
-                offered.isConfigured() ? offered : AdvertisedAddress.of("", bound, known.configured(), links);
+        AdvertisedAddress next = offered.refresh(config().agent().advertise(), bound, known.configured(), links);
         host.port().respondFrom(next.ambiguous(links));
         if (!next.equals(offered)) {
             offered = next;

@@ -1,5 +1,9 @@
 package io.murmur.sidecar.os.transport;
 
+import io.murmur.config.LocalAddress;
+import io.murmur.config.LocalAddress.Lifetime;
+import io.murmur.protocol.path.Subnet;
+import io.murmur.protocol.roster.Address;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -34,12 +38,45 @@ public record Links(List<Link> links, Routing routing) {
     private static final Pattern VIRTUAL = Pattern.compile(
             "(docker|br-|veth|virbr|podman|cni|cbr|cali|cilium|flannel|kube|lxcbr|lxdbr|lxc|vnet|vmnet|vboxnet|weave).*");
 
-    /**
-     * A network interface.
-     *
-     * @param addresses in the order that the system lists them
-     */
-    public record Link(String name, int index, List<InetAddress> addresses) {}
+    /** A network interface. */
+    public record Link(String name, int index, List<LocalAddress> assigned) {
+        public Link {
+            assigned = assigned.stream().sorted(LocalAddress.BEST_FIRST).toList();
+        }
+
+        public List<InetAddress> addresses() {
+            return assigned.stream().map(LocalAddress::address).toList();
+        }
+    }
+
+    private Stream<LocalAddress> assigned() {
+        return links.stream().flatMap(link -> link.assigned.stream());
+    }
+
+    public List<Subnet> subnets() {
+        return assigned()
+                .map(each -> new Subnet(host(each.address()), each.prefixBits()))
+                .toList();
+    }
+
+    public boolean has(InetAddress address, Lifetime lifetime) {
+        return assigned()
+                .anyMatch(each -> each.lifetime() == lifetime && each.address().equals(address));
+    }
+
+    /** Replaces a temporary address, which routes prefer as their source, with a stable one of its /64. */
+    public InetAddress stable(InetAddress source) {
+        return assigned()
+                .filter(each -> each.lifetime() == Lifetime.STABLE)
+                .map(LocalAddress::address)
+                .filter(each -> host(each).isNear(host(source)) && has(source, Lifetime.TEMPORARY))
+                .findFirst()
+                .orElse(source);
+    }
+
+    private static Address host(InetAddress address) {
+        return Addresses.of(new InetSocketAddress(address, 0));
+    }
 
     /** Looks up the local address from which a datagram to a destination would be sent. */
     public interface Routing {
@@ -49,13 +86,11 @@ public record Links(List<Link> links, Routing routing) {
     /** Reads the current interfaces. */
     public static Links now() {
         List<Link> links = new ArrayList<>();
+        List<String> ipv6Table = LocalAddress.ipv6Table();
         try (Stream<NetworkInterface> all = NetworkInterface.networkInterfaces()) {
             for (NetworkInterface link : all.toList()) {
                 if (link.isUp() && !link.isLoopback()) {
-                    links.add(new Link(
-                            link.getName(),
-                            link.getIndex(),
-                            link.inetAddresses().toList()));
+                    links.add(new Link(link.getName(), link.getIndex(), LocalAddress.of(link, ipv6Table)));
                 }
             }
         } catch (SocketException e) {

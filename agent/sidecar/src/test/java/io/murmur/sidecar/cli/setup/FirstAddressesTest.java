@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.murmur.config.ConfigReader;
 import io.murmur.config.HostPort;
+import io.murmur.config.LocalAddress;
+import io.murmur.config.LocalAddress.Lifetime;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.os.transport.Links;
 import java.net.InetAddress;
@@ -23,7 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FirstAddressesTest {
     private static FirstAddresses choose(String machine, String agent, String option) throws Exception {
         List<Links.Link> links = Stream.of(machine.split(" ", -1))
-                .map(address -> new Links.Link("eth", 1, List.of(InetAddress.ofLiteral(address))))
+                .map(address -> new Links.Link(
+                        "eth", 1, List.of(new LocalAddress(InetAddress.ofLiteral(address), 24, Lifetime.STABLE))))
                 .toList();
         return FirstAddresses.of(
                 option.isEmpty() ? List.of() : List.of(option),

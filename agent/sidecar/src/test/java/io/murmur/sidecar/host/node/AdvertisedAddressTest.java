@@ -3,6 +3,8 @@ package io.murmur.sidecar.host.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.murmur.config.LocalAddress;
+import io.murmur.config.LocalAddress.Lifetime;
 import io.murmur.protocol.roster.Address;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.os.transport.Links;
@@ -19,10 +21,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AdvertisedAddressTest {
     private static final InetSocketAddress WILDCARD = socket("0.0.0.0", 7946);
     private static final Address SEED = Addresses.of(socket("10.0.0.9", 7946));
-    private static final Link ETH0 = new Link("eth0", 2, List.of(ip("fe80::1"), ip("2001:db8::7"), ip("192.168.1.20")));
+    private static final Link ETH0 =
+            new Link("eth0", 2, List.of(stable("fe80::1"), stable("2001:db8::7"), stable("192.168.1.20")));
 
     private static InetAddress ip(String literal) {
         return InetAddress.ofLiteral(literal);
+    }
+
+    private static LocalAddress stable(String literal) {
+        return new LocalAddress(ip(literal), literal.contains(":") ? 64 : 22, Lifetime.STABLE);
     }
 
     private static InetSocketAddress socket(String literal, int port) {
@@ -56,10 +63,27 @@ class AdvertisedAddressTest {
 
     @Test
     void withoutSeedsAdvertisesTheFirstInterfaceWithAUsableAddress() {
-        Link six = new Link("eth1", 3, List.of(ip("2001:db8::8")));
+        Link six = new Link("eth1", 3, List.of(stable("2001:db8::8")));
         assertEquals("192.168.1.20:7946", advertised(WILDCARD, List.of(), machine(Map.of(), six, ETH0)));
         assertEquals("[2001:db8::8]:7946", advertised(socket("::", 7946), List.of(), machine(Map.of(), six, ETH0)));
         assertEquals("127.0.0.1:7946", advertised(WILDCARD, List.of(), machine(Map.of())));
+    }
+
+    @Test
+    void advertisesTheStableAddressBesideATemporarySourceAndOffersNoDeprecatedOne() {
+        LocalAddress temporary = new LocalAddress(ip("fd00::1"), 64, Lifetime.TEMPORARY);
+        LocalAddress deprecated = new LocalAddress(ip("2001:db8::1"), 64, Lifetime.DEPRECATED);
+        Links machine = machine(
+                Map.of("fd09:0:0:0:0:0:0:9", "fd00::1"),
+                new Link("eth0", 2, List.of(deprecated, temporary, stable("fd00::5"), stable("2001:db8::5"))));
+        assertEquals("[2001:db8::5]:7946", advertised(socket("::", 7946), List.of(), machine));
+
+        AdvertisedAddress routed =
+                AdvertisedAddress.of("", socket("::", 7946), List.of(Addresses.of(socket("fd09::9", 7946))), machine);
+        assertEquals("[fd00::5]:7946", Addresses.text(routed.address()));
+        assertEquals(
+                List.of("[2001:db8::5]:7946", "[fd00::1]:7946"),
+                routed.others().stream().map(Addresses::text).toList());
     }
 
     @Test
@@ -94,7 +118,7 @@ class AdvertisedAddressTest {
 
     @Test
     void offersTheOtherAddressesOfTheMachineAndRespondsFromEachOfSeveral() {
-        Links machine = machine(Map.of("10.0.0.9", "10.0.0.2"), ETH0, new Link("wg0", 3, List.of(ip("10.0.0.2"))));
+        Links machine = machine(Map.of("10.0.0.9", "10.0.0.2"), ETH0, new Link("wg0", 3, List.of(stable("10.0.0.2"))));
         AdvertisedAddress advertised = AdvertisedAddress.of("", WILDCARD, List.of(SEED), machine);
 
         assertEquals("192.168.1.20:7946", Addresses.text(advertised.others().getFirst()));
