@@ -6826,7 +6826,7 @@ paths:
   /v1/issuers:
     get:
       operationId: getIssuers
-      summary: Lists the agents that have a valid delegation.
+      summary: "Lists the agents that have a valid delegation, and those that had one."
       security:
         - token:
             - read
@@ -7781,7 +7781,7 @@ components:
           type: boolean
           description: whether it has been revoked
     Enrolments:
-      description: "The enrolments of the last 400 days, at the issuers of one principal."
+      description: "The enrolments of the last 400 days, at the issuers of this one's principal. Any other agent lists all."
       type: object
       required:
         - enrolments
@@ -7799,6 +7799,11 @@ components:
           type: integer
           format: int64
           description: "if another issuer may have enrolled agents that it has not published yet: how long to wait for them"
+        issuers:
+          type: array
+          items:
+            $ref: "#/components/schemas/IssuerKnowledge"
+          description: "this agent, and then the present and former issuers whose logs these are"
     Entries:
       description: A page of entries.
       type: object
@@ -8410,7 +8415,7 @@ components:
           $ref: "#/components/schemas/Coverage"
           description: the agents whose instances were searched
     Issuer:
-      description: An agent with a valid delegation.
+      description: An agent that has or had a delegation.
       type: object
       required:
         - id
@@ -8428,7 +8433,7 @@ components:
           description: the agent's name; absent if no group lists it
         address:
           type: string
-          description: its gossip address
+          description: its gossip address; empty if it is unknown
         live:
           type: boolean
           description: whether it is a live member
@@ -8438,10 +8443,31 @@ components:
         untilMillis:
           type: integer
           format: int64
-          description: "when its delegation ends, in milliseconds since 1970"
+          description: "when its delegation ends, in milliseconds since 1970; 1 if it is retired"
         delegation:
           type: string
           description: "the text of its delegation, without a permit"
+    IssuerKnowledge:
+      description: What an issuer has confirmed.
+      type: object
+      required:
+        - issuerId
+        - tokenIds
+        - retiredIds
+      properties:
+        issuerId:
+          type: string
+          description: the issuer's id
+        tokenIds:
+          type: array
+          items:
+            type: string
+          description: "the unexpired join tokens that it knows, also deleted ones"
+        retiredIds:
+          type: array
+          items:
+            type: string
+          description: the issuers that it knows to be retired
     Issuers:
       description: The issuers that have listed themselves.
       type: object
@@ -8457,6 +8483,11 @@ components:
         deliverKey:
           type: boolean
           description: this agent's `security.deliverKey`
+        former:
+          type: array
+          items:
+            $ref: "#/components/schemas/Issuer"
+          description: "the unrevoked issuers that are retired, or whose delegations have ended"
     JoinToken:
       description: A join token.
       type: object

@@ -1,27 +1,20 @@
 package io.murmur.sidecar.cli.admin;
 
-import io.murmur.sidecar.api.http.Encodings;
-import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.enrol.Admissions;
 import io.murmur.sidecar.cli.enrol.Enrolments;
-import io.murmur.sidecar.cli.voting.Members;
+import io.murmur.sidecar.cli.enrol.Expulsion;
 import io.murmur.sidecar.cli.voting.RevokeCommand;
 import io.murmur.sidecar.cli.voting.SigningCommand;
-import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuerDocument;
-import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuersDocument;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.EnrolmentDocument;
-import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.EnrolmentsDocument;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -35,13 +28,10 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {"  murmur expel ben --dry-run", "  murmur expel ben --key authority.key"})
 public final class ExpelCommand extends RotatingCommand {
-    /** More would use up much of the agents' room for revocations. */
-    private static final int SPARES_MAX = 1_000;
-
     @Parameters(
             paramLabel = "MEMBER",
             arity = "1..*",
-            description = "A member's name or id, or an id from `murmur invite enrolled`.")
+            description = "A name or id from `murmur members` or `murmur invite enrolled`.")
     private List<String> members = new ArrayList<>();
 
     @Option(
@@ -65,142 +55,72 @@ public final class ExpelCommand extends RotatingCommand {
     @Option(names = "--dry-run", description = "Print what would be revoked and deleted, and change nothing.")
     private boolean dryRun;
 
-    private final Set<String> tokens = new TreeSet<>();
-    private final Set<String> kept = new HashSet<>();
-    private final Set<String> revoked = new HashSet<>();
-
-    /** Why the machine may still have a token or an identity; empty if it has none. */
-    private String doubt = "";
-
     @Override
     public Integer call() throws IOException, InterruptedException {
         Duration pause = grace();
         if (dryRun && json()) {
             throw new Failure(Failure.MISUSE, "--dry-run prints no JSON: use `murmur invite enrolled --json`");
         }
-        moreTokens.forEach(id -> tokens.add(Enrolments.tokenId(id)));
-        List<EnrolmentDocument> enrolled = enrolments();
-        List<String> ids = members.stream().map(member -> id(member, enrolled)).toList();
-        plan(ids, enrolled);
-        for (String id : ids) {
+        Expulsion plan = plan(moreTokens.stream().map(Enrolments::tokenId).toList());
+        for (String id : plan.ids()) {
             revoke(id, "agent " + id);
         }
-        tokens.forEach(this::delete);
-        var _ = revokeSpares(Enrolments.read(client()));
+        plan.tokens().forEach(this::delete);
+        Admissions now = Enrolments.read(client(), "", _ -> {});
+        var _ = revokeSpares(plan.addSpares(now));
         if (dryRun) {
             say("would replace the swarm's key");
         } else {
             // Another issuer may have redeemed a token before the deletion reached it.
             do {
-                await(this::stillLive);
+                await(() -> stillLive(plan.ids()));
                 rotate(key, pause);
-            } while (revokeSpares(Enrolments.readAll(client(), this::warn)));
+                Enrolments.awaitLogs(client(), this::warn);
+                now = Enrolments.read(client(), "", _ -> {});
+            } while (revokeSpares(plan.addSpares(now)));
         }
-        List<EnrolmentDocument> staying = ofTokens(Enrolments.read(client()).enrolments())
-                .filter(each -> kept.contains(each.agentId()))
-                .toList();
-        if (!staying.isEmpty()) {
+        if (!plan.staying(now).isEmpty()) {
             warn("these agents of the same token stay, so expel any that you do not know: "
-                    + Enrolments.names(staying));
+                    + Enrolments.names(plan.staying(now)));
         }
-        if (!doubt.isEmpty()) {
-            throw new Failure(
-                    Failure.NEGATIVE,
-                    "the machine may have a way back, because " + doubt
-                            + ": run `murmur ca rotate`, which ends all tokens and absent agents, and then `murmur keys rotate`");
-        }
-        for (IssuerDocument issuer : issuers()) {
-            if (!issuer.live()) {
-                throw new Failure(
-                        Failure.NEGATIVE,
-                        "the machine may have a way back, because the issuer " + issuer.id()
-                                + " is not live, and may still redeem its token: revoke that issuer or wait for it, and run this command again");
-            }
+        if (!plan.doubt().isEmpty()) {
+            throw new Failure(Failure.NEGATIVE, "the machine may have a way back, because " + plan.doubt());
         }
         return 0;
     }
 
-    /** Waits for the other issuers, unless that would only delay the revocation. */
-    private List<EnrolmentDocument> enrolments() throws InterruptedException {
-        List<EnrolmentDocument> known = Enrolments.read(client()).enrolments();
-        boolean suffices;
+    /** Waits for the other issuers' logs, unless that would only delay the revocation. */
+    private Expulsion plan(List<String> tokens) throws InterruptedException {
+        Admissions known = readWhole();
         try {
-            suffices = !dryRun
-                    && Stream.concat(members.stream().map(member -> id(member, known)), trusted.stream())
-                            .allMatch(id -> known.stream()
-                                    .anyMatch(each -> each.agentId().equals(id)));
-        } catch (Failure unknownMember) {
-            suffices = false;
+            Expulsion plan = new Expulsion(known, members, tokens, trusted);
+            if (!dryRun && plan.doubt().isEmpty()) {
+                return plan;
+            }
+        } catch (Failure e) {
+            // the agent may be in the next batch
         }
-        return suffices ? known : Enrolments.readAll(client(), this::warn).enrolments();
+        Enrolments.awaitLogs(client(), this::warn);
+        return new Expulsion(readWhole(), members, tokens, trusted);
     }
 
-    private List<IssuerDocument> issuers() {
-        return Json.read(client().get("/v1/issuers"), IssuersDocument.class).issuers();
-    }
-
-    private String id(String member, List<EnrolmentDocument> enrolled) {
-        return enrolled.stream()
-                .map(EnrolmentDocument::agentId)
-                .filter(member::equalsIgnoreCase)
-                .findAny()
-                .orElseGet(() -> Encodings.hex(Members.find(
-                        client(), member, this::warnIfPartial, ", or use an id from `murmur invite enrolled`")));
-    }
-
-    /** Finds the tokens and the agents that stay, before anything changes. */
-    private void plan(List<String> ids, List<EnrolmentDocument> enrolled) {
-        issuers().forEach(issuer -> kept.add(issuer.id()));
-        for (String id : ids) {
-            if (kept.contains(id)) {
-                throw new Failure(
-                        Failure.NEGATIVE,
-                        "agent " + id
-                                + " is an issuer, whose agents would be cut off: first run `murmur revoke --force --member "
-                                + id + "`");
-            }
-            List<String> used = enrolled.stream()
-                    .filter(each -> each.agentId().equals(id))
-                    .map(EnrolmentDocument::tokenId)
-                    .toList();
-            tokens.addAll(used);
-            if (used.isEmpty()) {
-                doubt = "no issuer of this principal has logged the enrolment of " + id;
-            }
-        }
-        for (String id : trusted) {
-            if (enrolled.stream().noneMatch(each -> each.agentId().equals(id))) {
-                throw new Failure(Failure.MISUSE, "--keep: `murmur invite enrolled` lists no id " + id);
-            }
-            kept.add(id);
-        }
-        kept.addAll(Enrolments.live(client(), coverage -> {
+    private Admissions readWhole() {
+        Admissions known = Enrolments.read(client(), "", coverage -> {
             if (coverage != null && coverage.partial()) {
                 throw new Failure(
                         Failure.NEGATIVE,
                         "cannot tell which agents are live, so use `murmur revoke` for now: " + coverage.explanation());
             }
-        }));
+        });
+        String self = self();
+        if (known.listed().issuers().stream().noneMatch(issuer -> issuer.id().equals(self))) {
+            throw new Failure(Failure.NEGATIVE, "this agent is not an issuer; `murmur delegate --list` names them");
+        }
+        return known;
     }
 
-    private Stream<EnrolmentDocument> ofTokens(List<EnrolmentDocument> enrolled) {
-        return enrolled.stream()
-                .filter(each ->
-                        tokens.contains(each.tokenId()) && !each.revoked() && !revoked.contains(each.agentId()));
-    }
-
-    /** Returns whether it has revoked any. */
-    private boolean revokeSpares(EnrolmentsDocument log) throws IOException, InterruptedException {
-        List<EnrolmentDocument> spares = ofTokens(log.enrolments())
-                .filter(each -> !kept.contains(each.agentId()))
-                .toList();
-        if (log.truncated()) {
-            doubt = "an issuer's log of enrolments is full";
-        }
-        if (revoked.size() + spares.size() > SPARES_MAX) {
-            doubt = "its token has " + spares.size() + " absent agents, too many to revoke";
-            return false;
-        }
+    /** Returns whether there are any. */
+    private boolean revokeSpares(List<EnrolmentDocument> spares) throws IOException, InterruptedException {
         for (EnrolmentDocument spare : spares) {
             revoke(spare.agentId(), "the absent agent " + Enrolments.names(List.of(spare)));
         }
@@ -215,7 +135,6 @@ public final class ExpelCommand extends RotatingCommand {
                 return "";
             });
         }
-        revoked.add(id);
         say((dryRun ? "would revoke " : "revoked ") + label);
     }
 
@@ -234,8 +153,8 @@ public final class ExpelCommand extends RotatingCommand {
     }
 
     /** A revoked agent that a peer still talks to would receive the new key. */
-    private String stillLive() {
-        return Enrolments.live(client(), _ -> {}).stream()
+    private String stillLive(Set<String> revoked) {
+        return Enrolments.members(client(), Enrolments.LIVE, _ -> {}).live().stream()
                 .filter(revoked::contains)
                 .findAny()
                 .map(id -> "agent " + id + " is still a member")

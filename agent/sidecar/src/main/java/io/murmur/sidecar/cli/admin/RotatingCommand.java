@@ -90,10 +90,12 @@ abstract class RotatingCommand extends ApiCommand {
 
     private void permit(Path file) throws IOException {
         Authority authority = SigningCommand.authority(file);
-        long id = HexFormat.fromHexDigitsToLong(
-                Json.read(client().get("/v1/version"), VersionDocument.class).agent());
-        String permit = SwarmFile.KEY_PERMIT.text(authority.permit(id, PERMIT));
+        String permit = SwarmFile.KEY_PERMIT.text(authority.permit(HexFormat.fromHexDigitsToLong(self()), PERMIT));
         var _ = client().post("/v1/key-permits", permit.getBytes(StandardCharsets.UTF_8));
+    }
+
+    String self() {
+        return Json.read(client().get("/v1/version"), VersionDocument.class).agent();
     }
 
     private List<String> own() {

@@ -1,13 +1,13 @@
 package io.murmur.sidecar.cli.admin;
 
-import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.MemberPages;
+import io.murmur.sidecar.cli.enrol.Admissions;
+import io.murmur.sidecar.cli.enrol.Enrolments;
 import io.murmur.sidecar.feature.admin.HealthDocuments.HealthDocument;
 import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuerDocument;
-import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuersDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,25 +49,27 @@ record SetupCheck(List<String> findings, List<String> notes) {
     }
 
     private void countIssuers(Client client, boolean partial) {
-        IssuersDocument listed;
-        try {
-            listed = Json.read(client.get("/v1/issuers"), IssuersDocument.class);
-        } catch (Failure failure) {
-            return; // the agent has no passport, or is of a release without issuers
-        }
-        if (partial && listed.issuers().stream().anyMatch(issuer -> issuer.name() == null)) {
+        Admissions known = Enrolments.issuers(client);
+        List<IssuerDocument> admitting = known.admitting();
+        if (partial && known.listed().issuers().stream().anyMatch(issuer -> issuer.name() == null)) {
+            if (admitting.isEmpty()) {
+                findings.add("issuers: none that admits new machines is in the groups that responded");
+            }
             return; // it may be live in a group that did not respond
         }
-        List<IssuerDocument> live =
-                listed.issuers().stream().filter(IssuerDocument::live).toList();
-        if (live.size() == 1) {
-            notes.add("issuers: only "
-                    + Display.line(String.valueOf(live.getFirst().name()))
-                    + " renews passports. Add another: `murmur delegate --member NAME --key authority.key`");
-        } else if (live.isEmpty() && (listed.deliverKey() || !listed.issuers().isEmpty())) {
-            findings.add("issuers: this agent knows no live issuer, without which nobody can join or renew a passport."
-                    + " Start one, or run `murmur delegate --member self --key authority.key`");
+        if (admitting.size() == 1) {
+            notes.add("issuers: only " + Admissions.name(admitting.getFirst())
+                    + " admits new machines. Add another: `murmur delegate --member NAME --key authority.key`");
+        } else if (admitting.isEmpty()
+                && (known.listed().deliverKey() || known.issuers().findAny().isPresent())) {
+            findings.add("issuers: this agent knows no live issuer that new machines can reach, so nobody can join."
+                    + " Start one, or run `murmur delegate --member self --key authority.key` at an unrelayed member");
         }
+        known.relayed().forEach(warning -> notes.add("issuers: " + warning));
+        known.issuers()
+                .filter(each -> !partial && !each.live() && !known.isRetired(each.id()))
+                .forEach(each -> notes.add("issuers: " + Admissions.name(each)
+                        + " is not live. If it is gone for good, run at an issuer: " + Admissions.retirement(each)));
     }
 
     /** Reads one page, which has the agent's whole group. */

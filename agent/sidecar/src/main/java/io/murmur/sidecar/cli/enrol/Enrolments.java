@@ -1,11 +1,13 @@
 package io.murmur.sidecar.cli.enrol;
 
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
+import io.murmur.sidecar.api.gather.GatherParameters;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.MemberPages;
+import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuersDocument;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.EnrolmentDocument;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.EnrolmentsDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
@@ -13,32 +15,67 @@ import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reads whom join tokens have enrolled, and which of those agents run. */
+/** Reads {@link Admissions} from an agent. */
 public final class Enrolments {
+    public static final String LIVE = "&status=live";
 
     private static final int NAMED_MAX = 10;
+    private static final IssuersDocument NO_ISSUERS = new IssuersDocument(List.of(), false, null);
+    private static final EnrolmentsDocument NO_LOG = new EnrolmentsDocument(List.of(), false, null, null);
 
     private Enrolments() {}
 
-    public static EnrolmentsDocument read(Client client) {
+    /** Reads the account, with the members that a filter selects. {@code coverage} receives how many responded. */
+    public static Admissions read(Client client, String filter, Consumer<@Nullable CoverageDocument> coverage) {
+        List<MemberDocument> members = members(client, filter, coverage).members();
+        return new Admissions(members, issuers(client).listed(), orElse(() -> log(client), NO_LOG));
+    }
+
+    /** Reads only the members. */
+    public static Admissions members(Client client, String filter, Consumer<@Nullable CoverageDocument> coverage) {
+        MembersDocument found = new MemberPages(client, filter, Duration.ZERO).readAll(Integer.MAX_VALUE);
+        coverage.accept(found.coverage());
+        return new Admissions(found.members(), NO_ISSUERS, NO_LOG);
+    }
+
+    /** Reads only the issuers, which needs no admin role. */
+    public static Admissions issuers(Client client) {
+        IssuersDocument listed = orElse(() -> Json.read(client.get("/v1/issuers"), IssuersDocument.class), NO_ISSUERS);
+        return new Admissions(List.of(), listed, NO_LOG);
+    }
+
+    private static <T> T orElse(Supplier<T> request, T none) {
+        try {
+            return request.get();
+        } catch (Failure e) {
+            if (e.is("not-an-issuer") || e.is("not-found")) {
+                return none; // the agent has no passport, or is of an earlier release
+            }
+            throw e;
+        }
+    }
+
+    /** Returns the filter for a name or id. */
+    public static String only(String agent) {
+        return (GatherParameters.id(agent).isPresent() ? "&id=" : "&name=") + Client.escaped(agent);
+    }
+
+    static EnrolmentsDocument log(Client client) {
         return Json.read(client.get("/v1/enrolments"), EnrolmentsDocument.class);
     }
 
-    /** Reads the enrolments up to now, and waits for those that another issuer has not published yet. */
-    public static EnrolmentsDocument readAll(Client client, Consumer<String> progress) throws InterruptedException {
-        EnrolmentsDocument known = read(client);
-        Long millis = known.pendingMillis();
-        if (millis == null) {
-            return known;
+    /** Waits for the enrolments that another issuer has not published yet. */
+    public static void awaitLogs(Client client, Consumer<String> progress) throws InterruptedException {
+        Long millis = log(client).pendingMillis();
+        if (millis != null) {
+            progress.accept("waiting " + Math.ceilDiv(millis, 1_000) + " s for the latest enrolments of other issuers");
+            Thread.sleep(millis);
         }
-        progress.accept("waiting " + Math.ceilDiv(millis, 1_000) + " s for the latest enrolments of other issuers");
-        Thread.sleep(millis);
-        return read(client);
     }
 
     static void warnIfPending(@Nullable Long millis, Consumer<String> warn) {
@@ -46,13 +83,6 @@ public final class Enrolments {
             warn.accept("the latest enrolments of other issuers may be missing for another "
                     + Math.ceilDiv(millis, 1_000) + " s");
         }
-    }
-
-    /** Returns the ids of the live members. {@code coverage} receives how much of the swarm has responded. */
-    public static Set<String> live(Client client, Consumer<@Nullable CoverageDocument> coverage) {
-        MembersDocument found = new MemberPages(client, "&status=live", Duration.ZERO).readAll(Integer.MAX_VALUE);
-        coverage.accept(found.coverage());
-        return found.members().stream().map(MemberDocument::id).collect(Collectors.toSet());
     }
 
     /** Names the first few of some agents. */

@@ -76,6 +76,7 @@ public final class InviteCommand extends ApiCommand {
             warn(JoinToken.parse(String.valueOf(token.token())).describeSeeds());
             warn("on each new machine, run: murmur join " + (isAtTerminal() ? token.token() : "TOKEN"));
         }
+        Enrolments.issuers(client()).relayed().forEach(this::warn);
         return 0;
     }
 
@@ -132,13 +133,10 @@ public final class InviteCommand extends ApiCommand {
 
         private void warnOfAbsent(String token) {
             try {
-                Set<String> live = Enrolments.live(client(), _ -> {});
-                EnrolmentsDocument log = Enrolments.read(client());
-                Enrolments.warnIfPending(json() ? null : log.pendingMillis(), this::warn);
-                List<EnrolmentDocument> absent = log.enrolments().stream()
-                        .filter(each ->
-                                each.tokenId().equals(token) && !each.revoked() && !live.contains(each.agentId()))
-                        .toList();
+                Admissions known = Enrolments.read(client(), Enrolments.LIVE, _ -> {});
+                Set<String> live = known.live();
+                Enrolments.warnIfPending(json() ? null : known.log().pendingMillis(), this::warn);
+                List<EnrolmentDocument> absent = known.enrolledBy(Set.of(token), agent -> !live.contains(agent));
                 if (!absent.isEmpty() && !json()) {
                     warn("it enrolled agents that are absent, and can return until `murmur expel` shuts them out: "
                             + Enrolments.names(absent));
@@ -162,15 +160,17 @@ public final class InviteCommand extends ApiCommand {
         @Override
         public Integer call() {
             String token = id == null ? null : Enrolments.tokenId(id);
-            EnrolmentsDocument all = Enrolments.read(client());
+            EnrolmentsDocument all = Enrolments.log(client());
             List<EnrolmentDocument> chosen = all.enrolments().stream()
                     .filter(each -> token == null || each.tokenId().equals(token))
                     .toList();
             if (json()) {
-                out().println(Json.text(new EnrolmentsDocument(chosen, all.truncated(), all.pendingMillis())));
+                out().println(Json.text(
+                        new EnrolmentsDocument(chosen, all.truncated(), all.pendingMillis(), all.issuers())));
                 return 0;
             }
-            Set<String> live = Enrolments.live(client(), this::warnIfPartial);
+            Set<String> live = Enrolments.members(client(), Enrolments.LIVE, this::warnIfPartial)
+                    .live();
             Table table = new Table("NAME", "ID", "STATUS", "FROM", "TOKEN", "ENROLLED");
             for (EnrolmentDocument each : chosen) {
                 String status = each.revoked() ? "revoked" : live.contains(each.agentId()) ? "live" : "absent";

@@ -5,6 +5,8 @@ import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.StepTimeout;
 import io.murmur.sidecar.cli.base.Table;
+import io.murmur.sidecar.cli.enrol.Admissions;
+import io.murmur.sidecar.cli.enrol.Enrolments;
 import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuerDocument;
 import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuersDocument;
 import io.murmur.sidecar.trust.authority.Authority;
@@ -17,6 +19,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -63,18 +68,39 @@ public final class DelegateCommand extends ApiCommand {
     @Option(names = "--list", description = "Only list the issuers. Needs no key.")
     private boolean list;
 
+    @Option(names = "--retire", paramLabel = "ISSUER", description = "Retire another issuer for good. Its agents stay.")
+    private @Nullable String retired;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (list && !(files.isEmpty() && members.isEmpty())) {
-            throw new Failure(Failure.MISUSE, "--list cannot be combined with a FILE or --member");
+        if ((list && retired != null) || ((list || retired != null) && !(files.isEmpty() && members.isEmpty()))) {
+            throw new Failure(Failure.MISUSE, "--retire or --list cannot be combined with another action");
         }
         if (!list) {
             options.validate();
             Duration timeout = StepTimeout.parse(wait, "--wait must be a duration, such as 30s");
-            Delegations.publish(client(), prepare(), timeout);
+            if (retired == null) {
+                Delegations.publish(client(), prepare(), timeout);
+            } else {
+                retire(retired, timeout);
+            }
         }
         show(client().get("/v1/issuers"), IssuersDocument.class, DelegateCommand::print);
+        Enrolments.issuers(client()).relayed().forEach(this::warn);
         return 0;
+    }
+
+    private void retire(String issuer, Duration timeout) throws IOException, InterruptedException {
+        Authority authority = SigningCommand.authority(key);
+        Enrolments.awaitLogs(client(), this::warn);
+        Admissions known = Enrolments.read(client(), Enrolments.only(issuer), this::warnIfPartial);
+        String id = known.find(issuer, " and `murmur delegate --list`");
+        Delegations.publish(client(), List.of(new DelegationFile(known.retire(id, authority), null)), Duration.ZERO);
+        Supplier<Stream<String>> unaware = () -> Enrolments.read(client(), Enrolments.only(id), _ -> {})
+                .unawareOf(id)
+                .filter(IssuerDocument::live)
+                .map(IssuerDocument::id);
+        Delegations.await(timeout, "the retirement, which stays published. It takes release 0.6 or later", unaware);
     }
 
     /** Prepares all first, so that a mistyped name leaves nothing half done. */

@@ -21,6 +21,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Signs delegations for running agents, and sends them through the swarm. */
 public final class Delegations {
@@ -53,7 +55,7 @@ public final class Delegations {
     }
 
     /**
-     * Signs a new delegation for each live issuer, on its present terms. One that is not live may have been retired.
+     * Signs a new delegation for each live issuer, on its present terms. One that is not live may be lost.
      *
      * @param warnings receives a line for each issuer that is left out
      */
@@ -112,25 +114,28 @@ public final class Delegations {
         for (DelegationFile file : files) {
             var _ = client.post("/v1/delegations", file.text().getBytes(StandardCharsets.UTF_8));
         }
-        long deadlineNanos = System.nanoTime() + wait.toNanos();
-        while (!wait.isZero()) {
+        String advice = "the delegation, which stays published for a week. An issuer must run release 0.4 or later,"
+                + " with security.passport and store.dataDir; see `murmur health` there";
+        await(wait, advice, () -> {
             List<String> listed = issuers(client).issuers().stream()
                     .map(IssuerDocument::delegation)
                     .toList();
-            List<String> missing = files.stream()
+            return files.stream()
                     .filter(file -> !listed.contains(SwarmFile.DELEGATION.text(file.delegation())))
-                    .map(file -> Encodings.hex(file.issuer()))
-                    .toList();
+                    .map(file -> Encodings.hex(file.issuer()));
+        });
+    }
+
+    /** Waits until no agent is left that has yet to confirm something. */
+    static void await(Duration wait, String what, Supplier<Stream<String>> unconfirmed) throws InterruptedException {
+        long deadlineNanos = System.nanoTime() + wait.toNanos();
+        while (!wait.isZero()) {
+            List<String> missing = unconfirmed.get().toList();
             if (missing.isEmpty()) {
                 return;
             }
             if (System.nanoTime() - deadlineNanos >= 0) {
-                throw new Failure(
-                        Failure.NEGATIVE,
-                        String.join(", ", missing)
-                                + " did not confirm the delegation, which stays published for a week."
-                                + " An issuer must run release 0.4 or later, with security.passport and store.dataDir;"
-                                + " see `murmur health` there");
+                throw new Failure(Failure.NEGATIVE, String.join(", ", missing) + " did not confirm " + what);
             }
             Thread.sleep(POLL);
         }

@@ -2,6 +2,7 @@ package io.murmur.sidecar.cli.voting;
 
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.enrol.Enrolments;
 import io.murmur.sidecar.feature.admission.AdmissionDocuments.RevocationDocument;
 import io.murmur.sidecar.trust.authority.Authority;
 import io.murmur.sidecar.trust.authority.SwarmFile;
@@ -11,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -31,7 +33,7 @@ public final class RevokeCommand extends ApiCommand {
     @Option(
             names = "--member",
             paramLabel = "MEMBER",
-            description = "Revoke all passports of the member with this name or id. Repeatable.")
+            description = "Revoke all passports of the member or enrolled agent with this name or id. Repeatable.")
     private List<String> members = new ArrayList<>();
 
     @Option(
@@ -76,10 +78,7 @@ public final class RevokeCommand extends ApiCommand {
     }
 
     private long id(String member) {
-        return Members.find(
-                client(),
-                member,
-                this::warnIfPartial,
-                ". `murmur ca revoke --id` revokes an agent that is not a member");
+        return HexFormat.fromHexDigitsToLong(Enrolments.read(client(), Enrolments.only(member), this::warnIfPartial)
+                .find(member, ". `murmur ca revoke --id` revokes an agent that is not a member"));
     }
 }

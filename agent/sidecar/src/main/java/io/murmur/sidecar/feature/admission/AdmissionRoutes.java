@@ -139,7 +139,8 @@ public record AdmissionRoutes(
                     ProblemKind.ISSUER,
                     "revoking " + Encodings.hex(id)
                             + " also cuts off every agent whose passport it issued or renewed. If it is compromised, repeat with"
-                            + " --force; otherwise stop it without revoking it");
+                            + " --force; otherwise run `murmur delegate --retire " + Encodings.hex(id)
+                            + "` at another issuer");
         }
     }
 

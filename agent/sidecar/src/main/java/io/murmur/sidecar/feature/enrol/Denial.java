@@ -21,12 +21,13 @@ enum Denial {
             12,
             null,
             "the issuer has just started, and waits up to 20 s to hear which join tokens are spent or deleted"),
-    CLOCK(13, null, "the clocks of the agent and the issuer differ by more than an hour");
+    CLOCK(13, null, "the clocks of the agent and the issuer differ by more than an hour"),
+    RETIRED(14, null, "the agent or its issuer is retired, so new keys take `murmur join --again`");
 
     /** Its number in a response. */
     final int code;
 
-    /** What the issuer counts; null if the fault is its own. */
+    /** What the issuer counts; null if the agent is not at fault. */
     final @Nullable Refusal refusal;
 
     /** For the log of either side. */

@@ -9,13 +9,13 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
+import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.publish.PublishedIndex;
 import io.murmur.sidecar.host.publish.Publisher;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.security.LruMap;
-import io.murmur.sidecar.trust.security.OwnerKey;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class IssuerDirectory {
     private static final String NAME = IssuerEntries.LISTING;
     private static final int VERIFIED_MAX = 1_024;
+    private static final int COPIES_MAX = 256;
 
     private final Node node;
     private final Trust trust;
@@ -41,7 +42,7 @@ public final class IssuerDirectory {
     /** An issuer, as it lists itself. */
     record Listing(Delegation delegation, Address address) {
         long id() {
-            return OwnerKey.idOf(delegation.issuer());
+            return delegation.id();
         }
 
         Bytes encode() {
@@ -63,7 +64,7 @@ public final class IssuerDirectory {
             RecordReader from = new RecordReader(Bytes.of(entry.value()));
             Delegation delegation = Delegation.read(from.sized(Credential.BYTES_MAX));
             Address address = new Address(from.u64(), from.u64(), from.u16());
-            return delegation != null && from.isComplete() && OwnerKey.idOf(delegation.issuer()) == entry.owner()
+            return delegation != null && from.isComplete() && delegation.id() == entry.owner()
                     ? new Listing(delegation, address)
                     : null;
         }
@@ -76,16 +77,34 @@ public final class IssuerDirectory {
         this.publisher = new Publisher(node);
     }
 
-    /** Returns the delegation that an agent has published, or null. Verifies no signature, and scans the whole state. */
+    /** Returns a delegation that an agent has or had, or null. Verifies no signature, and scans the whole state. */
     public static @Nullable Delegation delegationOf(Node node, long agent) {
         List<Delegation> found = new ArrayList<>();
         node.view().state().forEach(Scope.SWARM, entry -> {
-            Listing listing = entry.owner() == agent ? Listing.of(entry) : null;
-            if (listing != null) {
-                found.add(listing.delegation);
+            if (entry.owner() == agent || entry.owner() == node.self().id()) {
+                copyIn(entry).filter(each -> each.id() == agent).forEach(found::add);
             }
         });
         return found.isEmpty() ? null : found.getFirst();
+    }
+
+    /** Returns the delegation in a listing or a copy, unverified. */
+    private static Stream<Delegation> copyIn(Entry entry) {
+        String name = entry.isOwned() && entry.kind() == Kind.INLINE ? PublishedIndex.name(entry.keyBytes()) : "";
+        return name.startsWith(IssuerEntries.KNOWN) || name.startsWith(IssuerEntries.RETIRED)
+                ? Stream.ofNullable(Delegation.read(Bytes.of(entry.value()))).filter(each -> name.equals(nameOf(each)))
+                : Stream.ofNullable(Listing.of(entry)).map(Listing::delegation);
+    }
+
+    static String nameOf(Delegation copy) {
+        return (copy.isRetirement() ? IssuerEntries.RETIRED : IssuerEntries.KNOWN) + Encodings.hex(copy.id());
+    }
+
+    /** Copies the history into this agent's entries, where no other can withdraw it. That confirms its retirements. */
+    void keep(IssuerHistory history) {
+        for (Delegation each : history.latest().values()) {
+            var _ = publisher.publish(nameOf(each), each.encode(), Lifetime.FOREVER);
+        }
     }
 
     /** Lists this agent as an issuer, or removes it if it has no delegation. */
@@ -98,22 +117,29 @@ public final class IssuerDirectory {
     /** Returns the issuers whose delegations are valid: this agent, the live ones, other groups', and the rest. */
     List<Listing> all() {
         Map<Long, Integer> ranks = new HashMap<>();
+        IssuerHistory history = history();
         return entries.find(node.view(), NAME, _ -> true)
                 .flatMap(entry -> Stream.ofNullable(Listing.of(entry)))
                 .filter(listing -> trust.isInForce(listing.delegation) && isSigned(listing.delegation))
+                .filter(listing -> !history.isRetired(listing.delegation.issuer()))
                 .sorted(Comparator.<Listing>comparingInt(listing -> ranks.computeIfAbsent(listing.id(), this::rank))
                         .thenComparingLong(Listing::id))
                 .toList();
     }
 
-    /** Returns the ids of a principal's issuers, also if their delegations have ended: others renew their passports. */
-    List<Long> unrevoked(String principal) {
-        return entries.find(node.view(), NAME, _ -> true)
-                .flatMap(entry -> Stream.ofNullable(Listing.of(entry)))
-                .filter(listing -> listing.delegation.principal().equals(principal))
-                .filter(listing -> !trust.revoked().test(listing.delegation.issuer()) && isSigned(listing.delegation))
-                .map(Listing::id)
-                .toList();
+    /** Reads only the copies of issuers, so that no other member can have many signatures verified. */
+    IssuerHistory history() {
+        Map<Long, List<Delegation>> byOwner = new HashMap<>();
+        Stream.of(NAME, IssuerEntries.RETIRED, IssuerEntries.KNOWN)
+                .flatMap(prefix -> entries.find(node.view(), prefix, _ -> true))
+                .forEach(entry ->
+                        copyIn(entry).forEach(byOwner.computeIfAbsent(entry.owner(), _ -> new ArrayList<>())::add));
+        return new IssuerHistory(byOwner.entrySet().stream()
+                .filter(held -> held.getValue().stream().anyMatch(each -> each.id() == held.getKey() && isSigned(each)))
+                .flatMap(held -> held.getValue().stream().limit(COPIES_MAX))
+                .distinct()
+                .filter(each -> !trust.revoked().test(each.issuer()) && isSigned(each))
+                .toList());
     }
 
     /** Returns whether all issuers of a principal are live members of this agent's group. */

@@ -8,14 +8,14 @@ public final class IssuerDocuments {
     private IssuerDocuments() {}
 
     /**
-     * An agent with a valid delegation.
+     * An agent that has or had a delegation.
      *
      * @param id the agent's id
      * @param name the agent's name; absent if no group lists it
-     * @param address its gossip address
+     * @param address its gossip address; empty if it is unknown
      * @param live whether it is a live member
      * @param principal the person or team responsible for the agents that it enrols
-     * @param untilMillis when its delegation ends, in milliseconds since 1970
+     * @param untilMillis when its delegation ends, in milliseconds since 1970; 1 if it is retired
      * @param delegation the text of its delegation, without a permit
      */
     public record IssuerDocument(
@@ -32,8 +32,12 @@ public final class IssuerDocuments {
      *
      * @param issuers this agent first, then the live members of its group
      * @param deliverKey this agent's `security.deliverKey`
+     * @param former the unrevoked issuers that are retired, or whose delegations have ended
      */
-    public record IssuersDocument(List<IssuerDocument> issuers, boolean deliverKey) {}
+    public record IssuersDocument(
+            List<IssuerDocument> issuers,
+            boolean deliverKey,
+            @Nullable List<IssuerDocument> former) {}
 
     /**
      * A delegation that is on its way to its agent.

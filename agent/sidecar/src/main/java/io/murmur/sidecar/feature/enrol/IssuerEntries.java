@@ -6,10 +6,13 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.api.Feature;
+import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.IssuerKnowledgeDocument;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.host.node.View;
 import io.murmur.sidecar.host.publish.PublishedIndex;
+import java.util.List;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
@@ -19,11 +22,14 @@ public final class IssuerEntries implements Observer {
     static final String TOKEN = OwnedName.RESERVED + "join-token/";
     static final String OFFER = OwnedName.RESERVED + "delegation/";
     static final String ENROLLED = OwnedName.RESERVED + "enrolled/";
+    static final String KNOWN = OwnedName.RESERVED + "known-issuer/";
+    static final String RETIRED = OwnedName.RESERVED + "retired/";
 
+    private static final List<String> WITH_ID = List.of(TOKEN, OFFER, ENROLLED, KNOWN, RETIRED);
     private static final int SWEEP_SECONDS = 60;
 
     private final PublishedIndex<Hash> index = new PublishedIndex<>(
-            name -> name.equals(LISTING) || hasId(name, TOKEN) || hasId(name, OFFER) || hasId(name, ENROLLED),
+            name -> name.equals(LISTING) || WITH_ID.stream().anyMatch(prefix -> hasId(name, prefix)),
             (_, entry) -> entry.key(),
             (_, _, _) -> {});
 
@@ -46,6 +52,16 @@ public final class IssuerEntries implements Observer {
     public Feature start(Node node) {
         index.restore(node.view().state());
         return Feature.every(SWEEP_SECONDS, () -> index.sweep(() -> node.view().state()));
+    }
+
+    IssuerKnowledgeDocument knowledge(View view, long id) {
+        return new IssuerKnowledgeDocument(Encodings.hex(id), ids(view, TOKEN, id), ids(view, RETIRED, id));
+    }
+
+    private List<String> ids(View view, String prefix, long owner) {
+        return find(view, prefix, id -> id == owner)
+                .map(entry -> PublishedIndex.name(entry.keyBytes()).substring(prefix.length()))
+                .toList();
     }
 
     /** Returns the visible entries of some owners whose names start with a prefix. */

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.feature.enrol;
 
 import io.murmur.protocol.expiry.Lifetime;
+import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Scope;
@@ -45,7 +46,7 @@ record IssuerRoutes(Node node, @Nullable Issuing issuing) {
     List<Route> routes() {
         return List.of(
                 Route.get("/v1/issuers", _ -> ApiResponse.json(200, list()))
-                        .summary("Lists the agents that have a valid delegation.")
+                        .summary("Lists the agents that have a valid delegation, and those that had one.")
                         .responds(IssuersDocument.class)
                         .problems(ProblemKind.NOT_AN_ISSUER),
                 Route.post("/v1/delegations", request -> ApiResponse.json(200, publish(request)))
@@ -66,6 +67,10 @@ record IssuerRoutes(Node node, @Nullable Issuing issuing) {
                         .noneMatch(listing -> listing.id() == node.self().id())) {
             listings.addFirst(new Listing(own, node.self().address())); // it has just started
         }
+        int valid = listings.size();
+        Map<Long, Delegation> former = require().directory().history().latest();
+        listings.forEach(listing -> former.remove(listing.id()));
+        former.values().forEach(each -> listings.add(new Listing(each, new Address(0, 0, 0))));
         Map<Long, Member> members =
                 new MemberFinder(node).byId(listings.stream().map(Listing::id).toList());
         List<IssuerDocument> issuers = new ArrayList<>();
@@ -74,13 +79,16 @@ record IssuerRoutes(Node node, @Nullable Issuing issuing) {
             issuers.add(new IssuerDocument(
                     Encodings.hex(listing.id()),
                     member == null ? null : member.name(),
-                    Addresses.text(listing.address()),
+                    former.containsKey(listing.id()) ? "" : Addresses.text(listing.address()),
                     member != null && member.status().live(),
                     listing.delegation().principal(),
                     listing.delegation().untilMillis(),
                     SwarmFile.DELEGATION.text(listing.delegation())));
         }
-        return new IssuersDocument(issuers, node.config().security().deliverKey());
+        return new IssuersDocument(
+                issuers.subList(0, valid),
+                node.config().security().deliverKey(),
+                issuers.subList(valid, issuers.size()));
     }
 
     private DelegationDocument publish(ApiRequest request) throws ApiException {
@@ -88,6 +96,7 @@ record IssuerRoutes(Node node, @Nullable Issuing issuing) {
         DelegationFile file = read(request.body());
         Trust trust = own.trust();
         VotingPreconditions.requireSigned(trust.authorities().all(), key -> file.isSignedBy(key, trust.signatures()));
+        Delegation sent = file.delegation();
         requireUseful(own, file);
         if (file.issuer() == node.self().id()) {
             // An issuer whose delegation has ended may not be admitted, and then cannot write an entry.
@@ -95,13 +104,17 @@ record IssuerRoutes(Node node, @Nullable Issuing issuing) {
             if (!problem.isEmpty()) {
                 throw new ApiException(ProblemKind.NOT_SAVED, problem);
             }
+        } else if (sent.isRetirement()) {
+            put(IssuerDirectory.nameOf(sent), sent.encode().toArray(), Lifetime.FOREVER);
         } else {
-            byte[] name = (IssuerEntries.OFFER + Encodings.hex(file.issuer())).getBytes(StandardCharsets.UTF_8);
-            byte[] key = OwnedName.of(List.of(node.writer()), name).key();
-            var _ = new Entries(node).put(key, file.encode().toArray(), Scope.SWARM, OFFER, Condition.NONE);
+            put(IssuerEntries.OFFER + Encodings.hex(sent.id()), file.encode().toArray(), OFFER);
         }
-        return new DelegationDocument(
-                Encodings.hex(file.issuer()), file.delegation().untilMillis());
+        return new DelegationDocument(Encodings.hex(sent.id()), sent.untilMillis());
+    }
+
+    private void put(String name, byte[] value, Lifetime lifetime) throws ApiException {
+        OwnedName owned = OwnedName.of(List.of(node.writer()), name.getBytes(StandardCharsets.UTF_8));
+        var _ = new Entries(node).put(owned.key(), value, Scope.SWARM, lifetime, Condition.NONE);
     }
 
     /** Rejects a delegation that its agent would ignore. */
@@ -109,8 +122,15 @@ record IssuerRoutes(Node node, @Nullable Issuing issuing) {
         Trust trust = own.trust();
         Delegation offered = file.delegation();
         String agent = "agent " + Encodings.hex(file.issuer());
-        if (trust.revoked().test(offered.issuer())) {
-            throw ApiException.badRequest(agent + " is revoked");
+        if (offered.isRetirement()) { // one issuer must remain, and have read the log that this closes
+            Delegation held = own.delegation().current();
+            if (held == null || held.id() == offered.id() || !held.principal().equals(offered.principal())) {
+                throw new ApiException(ProblemKind.NOT_AN_ISSUER, "run this at another issuer of the same principal");
+            }
+            return;
+        }
+        if (trust.revoked().test(offered.issuer()) || own.directory().history().isRetired(offered.issuer())) {
+            throw ApiException.badRequest(agent + " is revoked or retired");
         }
         if (!trust.isInForce(offered)) {
             throw ApiException.badRequest("the delegation expired at " + Instant.ofEpochMilli(offered.untilMillis()));

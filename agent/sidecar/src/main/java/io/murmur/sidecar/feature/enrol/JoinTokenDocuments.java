@@ -69,14 +69,25 @@ public final class JoinTokenDocuments {
             boolean revoked) {}
 
     /**
-     * The enrolments of the last 400 days, at the issuers of one principal.
+     * The enrolments of the last 400 days, at the issuers of this one's principal. Any other agent lists all.
      *
      * @param enrolments the oldest first
      * @param truncated whether an issuer's log is full, so that earlier ones may be missing
      * @param pendingMillis if another issuer may have enrolled agents that it has not published yet: how long to wait for them
+     * @param issuers this agent, and then the present and former issuers whose logs these are
      */
     public record EnrolmentsDocument(
             List<EnrolmentDocument> enrolments,
             boolean truncated,
-            @Nullable Long pendingMillis) {}
+            @Nullable Long pendingMillis,
+            @Nullable List<IssuerKnowledgeDocument> issuers) {}
+
+    /**
+     * What an issuer has confirmed.
+     *
+     * @param issuerId the issuer's id
+     * @param tokenIds the unexpired join tokens that it knows, also deleted ones
+     * @param retiredIds the issuers that it knows to be retired
+     */
+    public record IssuerKnowledgeDocument(String issuerId, List<String> tokenIds, List<String> retiredIds) {}
 }

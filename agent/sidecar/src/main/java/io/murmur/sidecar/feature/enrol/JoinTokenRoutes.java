@@ -76,8 +76,7 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
                         .problems(ProblemKind.NOT_AN_ISSUER),
                 Route.get(
                                 "/v1/enrolments",
-                                _ -> ApiResponse.json(
-                                        200, issuer().enrolments(delegation().principal())))
+                                _ -> ApiResponse.json(200, (issuing == null ? issuer() : issuing).enrolments()))
                         .role(AccessRole.ADMIN)
                         .summary("Lists the agents that join tokens have enrolled, also those of deleted tokens.")
                         .responds(EnrolmentsDocument.class)
@@ -183,6 +182,9 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
             throw new ApiException(
                     ProblemKind.NOT_AN_ISSUER,
                     "this agent is not an issuer: security.delegation is not set" + otherIssuers());
+        }
+        if (issuing.delegation().isRetired()) {
+            throw new ApiException(ProblemKind.NOT_AN_ISSUER, "this issuer is retired; see `murmur delegate --list`");
         }
         return issuing;
     }

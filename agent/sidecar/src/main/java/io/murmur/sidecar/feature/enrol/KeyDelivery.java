@@ -10,6 +10,7 @@ import io.murmur.sidecar.trust.security.Keyring;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param keys supplies this agent's current keys
  * @param issuers supplies the addresses of the listed issuers
+ * @param mayReturn see {@link IssuerHistory#mayReturn}
  */
 record KeyDelivery(
         OwnerKey key,
@@ -27,7 +29,8 @@ record KeyDelivery(
         Config.Swarm swarm,
         Duration returnWithin,
         Supplier<Keyring> keys,
-        Supplier<List<Address>> issuers) {
+        Supplier<List<Address>> issuers,
+        Predicate<Credential> mayReturn) {
     /** Returns the datagram to send back, which is never longer than the request, or null for none. */
     @Nullable
     Bytes respond(Address from, Bytes datagram) {
@@ -55,6 +58,10 @@ record KeyDelivery(
         Denial denial = request.millis() < nowMillis - skewMillis || request.millis() > nowMillis + skewMillis
                 ? Denial.CLOCK
                 : issuer.admit(from, request, delegation);
+        Credential renewed = request.renewed();
+        if (denial == null && renewed != null && !mayReturn.test(renewed)) {
+            denial = Denial.RETIRED;
+        }
         if (denial != null) {
             issuer.deny(from, request, denial);
             return new JoinResponse.Denied(denial, nowMillis, authority, delegation);

@@ -42,6 +42,7 @@ final class OwnDelegation {
     private final Map<Map.Entry<DelegationFile, Bytes>, Boolean> verified = new LruMap<>(VERIFIED_MAX);
 
     private volatile @Nullable DelegationFile loaded;
+    private volatile boolean retired;
 
     OwnDelegation(Path file, Bytes self, Trust trust, Troubles troubles) {
         this(List.of(file), true, self, trust, troubles);
@@ -65,7 +66,15 @@ final class OwnDelegation {
     @Nullable
     Delegation current() {
         DelegationFile file = loaded;
-        return file != null && trust.isInForce(file.delegation()) ? file.delegation() : null;
+        return file != null && !retired && trust.isInForce(file.delegation()) ? file.delegation() : null;
+    }
+
+    void follow(IssuerHistory history) {
+        retired = history.isRetired(self);
+    }
+
+    boolean isRetired() {
+        return retired;
     }
 
     /** Returns whether the agent is or was meant to be an issuer, even if its delegation has ended. */
@@ -111,13 +120,14 @@ final class OwnDelegation {
 
     /** Reloads the file, saves the best of the delegations that arrived through the swarm, and updates the trouble. */
     synchronized void poll(List<DelegationFile> offers) {
-        String problem = reload();
+        String problem = retired ? "" : reload();
         for (DelegationFile offered : offers) {
             String unsaved = offer(offered);
             problem = unsaved.isEmpty() ? problem : unsaved;
         }
         if (problem.isEmpty()) {
-            troubles.clear(Trouble.DELEGATION, isIssuer() ? "the delegation is valid again" : "the agent is no issuer");
+            troubles.clear(
+                    Trouble.DELEGATION, current() != null ? "the delegation is valid again" : "the agent is no issuer");
         } else {
             troubles.raise(Trouble.DELEGATION, problem);
         }

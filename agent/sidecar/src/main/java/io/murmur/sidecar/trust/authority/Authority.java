@@ -75,6 +75,13 @@ public final class Authority {
         return unsigned.signed(key.sign(unsigned.subject(hasher)));
     }
 
+    /** Retires an issuer, whose last known enrolment was at {@code lastMillis}. */
+    public Delegation retire(Delegation held, long lastMillis) {
+        Delegation unsigned =
+                new Delegation(held.issuer(), held.principal(), Delegation.RETIRED, lastMillis, Bytes.NONE);
+        return unsigned.signed(key.sign(unsigned.subject(hasher)));
+    }
+
     /** Permits an agent to change the swarm's keys. */
     public KeyPermit permit(long agent, Duration lifetime) {
         long now = clock.millis();

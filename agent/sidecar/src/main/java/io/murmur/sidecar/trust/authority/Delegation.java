@@ -4,6 +4,7 @@ import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
+import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.voting.epoch.EpochVoter;
 import io.murmur.voting.epoch.Passport;
 import io.murmur.voting.epoch.SignedRecord;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param issuer the public key of that agent
  * @param principal the person or team responsible for the agents that it enrols
  * @param untilMillis the end of the delegation, exclusive, in milliseconds since 1970. No passport outlasts it
- * @param lifetimeMillis the longest lifetime of a passport
+ * @param lifetimeMillis the longest lifetime of a passport. In a retirement, the time of the last enrolment that counts
  * @param signature the authority's signature of {@link #subject}
  */
 public record Delegation(Bytes issuer, String principal, long untilMillis, long lifetimeMillis, Bytes signature)
@@ -23,8 +24,20 @@ public record Delegation(Bytes issuer, String principal, long untilMillis, long 
     /** The longest delegation. A revocation is kept for longer, so it outlasts every passport that it ends. */
     public static final int DAYS_MAX = 365;
 
+    /** The end that marks a retirement, which overrides all delegations of its issuer. */
+    public static final long RETIRED = 1;
+
     static final int SIGNATURE_BYTES = 64;
     private static final int FORMAT = 1;
+
+    /** Returns the id of the issuer. */
+    public long id() {
+        return OwnerKey.idOf(issuer);
+    }
+
+    public boolean isRetirement() {
+        return untilMillis == RETIRED;
+    }
 
     Delegation signed(Bytes by) {
         return new Delegation(issuer, principal, untilMillis, lifetimeMillis, by);

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.manual.Page;
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.cli.voting.SigningCommand;
 import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.host.node.LyingAgent;
 import io.murmur.sidecar.host.store.DiskStore;
@@ -17,12 +19,17 @@ import io.murmur.sidecar.testing.InitSwarm;
 import io.murmur.sidecar.testing.Launched;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.testing.TestSwarm;
+import io.murmur.sidecar.trust.authority.Authority;
+import io.murmur.sidecar.trust.authority.DelegationFile;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -104,12 +111,7 @@ class SecurityIT {
         Sidecar cleo = swarm.join("cleo", token);
         Sidecar eve = swarm.join("eve", token);
         JoinToken parsed = JoinToken.parse(token);
-        String atBen = new JoinToken(
-                        parsed.key(),
-                        parsed.fingerprint(),
-                        parsed.untilMillis(),
-                        List.of(ben.node().config().agent().bind()))
-                .text();
+        String atBen = withSeed(token, ben);
         swarm.setUp("off", "join", atBen).expect(0);
         swarm.setUp("spare", "join", atBen).expect(0);
         String keep = "--keep="
@@ -146,6 +148,134 @@ class SecurityIT {
         swarm.leave(ben);
         Eventually.until(
                 () -> CommandRun.at(ada, "expel", "eve", "--dry-run").err().contains("may still redeem"));
+    }
+
+    /** Waits for a line of {@code doctor}, and runs its command. Only the key's path and NAME are filled in. */
+    private void followDoctor(Sidecar agent, String finding, String name) {
+        String out = Eventually.read(() -> CommandRun.at(agent, "doctor").out(), text -> text.contains(finding));
+        String command = out.substring(out.indexOf(finding)).split("`", -1)[1];
+        run(agent, command.replace("NAME", name)).expect(0);
+        Eventually.until(() -> !CommandRun.at(agent, "doctor").out().contains(finding));
+    }
+
+    private CommandRun run(Sidecar agent, String command) {
+        return CommandRun.at(
+                agent,
+                Stream.of(command.split(" ", -1))
+                        .skip(1)
+                        .map(word -> word.equals("authority.key")
+                                ? folder.resolve("ada/authority.key").toString()
+                                : word)
+                        .toArray(String[]::new));
+    }
+
+    private CommandRun followManual(Sidecar agent, String command) throws IOException {
+        assertTrue(
+                Files.readString(Page.root().resolve("docs/operate/admission.md"))
+                        .contains("    " + command),
+                command);
+        return run(agent, command);
+    }
+
+    @Test
+    @Timeout(400)
+    void theManualAndDoctorSufficeWhenTheFirstMachineIsLost() throws Exception {
+        Sidecar ben = swarm.join("ben", swarm.token());
+        String shared = CommandRun.soon(ada, "invite", "--uses=5");
+        Sidecar eve = swarm.join("eve", shared);
+        swarm.setUp("off", "join", CommandRun.soon(ada, "invite")).expect(0);
+        Eventually.until(() -> CommandRun.soon(ben, "invite", "enrolled").contains("off"));
+        swarm.kill(List.of(ada));
+
+        Eventually.read(
+                () -> CommandRun.at(ben, "doctor"),
+                run -> run.code() == 1 && run.out().contains("nobody can join"));
+        followDoctor(ben, "nobody can join", "");
+        Eventually.until(() -> run(ben, "murmur expel eve --dry-run").err().contains("--retire"));
+        followDoctor(ben, "ada is not live", "");
+        followManual(ben, "murmur forget ada").expect(0);
+        String token = followManual(ben, "murmur invite").assertSuccess();
+        assertEquals(
+                List.of(ben.node().config().agent().bind()),
+                JoinToken.parse(token).seeds());
+        Sidecar cleo = swarm.join("cleo", token);
+        followDoctor(ben, "issuers: only ben", "cleo");
+        followManual(ben, "murmur expel eve --key authority.key").expect(0);
+        followManual(cleo, "murmur keys rotate").expect(0);
+
+        Sidecar found = swarm.start("ada", Map.of());
+        CommandRun.soon(cleo, "put", "later", "value");
+        String seed = TestSwarm.address(ben);
+        CommandRun.soon(swarm.start("off", Map.of("MURMUR_AGENT_JOIN", seed)), "get", "later");
+        assertTrue(swarm.setUp("again", "join", withSeed(shared, ben))
+                .expectError(1)
+                .contains("deleted"));
+        for (Sidecar out : List.of(eve, found)) {
+            assertTrue(Collections.disjoint(
+                    swarm.keys("ben").read(),
+                    swarm.keys(out.node().self().name()).read()));
+        }
+    }
+
+    private static String withSeed(String token, Sidecar issuer) throws IOException {
+        JoinToken parsed = JoinToken.parse(token);
+        return new JoinToken(
+                        parsed.key(),
+                        parsed.fingerprint(),
+                        parsed.untilMillis(),
+                        List.of(issuer.node().config().agent().bind()))
+                .text();
+    }
+
+    @Test
+    void aRunningIssuerRetiresForGoodAndItsLogStillCounts() throws Exception {
+        Sidecar ben = secondIssuer();
+        assertTrue(CommandRun.at(ada, "delegate", "--retire=ada", swarm.key())
+                .expectError(1)
+                .contains("another issuer"));
+
+        followManual(ben, "murmur delegate --retire ada --key authority.key").expect(0);
+
+        assertTrue(CommandRun.at(ada, "invite").expectError(1).contains("retired"));
+        assertTrue(CommandRun.soon(ada, "doctor").contains("issuers: only ben"));
+        swarm.awaitConvergence();
+        assertTrue(CommandRun.soon(ben, "invite", "enrolled").contains("ben"));
+        assertTrue(CommandRun.at(ben, "delegate", "--member=ada", swarm.key())
+                .expectError(1)
+                .contains("retired"));
+        assertTrue(CommandRun.at(ben, "revoke", "--member=ada", swarm.key())
+                .expectError(1)
+                .contains("--force"));
+    }
+
+    @Test
+    void theLogOfAnIssuerOutlastsItsListingAndMakesANameAmbiguousAtAnyAgent() throws Exception {
+        Sidecar ben = swarm.join("ben", swarm.token());
+        Path file = folder.resolve("ben/data/agent.delegation");
+        String principal = DelegationFile.read(
+                        DelegationFile.paths(ada.node().config()).getFirst())
+                .delegation()
+                .principal();
+        Authority authority = SigningCommand.authority(folder.resolve("ada/authority.key"));
+        Duration term = Duration.ofDays(90);
+        DelegationFile.sign(authority, ben.node().publicKey(), principal, term, term, false)
+                .write(file);
+        swarm.setUp("laptop", "join", withSeed(CommandRun.soon(ben, "invite"), ben))
+                .expect(0);
+        Files.move(folder.resolve("laptop"), folder.resolve("lost"));
+        Eventually.until(() -> CommandRun.soon(ada, "invite", "list").lines().count() == 3);
+        Files.delete(file);
+        Eventually.until(() -> !CommandRun.soon(ada, "delegate", "--list").contains("ben"));
+        assertTrue(CommandRun.soon(ada, "expel", "laptop", "--dry-run").contains("would revoke"));
+
+        Sidecar laptop = swarm.join("laptop", CommandRun.soon(ada, "invite"));
+
+        assertTrue(CommandRun.at(ada, "expel", "laptop", swarm.key())
+                .expectError(1)
+                .contains("several"));
+        assertTrue(CommandRun.at(laptop, "revoke", "--member=laptop", swarm.key())
+                .expectError(1)
+                .contains("several"));
     }
 
     @Test

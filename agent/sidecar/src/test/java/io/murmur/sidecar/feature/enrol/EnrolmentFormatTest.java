@@ -65,6 +65,18 @@ class EnrolmentFormatTest {
     }
 
     @Test
+    void aRetirementKeepsItsBytesAndItsEntrysName() {
+        Delegation retirement = authority.retire(delegation, NOW);
+        assertEquals(
+                bytes("AYE5dw6ofRdfVqNUZsNMfszLjYqRtO43ol32D1uPybOUAAVmbGVldAAAAAAAAAABAAABumDTOAA="),
+                retirement.unsigned().toBytes());
+        assertEquals(authority.publicKey(), trust.signerOf(retirement));
+        String id = Encodings.hex(key(2).id());
+        assertEquals("murmur/retired/" + id, IssuerDirectory.nameOf(retirement));
+        assertEquals("murmur/known-issuer/" + id, IssuerDirectory.nameOf(delegation));
+    }
+
+    @Test
     void anIssuersNamesKeepTheirFormat(@TempDir Path folder) throws IOException {
         HostPort name = new HostPort("issuers.invalid", 7000);
         TokenAddresses.saveNames(folder, new JoinToken(key(4), name));

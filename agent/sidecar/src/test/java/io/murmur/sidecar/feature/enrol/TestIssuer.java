@@ -33,6 +33,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** An issuer with a delegation and a token store on disk, under a clock that the test moves. */
@@ -53,11 +54,15 @@ final class TestIssuer {
                 new Trust(Authorities.of(authorityKey.publicKey()), revoked::contains, new VoteSignatures(), clock);
 
         void advanceDays(int days) {
-            now = now.plus(Duration.ofDays(days));
+            advance(Duration.ofDays(days));
+        }
+
+        void advance(Duration time) {
+            now = now.plus(time);
         }
     }
 
-    final OwnerKey key = newKey();
+    final OwnerKey key;
     final Troubles troubles = new Troubles();
     final List<Refusal> refusals = new ArrayList<>();
     final List<Enrollee> enrolled = new ArrayList<>();
@@ -66,11 +71,17 @@ final class TestIssuer {
     final OwnDelegation delegation;
     Keyring keys;
     List<Address> listed = List.of();
+    Predicate<Credential> mayReturn = _ -> true;
     JoinTokens tokens;
     Issuer issuer;
     private final World world;
 
     TestIssuer(World world, Path folder) throws IOException {
+        this(world, folder, newKey());
+    }
+
+    TestIssuer(World world, Path folder, OwnerKey key) throws IOException {
+        this.key = key;
         this.world = world;
         keys = world.keys;
         Path own = folder.resolve(Encodings.hex(key.id()));
@@ -128,7 +139,8 @@ final class TestIssuer {
     @Nullable
     Bytes deliver(Bytes request) {
         Config.Swarm swarm = new Config.Swarm(world.swarmId, Config.Topology.HIERARCHICAL);
-        Bytes response = new KeyDelivery(key, issuer, world.trust, swarm, world.returnWithin, () -> keys, () -> listed)
+        Bytes response = new KeyDelivery(
+                        key, issuer, world.trust, swarm, world.returnWithin, () -> keys, () -> listed, mayReturn)
                 .respond(SOURCE, request);
         assertTrue(response == null || response.length() <= request.length(), "no amplification");
         return response;

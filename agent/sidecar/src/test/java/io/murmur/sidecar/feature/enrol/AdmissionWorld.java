@@ -1,0 +1,285 @@
+package io.murmur.sidecar.feature.enrol;
+
+import io.murmur.config.HostPort;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.cli.enrol.Admissions;
+import io.murmur.sidecar.cli.enrol.Expulsion;
+import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuerDocument;
+import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuersDocument;
+import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.EnrolmentDocument;
+import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.EnrolmentsDocument;
+import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.IssuerKnowledgeDocument;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
+import io.murmur.sidecar.trust.authority.Credential;
+import io.murmur.sidecar.trust.authority.Delegation;
+import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.security.OwnerKey;
+import io.murmur.sidecar.trust.security.SealedBox;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Real issuers, token stores and plans of expulsions, between which this class carries what gossip and HTTP would. A lost
+ * issuer keeps running behind a partition, where it learns of no deletion or retirement.
+ */
+final class AdmissionWorld implements AutoCloseable {
+    static final class Agent {
+        final OwnerKey key = TestIssuer.newKey();
+        final String name;
+        final @Nullable JoinToken token;
+
+        @Nullable
+        TestIssuer issuer;
+
+        boolean live = true;
+        boolean member = true;
+        boolean retired;
+        boolean logged;
+        private boolean loggedInTime;
+        private final List<Agent> signers = new ArrayList<>();
+        private @Nullable Credential passport;
+        private List<Enrollee> log = List.of();
+        private List<TokenReport> reports = List.of();
+        private List<String> confirmed = List.of();
+
+        Agent(String name, @Nullable JoinToken token) {
+            this.name = name;
+            this.token = token;
+        }
+
+        String id() {
+            return Encodings.hex(key.id());
+        }
+
+        boolean admits() {
+            return live && isListed();
+        }
+
+        /** Returns whether a retired issuer has signed its passport, and no log from before vouches for it. */
+        boolean isUnseen() {
+            return !loggedInTime && signers.stream().anyMatch(each -> each.retired);
+        }
+
+        private boolean isListed() {
+            return !retired && issuer != null && issuer.delegation.current() != null;
+        }
+
+        private TestIssuer issuing() {
+            return Objects.requireNonNull(issuer);
+        }
+    }
+
+    final List<JoinToken> tokens = new ArrayList<>();
+    private final TestIssuer.World world = new TestIssuer.World();
+    private final List<Agent> agents = new ArrayList<>();
+    private final List<Delegation> signed = new ArrayList<>();
+    private final IssuerHistory history = new IssuerHistory(signed);
+    private final SealedBox box = new SealedBox();
+    private final Path folder = Files.createTempDirectory("admission");
+
+    AdmissionWorld() throws IOException {
+        world.returnWithin = Duration.ofDays(365);
+        Agent first = new Agent("first", null);
+        agents.add(first);
+        delegate(first, 365);
+        first.passport = first.issuing().issuer.issueOwn(first.name);
+        invite(first, true);
+        gossip();
+    }
+
+    List<Agent> agents(Predicate<Agent> filter) {
+        return agents.stream().filter(filter).toList();
+    }
+
+    void invite(Agent at, boolean lasting) throws IOException {
+        long now = world.clock.millis();
+        long until = lasting ? TokenTerms.NEVER : now + Duration.ofDays(1).toMillis();
+        JoinToken token = JoinToken.of(
+                TestIssuer.newKey(), world.trust.authority(), until, List.of(new HostPort("127.0.0.1", 1)));
+        var _ = at.issuing().tokens.add(token.key().publicKey(), until, TokenTerms.UNLIMITED, true, now);
+        tokens.add(token);
+    }
+
+    void enrol(JoinToken token, String name, Agent at, boolean starts) {
+        Agent agent = new Agent(name, token);
+        agent.passport = ask(at, JoinRequest.of(box.publicKey(), world.clock.millis(), agent.key, name, token));
+        agent.live = starts;
+        agent.member = starts;
+        agent.signers.add(at);
+        if (agent.passport != null) {
+            agents.add(agent);
+        }
+    }
+
+    boolean redeems(JoinToken token, Agent at) {
+        return ask(at, JoinRequest.of(box.publicKey(), world.clock.millis(), TestIssuer.newKey(), "new", token))
+                != null;
+    }
+
+    /** Returns the passport that comes with the swarm's keys, or null if those are refused. */
+    @Nullable
+    Credential renewal(Agent agent, Agent at) {
+        Credential held = Objects.requireNonNull(agent.passport);
+        return ask(at, JoinRequest.of(box.publicKey(), world.clock.millis(), agent.key, agent.name, held));
+    }
+
+    private @Nullable Credential ask(Agent at, JoinRequest request) {
+        Bytes response = at.issuing().deliver(request.encode());
+        return response != null
+                        && new JoinSeal(box.publicKey(), request.key())
+                                        .open(response, box, world.trust.authority()::equals)
+                                instanceof JoinResponse.Granted granted
+                ? granted.grant().credential()
+                : null;
+    }
+
+    void restart(Agent agent, Agent at) {
+        Credential renewed = renewal(agent, at);
+        if (renewed != null) {
+            agent.live = true;
+            agent.member = true;
+            if (agent.issuer == null) { // an issuer signs its own
+                agent.passport = renewed;
+                agent.signers.add(at);
+            }
+        }
+    }
+
+    void delegate(Agent agent, int days) throws IOException {
+        if (agent.issuer == null) {
+            agent.issuer = new TestIssuer(world, folder, agent.key);
+            agent.issuer.mayReturn = passport -> history.mayReturn(passport, this::enrolments);
+        }
+        agent.issuing().delegate("fleet", days);
+        signed.add(Objects.requireNonNull(agent.issuing().delegation.current()));
+    }
+
+    void lapse(Agent issuer) throws IOException {
+        delegate(issuer, 1);
+        world.advanceDays(1);
+    }
+
+    void retire(Agent issuer, Agent at) throws IOException {
+        signed.add(read(at).retire(issuer.id(), world.authority));
+        issuer.retired = true;
+    }
+
+    /** Returns whether the command exits with 0. */
+    boolean expel(String word, Agent at) throws IOException {
+        Expulsion plan = new Expulsion(read(at), List.of(word), List.of(), List.of());
+        for (String token : plan.tokens()) {
+            var _ = at.issuing().tokens.delete(HexFormat.fromHexDigitsToLong(token), world.clock.millis());
+        }
+        gossip();
+        var _ = plan.addSpares(read(at));
+        for (Agent agent : agents(each -> plan.ids().contains(each.id()))) {
+            world.revoked.add(agent.key.publicKey());
+            agent.live = false;
+        }
+        return plan.doubt().isEmpty();
+    }
+
+    void publishLog(Agent issuer) {
+        issuer.log = List.copyOf(issuer.issuing().enrolled);
+        for (Agent agent : agents(each -> issuer.log.stream().anyMatch(line -> line.id() == each.key.id()))) {
+            agent.logged = true;
+            agent.loggedInTime |= !issuer.retired;
+        }
+    }
+
+    void gossip() throws IOException {
+        world.advance(Duration.ofSeconds(1));
+        long now = world.clock.millis();
+        for (Agent agent : agents(each -> each.live && each.issuer != null)) {
+            publishLog(agent);
+            agent.issuing().delegation.follow(history);
+            agent.confirmed =
+                    agents(each -> each.retired).stream().map(Agent::id).toList();
+        }
+        agents(Agent::admits)
+                .forEach(each -> each.reports = each.issuing().tokens.reports(now));
+        List<TokenReport> reports = agents.stream()
+                .flatMap(each -> each.reports.stream()
+                        .filter(report -> each.isListed() || report.token().isDeleted()))
+                .toList();
+        for (Agent agent : agents(Agent::admits)) {
+            agent.issuing().tokens.merge(reports, _ -> false, now);
+            agent.reports = agent.issuing().tokens.reports(now);
+        }
+    }
+
+    private List<EnrolmentDocument> enrolments() {
+        List<Long> counted = history.ids("fleet");
+        List<Long> revoked = world.revoked.stream().map(OwnerKey::idOf).toList();
+        return agents(each -> counted.contains(each.key.id())).stream()
+                .flatMap(issuer -> issuer.log.stream()
+                        .map(each -> new EnrolmentDocument(
+                                Encodings.hex(each.id()),
+                                each.name(),
+                                "",
+                                Encodings.hex(each.token()),
+                                issuer.id(),
+                                each.millis(),
+                                revoked.contains(each.id()))))
+                .toList();
+    }
+
+    private Admissions read(Agent at) {
+        List<MemberDocument> members = agents(each -> each.member).stream()
+                .map(each -> new MemberDocument(
+                        each.id(), each.name, "", "", each.live ? "alive" : "dead", 0, false, null, null, null))
+                .toList();
+        List<IssuerKnowledgeDocument> knowledge = Stream.concat(
+                        Stream.of(at), agents(each -> each.issuer != null).stream())
+                .distinct()
+                .map(each -> new IssuerKnowledgeDocument(each.id(), unexpired(each.reports), each.confirmed))
+                .toList();
+        return new Admissions(
+                members,
+                new IssuersDocument(issuers(true), true, issuers(false)),
+                new EnrolmentsDocument(enrolments(), false, null, knowledge));
+    }
+
+    private List<String> unexpired(List<TokenReport> reports) {
+        return reports.stream()
+                .map(report -> report.token().terms())
+                .filter(terms -> world.clock.millis() < terms.untilMillis())
+                .map(terms -> Encodings.hex(terms.id()))
+                .toList();
+    }
+
+    private List<IssuerDocument> issuers(boolean listed) {
+        return agents(each -> each.issuer != null && each.isListed() == listed).stream()
+                .map(each -> {
+                    Delegation last = Objects.requireNonNull(history.latest().get(each.key.id()));
+                    return new IssuerDocument(
+                            each.id(),
+                            each.name,
+                            "",
+                            each.live,
+                            "fleet",
+                            last.untilMillis(),
+                            SwarmFile.DELEGATION.text(last));
+                })
+                .toList();
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.toList().reversed()) {
+                Files.delete(file);
+            }
+        }
+    }
+}
