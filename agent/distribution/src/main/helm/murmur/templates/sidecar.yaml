@@ -18,7 +18,5 @@ data:
   patch: |
     {{- $pod := include "murmur.sidecar" . | fromYaml }}
     {{- $_ := set $pod.spec "initContainers" (append $pod.spec.initContainers (dict "name" "murmur" "$patch" "delete")) }}
-    spec:
-      template:
-        {{- toYaml $pod | nindent 8 }}
+    {{- dict "spec" (dict "template" $pod) | toYaml | nindent 4 }}
 {{- end }}

@@ -24,7 +24,6 @@ import java.util.stream.Stream;
  *
  * @param address the best, which the agent advertises first
  * @param others the machine's other addresses, if the agent may take them
- * @param subnets those of the machine's interfaces
  * @param reason the reason for the choice, for the log
  */
 public record AdvertisedAddress(Address address, List<Address> others, List<Subnet> subnets, String reason) {
