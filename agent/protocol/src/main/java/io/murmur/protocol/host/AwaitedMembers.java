@@ -52,6 +52,15 @@ public final class AwaitedMembers {
 
     private long droppedNanos;
 
+    /** Null unless this agent was late when it began to verify the death of a member that it does not list. */
+    private @Nullable Checks checks;
+
+    /** An agent's open checks of claims. */
+    public interface Checks {
+        /** Returns whether one verifies the death of a member that the roster lacks. */
+        boolean concernUnlisted();
+    }
+
     /** What happened to the swarm while this agent was stopped. */
     public enum Downtime {
         /** The agent has yet to synchronise. */
@@ -175,6 +184,17 @@ public final class AwaitedMembers {
             wait.silent = 0;
             wait.address = address;
         }
+    }
+
+    /** Records a check that may outlast the time that the member who reported the death allows for it. */
+    public void onLateCheck(Checks open) {
+        checks = open;
+    }
+
+    /** Returns whether a late agent has heard of dead members that it has yet to list. */
+    public static boolean hasUnlisted(AgentContext local) {
+        AwaitedMembers awaited = orNull(local);
+        return awaited != null && awaited.checks != null && awaited.checks.concernUnlisted();
     }
 
     public Downtime downtime() {

@@ -1,6 +1,7 @@
 package io.murmur.protocol.membership;
 
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * many deaths at once delay the verdicts instead of adding to the load. There is at most one suspicion for each member
  * of the roster, and the other checks are bounded.
  */
-final class CheckQueue {
+final class CheckQueue implements AwaitedMembers.Checks {
     private static final int CLAIMS_MAX = 256;
     private static final int CLAIMS_PER_SENDER_MAX = 64;
     private static final int PROBES_MAX = 32;
@@ -78,6 +79,13 @@ final class CheckQueue {
             count++;
         }
         return count;
+    }
+
+    @Override
+    public boolean concernUnlisted() {
+        return open.stream()
+                .anyMatch(check ->
+                        check.kind == Check.Kind.DEPARTURE && local.roster().find(check.claim.id()) == null);
     }
 
     boolean isEmpty() {
