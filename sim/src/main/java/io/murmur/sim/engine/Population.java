@@ -90,7 +90,8 @@ public final class Population {
 
     /** Returns an agent's id in a swarm without voters. */
     public static long id(long seed, int index) {
-        return mix(mix(seed) + index);
+        long id = mix(mix(seed) + index);
+        return id == 0 ? 1 : id; // 0 means no agent
     }
 
     /** Returns the random seed for one incarnation of an agent. */
