@@ -21,7 +21,8 @@ import java.util.stream.LongStream;
  * <li>At most one member acts at a time, in any configuration, and only while a quorum has really received its
  *     heartbeat.
  * <li>A member votes once per term, and persists the vote before sending it.
- * <li>A stamp identifies one configuration, and the next follows only after a quorum has persisted it.
+ * <li>A stamp identifies one configuration, and the next follows only after a quorum has persisted it, unless it
+ *     returns to the committed one before.
  * </ul>
  */
 public final class LeaderChecker {
@@ -104,7 +105,10 @@ public final class LeaderChecker {
             steps++;
             leases.stepped(node, before);
             int holding = count(before.members(), before.stamp());
-            require(holding >= before.quorum(), "only " + holding + " held " + before + " before " + next);
+            Stamp earlier = new Stamp(stamp.term(), Math.max(0, stamp.number() - 2));
+            boolean reverts = next.electorate().equals(configurations.get(earlier))
+                    && count(next.members(), earlier) >= next.quorum();
+            require(holding >= before.quorum() || reverts, "only " + holding + " held " + before + " before " + next);
             require(intersect(before.electorate(), next.electorate()), "a step from " + before + " to " + next);
         }
     }

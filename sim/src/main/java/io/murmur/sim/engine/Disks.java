@@ -173,6 +173,11 @@ final class Disks {
             }
 
             @Override
+            public boolean isFailing() {
+                return !writable();
+            }
+
+            @Override
             public long group() {
                 return store.group();
             }

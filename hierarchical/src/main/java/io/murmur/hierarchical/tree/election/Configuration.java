@@ -66,7 +66,10 @@ public record Configuration(Stamp stamp, Electorate electorate, long first) {
      * several members, its quorum is at most {@code responsive}, so that the members known to be alive still form a quorum.
      */
     Configuration towards(Ids wanted, long leader, int responsive) {
-        Electorate next = electorate.towards(wanted, leader, responsive);
+        return followedBy(electorate.towards(wanted, leader, responsive));
+    }
+
+    Configuration followedBy(Electorate next) {
         return next.equals(electorate) || stamp.number() == Integer.MAX_VALUE
                 ? this
                 : new Configuration(new Stamp(stamp.term(), stamp.number() + 1), next);

@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The state that all roles share: term, vote, configuration, the role's timer and the host. */
 final class ElectionContext {
+    /** The highest priority of a member that is relayed, or whose disk fails. */
+    static final int PRIORITY_IMPAIRED = 1;
+
     private static final int CANDIDACY_ROUND_TRIPS = 3;
     private static final int BACKOFF_DIVISOR = 3;
     private static final int STEP_FACTOR_MAX = 4;
@@ -114,7 +117,10 @@ final class ElectionContext {
         if (standby || leaving) {
             return 0;
         }
-        return host.isRelayed() ? Math.min(1, priority) : priority > 1 && host.isNewcomer() ? priority - 1 : priority;
+        if (host.isRelayed() || host.isDiskFailing()) {
+            return Math.min(PRIORITY_IMPAIRED, priority);
+        }
+        return priority > 1 && host.isNewcomer() ? priority - 1 : priority;
     }
 
     long term() {
@@ -188,7 +194,7 @@ final class ElectionContext {
     }
 
     boolean mayCampaign() {
-        return votes() && !abstains && !leaving && term < ElectionMessage.TERM_MAX;
+        return votes() && !abstains && !host.isDiskFailing() && !leaving && term < ElectionMessage.TERM_MAX;
     }
 
     /** Returns whether this member is a voter in the latest configuration that it knows. */

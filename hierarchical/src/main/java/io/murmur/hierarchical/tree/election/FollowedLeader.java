@@ -168,10 +168,13 @@ final class FollowedLeader {
 
     /**
      * Acknowledges a heartbeat. A relay that has the slice's configuration forwards the heartbeat and acknowledges for
-     * the slice. Sends nothing until the term is persisted: after a crash, this member could otherwise grant a lease to
-     * an earlier term's leader.
+     * the slice. It acknowledges nothing until the term is persisted: after a crash, this member could otherwise grant
+     * a lease to an earlier term's leader. While its disk fails, it asks to become a {@linkplain Learners learner}.
      */
     private void respond(long to, ElectionMessage.Heartbeat heartbeat) {
+        if (context.host.isDiskFailing()) {
+            context.send(leader, new ElectionMessage.Removal(context.group, heartbeat.term(), heartbeat.number()));
+        }
         if (!context.persistTerm()) {
             context.reject(to, heartbeat, ElectionRejection.ABSTAINS);
         } else if (heartbeat.slice().isEmpty()

@@ -98,6 +98,16 @@ final class HeartbeatRounds {
         }
     }
 
+    /** Sends the current round's heartbeat to a member outside the configuration. */
+    void sendToLearner(long member) {
+        context.send(member, heartbeat(latest(), Slice.NONE, false));
+    }
+
+    /** Returns the number of the current round, or 0 before the first. */
+    int count() {
+        return count;
+    }
+
     /** Replaces relays that have not responded. */
     void replaceRelays() {
         HeartbeatRound round = find(count);

@@ -19,7 +19,7 @@ record Voter(ElectionContext context) {
      * @param veto why this member's role denies it, or null
      */
     boolean respond(ElectionMessage.PreVote request, @Nullable ElectionRejection veto) {
-        if (!context.persistTerm()) {
+        if (context.host.isDiskFailing() || !context.persistTerm()) {
             return abstain(request);
         }
         ElectionRejection invalid = validate(request);

@@ -25,7 +25,8 @@
  * <li>A lapsed lease is renewed only if no successor was elected: the quorum consists of members that remember their
  *     votes ({@code ElectionLatenessTest}).
  * <li>Reconfiguration preserves these: consecutive quorums intersect ({@code ElectorateProperties}), a step begins only
- *     once a quorum has the previous one, and voters reject a candidate with an older configuration.
+ *     once a quorum has the previous one, and voters reject a candidate with an older configuration. A step back to
+ *     the last committed voters need not wait, because it adds no new quorum ({@code FullDiskScenarioTest}).
  * </ol>
  *
  * <p><b>Assumptions.</b> Founders share one configuration, hosts persist the hard state or report its loss, and clock

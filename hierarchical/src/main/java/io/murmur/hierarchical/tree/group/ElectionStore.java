@@ -29,6 +29,11 @@ public interface ElectionStore {
         return true;
     }
 
+    /** Returns whether writes fail at present, as on a full disk. */
+    default boolean isFailing() {
+        return false;
+    }
+
     /** Starts to persist the configuration, without waiting for the disk. Returns whether it is durable already. */
     default boolean persistAsync(long group, Configuration configuration) {
         return persist(group, configuration);

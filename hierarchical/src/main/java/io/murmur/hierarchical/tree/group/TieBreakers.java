@@ -42,6 +42,7 @@ public final class TieBreakers {
         if (level == 0
                 || !isAncestor(level, unit)
                 || groups.of(unit) != null
+                || groups.store().isFailing()
                 || local.lifecycle().leaving()) {
             return false;
         }

@@ -90,6 +90,7 @@ final class Refounding {
     boolean mayElect() {
         return group.countVoters(Status.ALIVE)
                         >= group.election().configuration().quorum()
+                && !group.isDiskFailing()
                 && !hearsFew()
                 && group.silentNanos() < 2 * settings.orphanNanos()
                 && group.leaderlessNanos() < settings.refoundNanos();
@@ -115,6 +116,9 @@ final class Refounding {
 
     /** Runs once per report interval. Returns whether to found a group now. The members take turns, by their ids. */
     boolean tick() {
+        if (group.isDiskFailing()) {
+            return false; // it could not vote for itself
+        }
         long leaderlessNanos = group.leaderlessNanos();
         searches = group.isLeaderlessFor(settings.orphanNanos())
                         && !mayElect()

@@ -188,7 +188,7 @@ public sealed interface ElectionMessage {
     }
 
     /**
-     * Notifies a pre-candidate that a newer configuration excludes it.
+     * Notifies a member that a newer configuration excludes it. Sent to the leader, it requests the sender's removal.
      *
      * @param term the term of that configuration
      * @param number the number of that configuration, from 1

@@ -124,6 +124,7 @@ public final class DoctorCommand extends ApiCommand {
         if (!problem.isEmpty()) {
             findings.add(problem);
         }
+        findings.addAll(swarm.failingStores(client));
         findings.addAll(swarm.findings(problem.isEmpty()));
         return swarm;
     }

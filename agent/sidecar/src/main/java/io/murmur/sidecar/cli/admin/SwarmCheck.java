@@ -6,6 +6,7 @@ import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.feature.admin.HealthDocuments.HealthDocument;
 import io.murmur.sidecar.feature.admin.HealthDocuments.VersionDocument;
+import io.murmur.sidecar.feature.service.Registrations;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.LegacyDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
@@ -50,6 +51,20 @@ record SwarmCheck(
         } catch (Failure busy) {
             return null; // the other findings still hold
         }
+    }
+
+    /** Names the first few other members that cannot save. */
+    List<String> failingStores(Client client) {
+        if (swarm.coverage().agents() <= 1 || paths == null) {
+            return List.of();
+        }
+        String path = "/v1/members?status=live&where=" + Registrations.STORE_TAG + "%3Dfailing";
+        return Json.read(client.getFresh(path, Duration.ZERO), MembersDocument.class).members().stream()
+                .filter(member -> !member.id().equals(agent.agent()))
+                .limit(NAMED_MAX)
+                .map(member -> "store: " + member.name() + " at " + member.address()
+                        + " cannot save to its disk, so it does not vote. Free or repair that disk")
+                .toList();
     }
 
     /** An agent of release 0.2 knows only its roster. */

@@ -18,6 +18,7 @@ import io.murmur.sidecar.feature.service.LocalServices.Origin;
 import io.murmur.sidecar.feature.service.RegistrationException.Reason;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.publish.FactPublisher;
+import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.telemetry.FeatureSignals;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -31,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 
 /** This agent's own services and tags, from its configuration and from applications. Thread-safe. */
 public final class Registrations implements Feature {
+    /** The tag that has the value {@code failing} while an agent cannot save, so that any member can name it. */
+    public static final String STORE_TAG = "murmur.store";
+
     private static final Logger LOG = System.getLogger(Registrations.class.getName());
     private static final String TAG = "the tag ";
 
@@ -43,6 +47,7 @@ public final class Registrations implements Feature {
     private @Nullable Config applied;
     private MemberFacts checked = MemberFacts.NONE;
     private Tags tags = Tags.NONE;
+    private volatile boolean storeFails;
 
     /**
      * Creates the feature for a started agent.
@@ -164,8 +169,8 @@ public final class Registrations implements Feature {
 
     /** Changes this agent's tags, until it restarts or a reload changes {@code agent.tags}. */
     public synchronized CompletableFuture<@Nullable Outcome> updateTags(UnaryOperator<Tags> change) {
-        Tags next = change.apply(tags);
-        tags = next;
+        tags = change.apply(tags);
+        Tags next = storeFails ? withIfRoom(tags, STORE_TAG, "failing") : tags;
         return next.isEmpty()
                 ? publisher.withdraw(FactNames.TAGS)
                 : publisher.publish(FactNames.TAGS, new EntryFields(Map.of(), next.values()).encode());
@@ -218,6 +223,10 @@ public final class Registrations implements Feature {
         if (!now.equals(applied)) {
             applyConfig(applied, now);
             applied = now;
+        }
+        if (storeFails == node.troubles().reason(Trouble.STORE).isEmpty()) {
+            storeFails = !storeFails;
+            var _ = updateTags(UnaryOperator.identity());
         }
         publisher.reconcile();
         catalogue.tick();

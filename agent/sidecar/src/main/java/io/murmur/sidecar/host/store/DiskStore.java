@@ -84,7 +84,7 @@ public final class DiskStore implements Store, Saver.Source {
         discarded = new DiscardedStore(contents, this::changed);
         discarded.add(file.discarded(hasher), Long.MAX_VALUE);
         restored = restore(file, hasher);
-        electionStore = new StoredElections(elections, facts, this::syncElections, this::changed, this);
+        electionStore = new StoredElections(elections, facts, new ElectionSync(), this::changed, this);
         decisions = new StoredDecisions(file.decisions, () -> await(VOTE_TIMEOUT_MILLIS), this::changed);
         saver = new Saver(dataDir, file, this, troubles, eraseAfter);
     }
@@ -340,13 +340,21 @@ public final class DiskStore implements Store, Saver.Source {
         return saver.saved();
     }
 
-    /** Returns whether all election state is durable. May wait briefly for a sync, unless the disk is failing. */
-    private boolean syncElections(boolean mayWait) {
-        if (isDurable()) {
-            return true;
+    /** Makes the election state durable. A request may wait briefly for a sync, unless the disk is failing. */
+    private final class ElectionSync implements StoredElections.Sync {
+        @Override
+        public boolean request(boolean mayWait) {
+            if (isDurable()) {
+                return true;
+            }
+            await(mayWait ? VOTE_TIMEOUT_MILLIS : 0);
+            return isDurable();
         }
-        await(mayWait ? VOTE_TIMEOUT_MILLIS : 0);
-        return isDurable();
+
+        @Override
+        public boolean isFailing() {
+            return saver.isFailing();
+        }
     }
 
     private synchronized boolean isDurable() {

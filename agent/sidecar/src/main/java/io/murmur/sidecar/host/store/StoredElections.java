@@ -42,6 +42,11 @@ final class StoredElections implements ElectionStore {
     interface Sync {
         /** Requests a sync unless they are durable, and returns whether they are, after a brief wait if one is allowed. */
         boolean request(boolean mayWait);
+
+        /** Returns whether the disk rejects writes, or has stopped responding. */
+        default boolean isFailing() {
+            return false;
+        }
     }
 
     /**
@@ -100,6 +105,11 @@ final class StoredElections implements ElectionStore {
     public boolean persistAsync(long group, Configuration configuration) {
         configure(group, configuration);
         return sync.request(false);
+    }
+
+    @Override
+    public boolean isFailing() {
+        return sync.isFailing();
     }
 
     private void configure(long group, Configuration configuration) {

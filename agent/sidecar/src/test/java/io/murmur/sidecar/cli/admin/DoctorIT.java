@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.protocol.testing.Ports;
+import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.TestSwarm;
@@ -43,6 +44,21 @@ class DoctorIT {
             String mismatch = "its first key is not among this agent's security.keys";
             Eventually.read(() -> doctor(ada), run -> run.out().contains(mismatch))
                     .expect(1);
+        }
+    }
+
+    @Test
+    void namesAnotherMemberWhileItCannotSave() {
+        try (TestSwarm swarm = new TestSwarm()) {
+            Sidecar ada = swarm.start("agent: {name: ada}");
+            Sidecar ben = swarm.start("agent: {name: ben, join: ['" + TestSwarm.address(ada) + "']}");
+
+            ben.node().troubles().raise(Trouble.STORE, "the disk is full");
+            Eventually.read(() -> doctor(ada), run -> run.out().contains("store: ben at " + TestSwarm.address(ben)))
+                    .expect(1);
+
+            ben.node().troubles().clear(Trouble.STORE, "saving works again");
+            Eventually.until(() -> doctor(ada).code() == 0);
         }
     }
 
