@@ -120,7 +120,10 @@ class KubernetesTest(ClusterTest):
 
         # The Secret has only the removed key. Volumes keep the entries, and issuers admit pods of any namespace.
         self.murmur(first, "keys", "rotate")
-        other, patch = self.new_namespace(), self.kubectl("get", "cm/murmur-sidecar", "-o=jsonpath={.data.patch}")
+        other, patch = (
+            self.new_namespace(),
+            self.kubectl("get", "cm/murmur-sidecar", "-o=jsonpath={.data.kubectl-patch}"),
+        )
         self.sh("kubectl delete deployment --all; kubectl delete pods --all")
         self.sh(self.manual("Sidecars")[0].replace("-n shop", f"-n {other}"))
         self.apply(application("shop", 1) | {"metadata": {"name": "shop", "namespace": other}})
@@ -277,7 +280,9 @@ class ChartTest(WorkspaceTest):
         }
         # Pull secrets belong to the whole pod, so the patch removes none.
         common = {"image": {"pullSecrets": [{"name": "registry"}]}}
-        patches = [self.sidecar_patches(each | common)["patch"] for each in ({}, yaml.safe_load(EVERY_VALUE), other)]
+        patches = [
+            self.sidecar_patches(each | common)["kubectl-patch"] for each in ({}, yaml.safe_load(EVERY_VALUE), other)
+        ]
         for workload in bare, rich:
             once = {patch: self.patched(workload, patch) for patch in patches}
             for old, new in itertools.product(patches, repeat=2):
@@ -294,9 +299,11 @@ class ChartTest(WorkspaceTest):
     def test_kustomize_gives_the_same_workload_as_the_patch(self) -> None:
         workload, patches = application("shop", 1), self.sidecar_patches({})
         write(Path("shop.json"), json.dumps(workload))
-        write(Path("patch.json"), json.dumps(workload | yaml.safe_load(patches["kustomize"])))
+        write(Path("patch.json"), json.dumps(workload | yaml.safe_load(patches["patch"])))
         write(Path("kustomization.yaml"), "{resources: [shop.json], patches: [{path: patch.json}]}")
-        self.assertEqual(self.patched(workload, patches["patch"]), yaml.safe_load(run(program("kubectl"), "kustomize")))
+        self.assertEqual(
+            self.patched(workload, patches["kubectl-patch"]), yaml.safe_load(run(program("kubectl"), "kustomize"))
+        )
 
     def ledger_object(self, kind: str, *options: str) -> Json:
         rendered = yaml.safe_load_all(self.helm("template", "murmur", CHART, "--set=ledger.enabled=true", *options))

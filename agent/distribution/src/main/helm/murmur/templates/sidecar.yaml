@@ -1,6 +1,6 @@
 {{- if include "murmur.hasIssuers" . }}
 # Adds an agent to each pod of a workload:
-#   kubectl patch deployment NAME --patch "$(kubectl get configmap {{ include "murmur.name" . }}-sidecar -o jsonpath={.data.patch})"
+#   kubectl patch deployment NAME --patch "$(kubectl get configmap {{ include "murmur.name" . }}-sidecar -o jsonpath={.data.kubectl-patch})"
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -8,15 +8,15 @@ metadata:
   labels:
     {{- include "murmur.labels" . | nindent 4 }}
 data:
-  # Kustomize always starts from the unpatched workload, and cannot both delete and add a container.
-  kustomize: |
-    spec:
-      template:
-        {{- include "murmur.sidecar" . | nindent 8 }}
   # Kubernetes deletes before it merges, so nothing remains of an earlier patch's container.
   # A directive in `env` would become a nameless variable in a pod that has only other init containers.
-  patch: |
+  kubectl-patch: |
     {{- $pod := include "murmur.sidecar" . | fromYaml }}
     {{- $_ := set $pod.spec "initContainers" (append $pod.spec.initContainers (dict "name" "murmur" "$patch" "delete")) }}
     {{- dict "spec" (dict "template" $pod) | toYaml | nindent 4 }}
+  # Kustomize always starts from the unpatched workload, and cannot both delete and add a container.
+  patch: |
+    spec:
+      template:
+        {{- include "murmur.sidecar" . | nindent 8 }}
 {{- end }}
