@@ -532,6 +532,8 @@ public final class MurmurAttributes {
         RENEWAL("renewal"),
         /** All other members that the agent knows are dead. Reported only while that lasts. */
         ISOLATED("isolated"),
+        /** The API has closed connections for lack of buffers. Reported only while that lasts. */
+        BUFFERS("buffers"),
         /** The agent discarded values after a long absence, and can still restore them. Reported only while that lasts. */
         DISCARDED("discarded"),
         /** A busy swarm has deferred the join of the agent. Reported only while that lasts. */
@@ -1978,7 +1980,7 @@ public final class MurmurAttributes {
         static final Attribute AGENT_INCARNATION = new Attribute(MurmurAttributes.AGENT_INCARNATION, List.of(), Stability.DEVELOPMENT);
         static final Attribute AGENT_NAME = new Attribute(MurmurAttributes.AGENT_NAME, List.of(), Stability.DEVELOPMENT);
         static final Attribute AGENT_STATE = new Attribute(MurmurAttributes.AGENT_STATE, List.of("new", "joining", "ready", "silent", "leaving", "left"), Stability.DEVELOPMENT);
-        static final Attribute AGENT_TROUBLE = new Attribute(MurmurAttributes.AGENT_TROUBLE, List.of("store", "clock", "identity", "memory", "key", "seeds", "telemetry", "api", "quorum", "keyring", "enrolment", "tree", "census", "admission", "program", "overload", "renewal", "isolated", "discarded", "waiting"), Stability.DEVELOPMENT);
+        static final Attribute AGENT_TROUBLE = new Attribute(MurmurAttributes.AGENT_TROUBLE, List.of("store", "clock", "identity", "memory", "key", "seeds", "telemetry", "api", "quorum", "keyring", "enrolment", "tree", "census", "admission", "program", "overload", "renewal", "isolated", "buffers", "discarded", "waiting"), Stability.DEVELOPMENT);
         static final Attribute AGENT_ZONE = new Attribute(MurmurAttributes.AGENT_ZONE, List.of(), Stability.DEVELOPMENT);
         static final Attribute AGGREGATE_OPERATION = new Attribute(MurmurAttributes.AGGREGATE_OPERATION, List.of("define", "delete", "report", "withdraw", "read", "prove"), Stability.DEVELOPMENT);
         static final Attribute CALL_OUTCOME = new Attribute(MurmurAttributes.CALL_OUTCOME, List.of("ok", "failed", "not_started", "cancelled", "unknown"), Stability.DEVELOPMENT);

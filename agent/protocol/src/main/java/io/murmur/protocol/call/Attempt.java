@@ -156,7 +156,7 @@ final class Attempt {
             cost += part.cost();
         }
         unread += cost;
-        context.hold(cost);
+        context.hold(cost, true);
         call.onParts(parts);
         consume(0);
     }
@@ -165,7 +165,7 @@ final class Attempt {
     void consume(int cost) {
         int freed = Math.clamp(cost, 0, unread);
         unread -= freed;
-        context.hold(-freed);
+        context.hold(-freed, true);
         if (state == State.STALLED && unread < PendingParts.WINDOW && id != null) {
             state = State.RUNNING;
             id = id.next();
@@ -220,9 +220,15 @@ final class Attempt {
     }
 
     private int pollsMax() {
-        if (mayRun() && state != State.CLOSING && !call.mayLeave(callee)) {
-            return POLLS_MAX;
-        }
+        return mayRun() && state != State.CLOSING && !call.mayLeave(callee) ? POLLS_MAX : pollsUntilGone();
+    }
+
+    /** Returns whether this attempt only waits in case its callee returns. */
+    boolean isCalleeGone() {
+        return mayRun() && unanswered >= pollsUntilGone();
+    }
+
+    private int pollsUntilGone() {
         Status status = context.status(callee.id());
         if (status == Status.DEAD) {
             return POLLS_MAX_IF_DEAD;

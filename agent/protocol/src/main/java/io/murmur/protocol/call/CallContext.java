@@ -43,6 +43,7 @@ final class CallContext {
 
     private final Queue<Outgoing> outbox = new ArrayDeque<>(2);
     private long heldBytes;
+    private long partBytes;
     private long interval;
     private int sent;
     private long wakeNanos = NEVER;
@@ -81,13 +82,19 @@ final class CallContext {
     /** Returns whether more bytes fit. Requests get half of the memory, so that they cannot block responses. */
     boolean hasRoom(long bytes, boolean forRequest) {
         long limit = Math.clamp(local.state().limits().memoryBytesMax() / 2, 8 << 20, 256 << 20);
-        return heldBytes + bytes <= (forRequest ? limit / 2 : limit);
+        return heldBytes + bytes <= (forRequest ? limit / 2 + Math.min(partBytes, limit * 3 / 8) : limit);
     }
 
     /** Counts bytes against the memory of calls. A negative number releases them. */
     void hold(long bytes) {
         heldBytes += bytes;
         assert heldBytes >= 0 : "memory was released twice";
+    }
+
+    /** The parts of streams take the other half first, so that stalled readers block no request. */
+    void hold(long bytes, boolean ofStream) {
+        partBytes += ofStream ? bytes : 0;
+        hold(bytes);
     }
 
     void send(Peer to, CallMessage message) {

@@ -100,7 +100,8 @@ final class OpenCall {
             current.link.onLate();
         }
         boolean neverSent = outcome == CallOutcome.TIMED_OUT && runs == 0 && !current.mayRun();
-        current.end(neverSent ? CallOutcome.UNREACHABLE : outcome, Bytes.NONE, true);
+        CallOutcome sent = outcome == CallOutcome.TIMED_OUT && current.isCalleeGone() ? CallOutcome.UNKNOWN : outcome;
+        current.end(neverSent ? CallOutcome.UNREACHABLE : sent, Bytes.NONE, true);
     }
 
     void onAttemptEnded(Callee callee, CallOutcome outcome, Bytes body) {

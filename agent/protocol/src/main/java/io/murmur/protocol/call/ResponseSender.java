@@ -118,7 +118,7 @@ final class ResponseSender {
     }
 
     private void hold(int bytes) {
-        context.hold(bytes - heldBytes);
+        context.hold(bytes - heldBytes, id.streams());
         heldBytes = bytes;
     }
 

@@ -305,4 +305,15 @@ class CallsTest {
                 body(MIB),
                 calls.await(calls.start(0, body(MIB), SECOND, false, 1)).body());
     }
+
+    @Test
+    void theOutcomeIsUnknownAtTheDeadlineIfTheCalleeHasDied() {
+        calls.behaviour = _ -> null;
+        long deadlineNanos = swarm.nowNanos() + 15 * SECOND;
+        long number = calls.start(0, body(10), 15 * SECOND, false, 1);
+        calls.run(SECOND);
+        swarm.crash(1);
+        assertEquals(CallOutcome.UNKNOWN, calls.await(number).outcome());
+        assertEquals(deadlineNanos, swarm.nowNanos());
+    }
 }

@@ -21,6 +21,7 @@ export const REMEDIES = {
   tokens: ['Fix the tokens file. The agent reloads it automatically.', ['health']],
   certificate: ['Renew the certificate or fix its files. The agent reloads them automatically.', ['health']],
   ledger: ['Check which shard lacks a leader, a member or space.', ['ledger', 'status']],
+  buffers: ['Resume or stop the clients that the log names, or give the agent more memory.', ['health']],
   audit: ['Free disk space, or fix the permissions of the audit file.', ['health']],
   topology: ['Restart the agents that are still flat with swarm.topology: hierarchical, one at a time.', ['doctor']],
   lost: ['Restart or reconnect the agents of the lost groups. If they are gone for good, run murmur forget --group with each id.', ['doctor']],

@@ -178,6 +178,14 @@ class MurmurIT {
     }
 
     @Test
+    void watchResumesAfterAnIdThatItPrinted() {
+        String printed = watch(() -> ok("put", "seen", "x"), "watch", "--prefix=seen", "--count=1", "--json");
+        ok("put", "missed", "y");
+        String id = printed.strip().replaceFirst(".*,\"id\":\"(.*)\"}", "$1");
+        assertTrue(ok("watch", "--prefix=missed", "--count=1", "--since", id).startsWith("put missed = y"));
+    }
+
+    @Test
     void proofVerifiesUnderEitherRoot() {
         ok("put", "proved", "x");
         assertContains("signed by its owner", ok("proof", "proved", "--verify"));

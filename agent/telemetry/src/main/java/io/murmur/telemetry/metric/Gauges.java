@@ -132,6 +132,7 @@ public final class Gauges implements AutoCloseable {
                         ADMISSION,
                         PROGRAM,
                         OVERLOAD,
+                        BUFFERS,
                         DISCARDED,
                         WAITING -> now.contains(trouble);
                 default -> true;

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,7 @@ public final class ApiRequest {
     /** Asks the connection to watch for a disconnect. */
     Supplier<CompletableFuture<Void>> disconnect = CompletableFuture::new;
 
-    Consumer<ApiRequest> audit = _ -> {};
+    BiConsumer<ApiRequest, ApiResponse> audit = (_, _) -> {};
 
     private ApiRequest(
             Caller caller,
@@ -107,9 +107,9 @@ public final class ApiRequest {
         return disconnect.get();
     }
 
-    /** Adds a {@link #framed} request to the audit log, without blocking. */
-    public void audit(ApiRequest framed) {
-        audit.accept(framed);
+    /** Adds a {@link #framed} request to the audit log. */
+    public void audit(ApiRequest framed, ApiResponse outcome) {
+        audit.accept(framed, outcome);
     }
 
     public Caller caller() {

@@ -73,7 +73,8 @@ public final class ApiResponse {
     }
 
     public static ApiResponse stream(Stream stream) {
-        return new ApiResponse(200, "text/event-stream", new byte[0], stream);
+        return new ApiResponse(200, "text/event-stream", new byte[0], stream)
+                .withHeader("X-Accel-Buffering", "no"); // or nginx holds events back
     }
 
     /** Returns a response that streams bytes as they are produced. */

@@ -1,11 +1,12 @@
 package io.murmur.sidecar.api.http;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.LastHttpContent;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -86,7 +87,8 @@ public final class EventStream {
     }
 
     private void write(String text) {
-        ByteBuf buffer = ByteBufUtil.writeUtf8(channel.alloc(), text);
+        // The channel copies it to direct memory. If that fails, the connection closes and does not skip an event.
+        ByteBuf buffer = Unpooled.wrappedBuffer(text.getBytes(StandardCharsets.UTF_8));
         var _ = channel.write(new DefaultHttpContent(buffer), channel.voidPromise());
     }
 }

@@ -15,9 +15,6 @@ import java.util.function.Consumer;
 public final class FrameChannel {
     public static final String PROTOCOL = "murmur-calls/1";
 
-    /** A client that leaves more than this unread is disconnected. */
-    private static final long UNREAD_BYTES_MAX = 32 << 20;
-
     /** Apart from that of request bodies, so that stalled frames block no write. */
     private static final BodyBudget BUDGET = BodyBudget.forHeap(FrameDecoder.FRAME_BYTES_MAX);
 
@@ -58,14 +55,11 @@ public final class FrameChannel {
 
     private void write() {
         while (!queue.isEmpty()) {
-            ByteBuf batch = channel.alloc().ioBuffer(4_096);
+            ByteBuf batch = Unpooled.buffer(); // so that a lack of direct memory fails the write
             while (!queue.isEmpty() && batch.readableBytes() < 1 << 16) {
                 queue.remove().write(batch);
             }
-            var _ = channel.writeAndFlush(batch, channel.voidPromise());
-            if (channel.isActive() && channel.bytesBeforeWritable() > UNREAD_BYTES_MAX) {
-                var _ = channel.close();
-            }
+            var _ = channel.writeAndFlush(batch.slice(), channel.voidPromise());
         }
     }
 }

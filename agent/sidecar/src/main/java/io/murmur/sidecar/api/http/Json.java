@@ -53,7 +53,7 @@ public final class Json {
         return out.toByteArray();
     }
 
-    /** Encodes a document as {@link #bytes} does, but to a string. */
+    /** Encodes a document as {@link #bytes} does, but to a string of one line. */
     public static String text(Object document) {
         StringWriter out = new StringWriter();
         try (JsonGenerator json = FACTORY.createGenerator(out)) {
@@ -61,7 +61,8 @@ public final class Json {
         } catch (IOException | ReflectiveOperationException e) {
             throw new IllegalStateException("cannot encode a document", e);
         }
-        return out.toString();
+        String json = out.toString(); // Node or Python would split lines at these characters
+        return json.replace("\u0085", "\\u0085").replace("\u2028", "\\u2028").replace("\u2029", "\\u2029");
     }
 
     private static void write(JsonGenerator json, Object value) throws IOException, ReflectiveOperationException {

@@ -82,6 +82,8 @@ final class Listener implements AutoCloseable {
                 .group(loop)
                 .channel(kind)
                 .childOption(ChannelOption.AUTO_READ, false)
+                // Linux would grow it to 4 MiB, which counts against a container and hides a reader's progress.
+                .childOption(ChannelOption.SO_SNDBUF, 192 << 10)
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel connection) {
@@ -124,6 +126,8 @@ final class Listener implements AutoCloseable {
                 server.bodyBytesMax(),
                 server.bodies(),
                 head -> access.caller(head.headers()).role() == AccessRole.ANONYMOUS);
+        UnreadOutput unread = new UnreadOutput(server.output(), connection.channel());
+        connection.addLast(unread);
         if (access.certificate() != null) {
             connection.addLast(new OptionalSslHandler(access.certificate().context()));
         }
@@ -131,7 +135,7 @@ final class Listener implements AutoCloseable {
                 .addLast(new HttpServerCodec(LINE_BYTES_MAX, LINE_BYTES_MAX, LINE_BYTES_MAX))
                 .addLast(assembler)
                 .addLast(new IdleStateHandler(true, 0, 0, idleTimeout.toMillis(), TimeUnit.MILLISECONDS))
-                .addLast(new HttpConnection(server, assembler, surplus));
+                .addLast(new HttpConnection(server, assembler, unread, surplus));
     }
 
     /** Returns the address of the TCP socket. */

@@ -102,8 +102,8 @@ public enum ProblemKind {
     BUSY(429, "The agent is busy", "Earlier writes or counts are still queued. Retry after `Retry-After`."),
     BODIES(
             429,
-            "Too many concurrent uploads",
-            "Large request bodies have exhausted their memory budget. Retry after `Retry-After`."),
+            "Too many large bodies",
+            "Large request bodies, or unread responses, have exhausted their memory budget. Retry after `Retry-After`."),
     EVENTS(429, "Too many events", "The agent's previous events are still spreading. Retry after `Retry-After`."),
     QUESTIONS(429, "Too many open questions", "This agent has reached its limit of open questions."),
     SERVICES(429, "Too many services", "The agent already has 64 services."),

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * is exposed and no names are configured, programs may use any name but browsers may not. A browser is recognised by
  * its {@code User-Agent} or by {@code Accept-Language}, which most programs do not send.
  */
-final class RequestGuard {
+public final class RequestGuard {
     private static final Pattern HOST = Pattern.compile("(\\[[^\\]]*]|[^:]*)(:\\d*)?");
     private static final CharSequence SITE = "Sec-Fetch-Site";
 
@@ -98,8 +98,8 @@ final class RequestGuard {
             throw ApiException.badRequest("exactly one Host header is required");
         }
         String host = target.host() != null ? target.host() : hosts.isEmpty() ? "localhost" : hosts.getFirst();
-        Matcher parts = HOST.matcher(host);
-        if (!parts.matches() || !(known(normalise(parts.group(1))) || (anyName() && !fromBrowser(headers)))) {
+        if (!isKnown(host, names.get())
+                && !(anyName() && !fromBrowser(headers) && HOST.matcher(host).matches())) {
             throw new ApiException(
                     ProblemKind.HOST,
                     "use an IP address or localhost, or add \"" + host + "\" without its port to api.hosts");
@@ -110,10 +110,13 @@ final class RequestGuard {
         return exposed && names.get().isEmpty();
     }
 
-    private boolean known(String name) {
+    /** Returns whether a {@code Host} header has an IP address, localhost or one of these names. */
+    public static boolean isKnown(String host, List<String> names) {
+        Matcher parts = HOST.matcher(host);
+        String name = parts.matches() ? normalise(parts.group(1)) : "";
         boolean bracketed = name.startsWith("[");
         return name.equals("localhost")
-                || names.get().stream().anyMatch(own -> normalise(own).equals(name))
+                || names.stream().anyMatch(own -> normalise(own).equals(name))
                 || (bracketed ? NetUtil.isValidIpV6Address(name) : NetUtil.isValidIpV4Address(name));
     }
 

@@ -8,6 +8,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -22,6 +23,7 @@ final class RequestThreads implements AutoCloseable {
 
     private final ExecutorService others = Executors.newThreadPerTaskExecutor(TaskThreads.named("murmur-request"));
     private final ExecutorService health = health();
+    private final Semaphore unawaited = new Semaphore(256);
 
     /** Has a party for each pending response, and one for {@link #close}. */
     private final Phaser pending = new Phaser(1);
@@ -40,6 +42,21 @@ final class RequestThreads implements AutoCloseable {
 
     void execute(ApiRequest request, Runnable task) {
         (request.path().startsWith(Route.HEALTH) ? health : others).execute(task);
+    }
+
+    /** Runs a task that no response waits for. If too many are running, it blocks the caller instead. */
+    void executeBounded(Runnable task) {
+        if (unawaited.tryAcquire()) {
+            others.execute(() -> {
+                try {
+                    task.run();
+                } finally {
+                    unawaited.release();
+                }
+            });
+        } else {
+            task.run();
+        }
     }
 
     /** Runs a task on an event loop once a response's result is done or has timed out. */

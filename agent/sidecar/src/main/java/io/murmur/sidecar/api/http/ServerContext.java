@@ -15,6 +15,7 @@ record ServerContext(
         Access access,
         int bodyBytesMax,
         BodyBudget bodies,
+        OutputBudget output,
         Watchers watchers,
         RequestThreads threads,
         @Nullable RequestSignals signals) {}

@@ -3,6 +3,7 @@ package io.murmur.sidecar.api.http;
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
 import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.telemetry.RequestSignals;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -16,15 +17,17 @@ public final class Servers implements AutoCloseable {
     private final Config.Api config;
     private final Access access;
     private final Watchers watchers;
+    private final OutputBudget output;
     private final @Nullable RequestSignals signals;
 
     private @Nullable ApiServer api;
     private @Nullable SocketServer socket;
     private @Nullable ApiServer health;
 
-    private Servers(Config.Api config, Access access, @Nullable RequestSignals signals) {
+    private Servers(Config.Api config, Troubles troubles, @Nullable RequestSignals signals) {
+        this.output = OutputBudget.forJvm(troubles);
         this.config = config;
-        this.access = access;
+        this.access = Access.of(config, troubles);
         this.watchers = new Watchers(config.watchersMax());
         this.signals = signals;
     }
@@ -46,7 +49,7 @@ public final class Servers implements AutoCloseable {
             @Nullable RequestSignals signals)
             throws UnknownHostException, InterruptedException {
         Config.Api config = node.config().api();
-        Servers servers = new Servers(config, Access.of(config, node.troubles()), signals);
+        Servers servers = new Servers(config, node.troubles(), signals);
         boolean started = false;
         try {
             servers.bind(node, routes, healthRoutes);
@@ -105,6 +108,7 @@ public final class Servers implements AutoCloseable {
                 listenerAccess,
                 bodyBytesMax,
                 BodyBudget.forHeap(bodyBytesMax),
+                output,
                 watchers,
                 new RequestThreads(),
                 signals);
@@ -130,6 +134,7 @@ public final class Servers implements AutoCloseable {
      * from one thread.
      */
     public void poll() {
+        output.poll(System.nanoTime());
         if (access.poll()) {
             watchers.closeUnauthorised();
         }

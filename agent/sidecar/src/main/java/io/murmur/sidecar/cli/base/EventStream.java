@@ -1,17 +1,27 @@
 package io.murmur.sidecar.cli.base;
 
+import io.murmur.sidecar.api.http.Json;
 import java.io.BufferedReader;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Predicate;
 
 /** Reads the server-sent events of a watch. */
 public final class EventStream {
-    private static final String EVENT = "event: ";
-    private static final String DATA = "data: ";
-
     private EventStream() {}
+
+    /** A server-sent event. */
+    public record Event(String type, String id, String data) {
+        /** Returns the data, an object with fields, with the id for {@code --since} as its last. */
+        public String json() {
+            return data.substring(0, data.length() - 1) + ",\"id\":" + Json.text(id) + "}";
+        }
+    }
 
     /** Receives the events of a stream. */
     @FunctionalInterface
@@ -26,30 +36,32 @@ public final class EventStream {
      * @throws Failure if the stream ends or breaks before that
      */
     public static void follow(InputStream stream, long limit, Handler handler) throws IOException {
+        followWithIds(stream, limit, event -> handler.onEvent(event.type, event.data));
+    }
+
+    /** As {@link #follow}, for a stream that can be resumed. */
+    public static void followWithIds(InputStream stream, long limit, Predicate<Event> handler) {
         try (BufferedReader lines = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
-            String type = "";
             long remaining = limit;
             while (remaining > 0) {
-                String line = nextLine(lines);
-                if (line.startsWith(EVENT)) {
-                    type = line.substring(EVENT.length());
-                } else if (line.startsWith(DATA) && handler.onEvent(type, line.substring(DATA.length()))) {
-                    remaining--;
-                }
+                remaining -= handler.test(next(lines)) ? 1 : 0;
             }
+        } catch (IOException e) { // an agent that stops just closes the connection
+            throw new Failure(Failure.UNREACHABLE, "the agent closed the watch; it may have stopped");
         }
     }
 
-    private static String nextLine(BufferedReader lines) {
-        String line;
-        try {
-            line = lines.readLine();
-        } catch (IOException e) {
-            line = null; // an agent that stops just closes the connection
+    /** Returns the next complete event. A connection may be closed in the middle of one. */
+    public static Event next(BufferedReader lines) throws IOException {
+        Map<String, String> fields = new HashMap<>();
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            String[] field = line.split(": ", 2);
+            if (field.length == 2) {
+                fields.put(field[0], field[1]);
+            } else if (line.isEmpty() && fields.get("data") instanceof String data) {
+                return new Event(fields.getOrDefault("event", ""), fields.getOrDefault("id", ""), data);
+            }
         }
-        if (line == null) {
-            throw new Failure(Failure.UNREACHABLE, "the agent closed the watch; it may have stopped");
-        }
-        return line;
+        throw new EOFException();
     }
 }

@@ -39,7 +39,7 @@ public final class WatchCommand extends ApiCommand {
     @Option(
             names = "--since",
             paramLabel = "ID",
-            description = "Resume after the event with this id from an earlier watch.")
+            description = "Resume after the event with this id, which --json prints.")
     private String since = "";
 
     @Option(names = "--count", paramLabel = "N", description = "Exit after N changes.")
@@ -56,18 +56,18 @@ public final class WatchCommand extends ApiCommand {
         String path = "/v1/watch?of=" + Encodings.lower(of) + "&" + scope.parameter() + writers.parameter()
                 + Client.repeated("prefix", prefixes);
         WriterNames names = new WriterNames(client());
-        EventStream.follow(client().stream(path, since), count, (event, data) -> print(event, data, names));
+        EventStream.followWithIds(client().stream(path, since), count, event -> print(event, names));
         return 0;
     }
 
     /** Prints an event, and returns whether it was a change. */
-    private boolean print(String event, String data, WriterNames names) {
-        if (event.equals("reset")) {
-            out().println(json() ? data : "reset: changes were missed, read the current state again");
-        } else if (event.equals("change")) {
-            out().println(json() ? data : format(Json.read(data, ChangeDocument.class), names));
+    private boolean print(EventStream.Event event, WriterNames names) {
+        if (event.type().equals("reset")) {
+            out().println(json() ? event.json() : "reset: changes were missed, read the current state again");
+        } else if (event.type().equals("change")) {
+            out().println(json() ? event.json() : format(Json.read(event.data(), ChangeDocument.class), names));
         }
-        return event.equals("change");
+        return event.type().equals("change");
     }
 
     private static String format(ChangeDocument change, WriterNames names) {

@@ -4,6 +4,7 @@ import io.murmur.config.ConfigDuration;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.EventStream;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerKeyDocument;
 import io.murmur.sidecar.feature.watch.WatchDocuments.ResetDocument;
@@ -22,10 +23,6 @@ import picocli.CommandLine.Option;
         name = "watch",
         description = "Follow committed changes, until interrupted. Exits with 3 if the agent is cut off.")
 final class LedgerWatchCommand extends ApiCommand {
-    private static final String EVENT = "event: ";
-    private static final String ID = "id: ";
-    private static final String DATA = "data: ";
-
     @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys with this prefix.")
     private String prefix = "";
 
@@ -95,18 +92,10 @@ final class LedgerWatchCommand extends ApiCommand {
     }
 
     private void follow(BufferedReader lines) throws IOException {
-        String event = "";
-        String id = "";
-        String line;
-        while (count > 0 && (line = lines.readLine()) != null) {
-            if (line.startsWith(EVENT)) {
-                event = line.substring(EVENT.length());
-            } else if (line.startsWith(ID)) {
-                id = line.substring(ID.length());
-            } else if (line.startsWith(DATA)) {
-                since = id;
-                print(event, line.substring(DATA.length()));
-            }
+        while (count > 0) {
+            EventStream.Event event = EventStream.next(lines);
+            since = event.id();
+            print(event.type(), event.json());
         }
     }
 

@@ -13,6 +13,7 @@ import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Frame;
 import io.murmur.sidecar.api.http.FrameChannel;
 import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.api.http.UnreadOutput;
 import io.murmur.sidecar.feature.call.OpenCalls.Response;
 import io.murmur.sidecar.feature.call.Workers.Attachment;
 import io.murmur.telemetry.FeatureSignals;
@@ -127,8 +128,9 @@ final class CallChannel implements ApiResponse.Stream {
     private void call(FrameChannel frames, Frame frame) {
         long id = frame.id();
         CompletableFuture<Response> result;
+        ApiRequest request = upgrade;
         try {
-            ApiRequest request = upgrade.framed(frame.text(0), CallSpec.PARAMETERS);
+            request = upgrade.framed(frame.text(0), CallSpec.PARAMETERS);
             CallSpec spec = CallSpec.of(request, frame.text(1), frame.body());
             CallProgress call = calls.call(
                     spec,
@@ -142,10 +144,11 @@ final class CallChannel implements ApiResponse.Stream {
                 audited.clear();
             }
             if (audited.add(spec.service().isEmpty() ? "@" + spec.agent() : spec.service())) {
-                upgrade.audit(request);
+                upgrade.audit(request, ApiResponse.noContent());
             }
             result = call.result;
         } catch (ApiException e) {
+            upgrade.audit(request, ApiResponse.problem(e.problem()));
             result = CompletableFuture.failedFuture(e);
         }
 
@@ -163,7 +166,7 @@ final class CallChannel implements ApiResponse.Stream {
     private record Frames(FrameChannel frames, Channel channel) implements Worker {
         @Override
         public boolean offer(Received call) {
-            boolean reads = channel.bytesBeforeWritable() < WorkerStream.UNREAD_BYTES_MAX;
+            boolean reads = !UnreadOutput.isBehind(channel);
             if (reads) {
                 List<String> texts = List.of(
                         Encodings.hex(call.caller()),

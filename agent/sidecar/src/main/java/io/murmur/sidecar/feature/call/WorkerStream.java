@@ -5,6 +5,7 @@ import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.ChangeStream;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.EventStream;
+import io.murmur.sidecar.api.http.UnreadOutput;
 import io.murmur.sidecar.feature.call.CallDocuments.CancelledCallDocument;
 import io.murmur.sidecar.feature.call.CallDocuments.IncomingCallDocument;
 import io.murmur.sidecar.feature.call.CallDocuments.WorkerDocument;
@@ -14,9 +15,6 @@ import java.util.function.Supplier;
 
 /** Delivers a worker's calls as server-sent events. */
 record WorkerStream(Attachment attachment, long heartbeatNanos) implements ApiResponse.Stream {
-    /** A worker that leaves more than this unread counts as busy. */
-    static final long UNREAD_BYTES_MAX = 8 << 20;
-
     static final String DISCONNECTED = "its worker disconnected";
 
     static long clockMillis() {
@@ -41,7 +39,7 @@ record WorkerStream(Attachment attachment, long heartbeatNanos) implements ApiRe
     private record Events(EventStream stream) implements Worker {
         @Override
         public boolean offer(Received call) {
-            boolean reads = stream.channel().bytesBeforeWritable() < UNREAD_BYTES_MAX;
+            boolean reads = !UnreadOutput.isBehind(stream.channel());
             if (reads) {
                 long nowMillis = clockMillis();
                 send("call", () -> IncomingCallDocument.of(call, nowMillis));

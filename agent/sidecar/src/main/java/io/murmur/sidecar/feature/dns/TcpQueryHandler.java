@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.dns;
 
+import io.murmur.sidecar.os.transport.EventLoops;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -31,6 +32,7 @@ final class TcpQueryHandler extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        EventLoops.logFailure(System.getLogger(getClass().getName()), "a DNS connection failed", cause);
         var _ = context.close();
     }
 }

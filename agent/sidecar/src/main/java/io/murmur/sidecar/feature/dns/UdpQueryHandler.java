@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.dns;
 
+import io.murmur.sidecar.os.transport.EventLoops;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DatagramPacket;
@@ -29,6 +30,6 @@ final class UdpQueryHandler extends SimpleChannelInboundHandler<DatagramPacket> 
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        LOG.log(Logger.Level.DEBUG, "could not handle a DNS datagram", cause);
+        EventLoops.logFailure(LOG, "could not handle a DNS datagram", cause);
     }
 }

@@ -1,15 +1,12 @@
 package io.murmur.sidecar.feature.event;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.murmur.config.HandlerSpec;
 import io.murmur.config.HandlerTrigger;
 import io.murmur.protocol.roster.Member;
 import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.os.process.ChildProcess;
 import io.murmur.sidecar.os.transport.Addresses;
-import java.io.IOException;
-import java.io.StringWriter;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -68,17 +65,8 @@ record Occurrence(HandlerTrigger on, String name, Map<String, String> fields, lo
     }
 
     String json() {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
-            json.writeStartObject();
-            json.writeStringField("on", on.word());
-            for (Map.Entry<String, String> field : fields.entrySet()) {
-                json.writeStringField(field.getKey(), field.getValue());
-            }
-            json.writeEndObject();
-        } catch (IOException e) {
-            throw new IllegalStateException("writing to a string cannot fail", e);
-        }
-        return text.toString();
+        Map<String, String> all = new LinkedHashMap<>(Map.of("on", on.word()));
+        all.putAll(fields);
+        return Json.text(all);
     }
 }

@@ -10,6 +10,7 @@ import io.murmur.sidecar.feature.kv.BatchDocuments.WantedChange;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ record DiscardedBatches(Path directory) {
             if (entry.kind() != Kind.INLINE || Entries.isReserved(entry)) {
                 continue;
             }
-            byte[] line = Json.bytes(change(entry));
+            byte[] line = Json.text(change(entry)).getBytes(StandardCharsets.UTF_8);
             room -= line.length + 1;
             if (room < 0) {
                 break;

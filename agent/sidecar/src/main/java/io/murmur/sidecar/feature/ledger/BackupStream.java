@@ -44,7 +44,7 @@ final class BackupStream implements ChangeStream {
                             if (failure == null) {
                                 send(bytes);
                             } else {
-                                var _ = channel.close();
+                                channel.pipeline().fireExceptionCaught(failure);
                             }
                         },
                         channel.eventLoop());
@@ -56,7 +56,7 @@ final class BackupStream implements ChangeStream {
                     if (written.isSuccess()) {
                         sendNext();
                     } else {
-                        var _ = channel.close();
+                        channel.pipeline().fireExceptionCaught(written.cause());
                     }
                 });
     }

@@ -2,6 +2,7 @@ package io.murmur.sidecar.feature.log;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.murmur.config.text.ControlCharacters;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
 import java.io.PrintWriter;
@@ -33,7 +34,7 @@ final class JsonLines extends Formatter {
             fields.put("span_id", span.getSpanId());
         }
         try {
-            return MAPPER.writeValueAsString(fields) + System.lineSeparator();
+            return ControlCharacters.escape(MAPPER.writeValueAsString(fields)) + System.lineSeparator();
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a map of strings is always serialisable", e);
         }

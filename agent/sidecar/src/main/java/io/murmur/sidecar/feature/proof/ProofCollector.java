@@ -235,7 +235,7 @@ final class ProofCollector {
             return "is not a live member";
         }
         String detail = problem.detail();
-        return problem.is(ProblemKind.CALLEE_UNREACHABLE) || problem.is(ProblemKind.CALL_TIMEOUT)
+        return problem.is(ProblemKind.CALLEE_UNREACHABLE) || problem.status() == 504
                 ? "did not respond"
                 : "did not sign: " + detail.substring(0, Math.min(detail.length(), 200));
     }

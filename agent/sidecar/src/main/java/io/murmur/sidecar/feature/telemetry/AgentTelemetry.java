@@ -66,6 +66,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
     private final FeatureSignals features;
     private final Runnable closeRuntimeMetrics;
     private final LogBridge log;
+    private volatile Supplier<Config> current;
 
     /** Returns null if only unusable variables name a destination. */
     public static @Nullable AgentTelemetry create(
@@ -87,9 +88,11 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
         AgentResource resource = new AgentResource(
                 agent, Node.name(config), swarm, config.agent().zone(), version);
         this.rollup = settings.rollup() == RollupLevel.NONE ? null : new RollupExport(config, resource);
+        this.current = () -> config;
+        Supplier<List<String>> hosts = () -> current.get().api().hosts();
         this.pipeline = rollup == null
-                ? Pipelines.start(config, resource, troubles, UnaryOperator.identity())
-                : Pipelines.start(config, resource, troubles, rollup::wrap, rollup::exported);
+                ? Pipelines.start(config, resource, troubles, UnaryOperator.identity(), _ -> {}, hosts)
+                : Pipelines.start(config, resource, troubles, rollup::wrap, rollup::exported, hosts);
         this.destinations = config.destinations();
         this.traces = config.destinations().traces();
         SpanPolicy policy = traces ? SpanPolicy.share(settings.spanShare()) : SpanPolicy.off();
@@ -131,6 +134,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
 
     /** Starts reporting the node's state, members, lost groups, decisions and swarm patterns. */
     public void start(Node node, Supplier<DecisionView> decisions) {
+        current = node::config;
         telemetry.observeDecisions(decisions);
         telemetry.observeState(() -> {
             View view = node.view();
@@ -188,6 +192,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
             case IDENTITY -> AgentTrouble.IDENTITY;
             case MEMORY, RETENTION -> AgentTrouble.MEMORY;
             case DISCARDED -> AgentTrouble.DISCARDED;
+            case BUFFERS -> AgentTrouble.BUFFERS;
             case KEY -> AgentTrouble.KEY;
             case CENSUS -> AgentTrouble.CENSUS;
             case KEYRING, AUTHORITY -> AgentTrouble.KEYRING;

@@ -25,10 +25,11 @@ import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The components that a declarative file can name: those of the SDK, wrapped by the agent, and its id generator. */
-record DeclarativeComponents(Components components) implements ComponentLoader {
+record DeclarativeComponents(Components components, Supplier<List<String>> hosts) implements ComponentLoader {
     static final String IDS = "murmur_derived";
     /** The key of a metric exporter's settings that holds those of its periodic reader. */
     static final String PERIODIC = "murmur_periodic";
@@ -88,7 +89,8 @@ record DeclarativeComponents(Components components) implements ComponentLoader {
         PrometheusHttpServer unguarded = (PrometheusHttpServer) server.create(config);
         unguarded.close();
         // The full set keeps the endpoint's own names beside the Collector's.
-        return new MappingReader(ScrapeServer.start(unguarded.toBuilder()), new CollectorNames(MetricSet.ALL));
+        return new MappingReader(
+                new ScrapeServer(hosts).start(unguarded.toBuilder()), new CollectorNames(MetricSet.ALL));
     }
 
     private record IdleReader() implements MetricReader {

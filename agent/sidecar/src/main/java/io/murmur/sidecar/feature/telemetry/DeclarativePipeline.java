@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.murmur.telemetry.export.AgentResource;
-import io.murmur.telemetry.export.Components;
 import io.murmur.telemetry.export.Pipeline;
 import io.opentelemetry.api.incubator.config.DeclarativeConfigException;
 import io.opentelemetry.sdk.autoconfigure.declarativeconfig.DeclarativeConfiguration;
@@ -30,7 +29,7 @@ final class DeclarativePipeline {
      *
      * @throws DeclarativeConfigException if the file is invalid
      */
-    static Pipeline pipeline(Path file, AgentResource agent, Components components) throws IOException {
+    static Pipeline pipeline(Path file, AgentResource agent, DeclarativeComponents components) throws IOException {
         OpenTelemetryConfigurationModel parsed;
         try (InputStream in = Files.newInputStream(file)) {
             parsed = DeclarativeConfiguration.parse(in);
@@ -47,8 +46,7 @@ final class DeclarativePipeline {
         ObjectNode sdk = model.withObjectProperty("instrumentation/development").withObject("/java/otel_sdk");
         sdk.putIfAbsent("internal_telemetry_version", sdk.textNode("latest"));
         return Pipeline.of(DeclarativeConfiguration.create(
-                        ModelMapper.MAPPER.convertValue(model, OpenTelemetryConfigurationModel.class),
-                        new DeclarativeComponents(components))
+                        ModelMapper.MAPPER.convertValue(model, OpenTelemetryConfigurationModel.class), components)
                 .getSdk());
     }
 

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -66,22 +67,23 @@ public final class Pipelines {
      * Starts the pipeline.
      *
      * @param readers wraps each metric reader
+     * @param accepted learns whether the receiver has accepted each export of metrics
      * @throws IllegalArgumentException naming the setting or variable that is wrong
      */
-    static Pipeline start(Config config, AgentResource agent, Troubles troubles, UnaryOperator<MetricReader> readers) {
-        return start(config, agent, troubles, readers, _ -> {});
-    }
-
-    /** Also reports whether the receiver has accepted each export of metrics. */
     static Pipeline start(
             Config config,
             AgentResource agent,
             Troubles troubles,
             UnaryOperator<MetricReader> readers,
-            Consumer<Boolean> accepted) {
+            Consumer<Boolean> accepted,
+            Supplier<List<String>> hosts) {
         ExportHealth health =
                 new ExportHealth(troubles, !config.destinations().file().isEmpty(), System::nanoTime);
-        return build(config, agent, new Components(health, readers, () -> defaultTls(config.destinations()), accepted));
+        return build(
+                config,
+                agent,
+                new Components(health, readers, () -> defaultTls(config.destinations()), accepted),
+                hosts);
     }
 
     /**
@@ -110,7 +112,7 @@ public final class Pipelines {
      */
     public static void check(Config config, Consumer<String> warnings) {
         AgentResource agent = new AgentResource(1, "check", "check", "0");
-        withUsableVariables(config, warnings, usable -> build(usable, agent, Components.dryRun()))
+        withUsableVariables(config, warnings, usable -> build(usable, agent, Components.dryRun(), List::of))
                 .close();
     }
 
@@ -137,7 +139,8 @@ public final class Pipelines {
         }
     }
 
-    private static Pipeline build(Config config, AgentResource agent, Components components) {
+    private static Pipeline build(
+            Config config, AgentResource agent, Components components, Supplier<List<String>> hosts) {
         Destinations destinations = config.destinations();
         MetricSet set = config.telemetry().metrics();
         SDK_LOGGERS.forEach(logger -> logger.setLevel(Level.OFF));
@@ -145,7 +148,8 @@ public final class Pipelines {
             String source =
                     config.telemetry().configuration().isEmpty() ? "OTEL_CONFIG_FILE" : "telemetry.configuration";
             try {
-                return DeclarativePipeline.pipeline(Path.of(destinations.file()), agent, components);
+                return DeclarativePipeline.pipeline(
+                        Path.of(destinations.file()), agent, new DeclarativeComponents(components, hosts));
             } catch (IOException e) {
                 throw new IllegalArgumentException(source + ": cannot read " + destinations.file(), e);
             } catch (DeclarativeConfigException | ConfigurationException e) {
@@ -155,7 +159,7 @@ public final class Pipelines {
         List<MetricReader> readers = destinations.prometheus().isEmpty() || components.isDryRun()
                 ? List.of()
                 : List.of(new MappingReader(
-                        prometheus(config, HostPort.parse(destinations.prometheus())), new CollectorNames(set)));
+                        prometheus(config, HostPort.parse(destinations.prometheus()), hosts), new CollectorNames(set)));
         try {
             return Pipeline.of(destinations.variables(), agent, readers, set, components);
         } catch (ConfigurationException e) {
@@ -184,13 +188,14 @@ public final class Pipelines {
         return new IllegalArgumentException(source + ": " + SdkErrors.describe(error));
     }
 
-    private static MetricReader prometheus(Config config, HostPort address) {
+    private static MetricReader prometheus(Config config, HostPort address, Supplier<List<String>> hosts) {
         try {
-            return ScrapeServer.start(PrometheusHttpServer.builder()
-                    .setHost(address.host())
-                    .setPort(address.port())
-                    .setAllowedResourceAttributesFilter(RESOURCE_LABELS::contains)
-                    .setOtelScopeLabelsEnabled(config.telemetry().metrics() == MetricSet.ALL));
+            return new ScrapeServer(hosts)
+                    .start(PrometheusHttpServer.builder()
+                            .setHost(address.host())
+                            .setPort(address.port())
+                            .setAllowedResourceAttributesFilter(RESOURCE_LABELS::contains)
+                            .setOtelScopeLabelsEnabled(config.telemetry().metrics() == MetricSet.ALL));
         } catch (UncheckedIOException e) {
             String source = config.telemetry().prometheus().isEmpty() ? PORT_VARIABLE : "telemetry.prometheus";
             throw new IllegalArgumentException(source + ": cannot listen on " + address, e);

@@ -4,14 +4,17 @@ import com.sun.net.httpserver.Authenticator;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpPrincipal;
+import io.murmur.sidecar.api.http.RequestGuard;
 import io.opentelemetry.exporter.prometheus.PrometheusHttpServerBuilder;
 import io.opentelemetry.sdk.common.export.MemoryMode;
 import io.opentelemetry.sdk.metrics.export.MetricReader;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Guards the SDK's Prometheus endpoint, which by default has one thread, and answers web pages. */
 final class ScrapeServer {
@@ -21,13 +24,16 @@ final class ScrapeServer {
     /** The threads of the open requests, oldest first. An interrupt closes a thread's connection. */
     private final Deque<Thread> open = new ArrayDeque<>();
 
-    private ScrapeServer() {}
+    private final Supplier<List<String>> hosts;
 
-    static MetricReader start(PrometheusHttpServerBuilder builder) {
-        ScrapeServer server = new ScrapeServer();
+    ScrapeServer(Supplier<List<String>> hosts) {
+        this.hosts = hosts;
+    }
+
+    MetricReader start(PrometheusHttpServerBuilder builder) {
         return builder.setMemoryMode(MemoryMode.IMMUTABLE_DATA)
                 .setExecutor(Executors.newThreadPerTaskExecutor(request ->
-                        Thread.ofPlatform().daemon().name("murmur-scrape").unstarted(() -> server.serve(request))))
+                        Thread.ofPlatform().daemon().name("murmur-scrape").unstarted(() -> serve(request))))
                 .setAuthenticator(new HostCheck())
                 .build();
     }
@@ -55,14 +61,14 @@ final class ScrapeServer {
         }
     }
 
-    /** A page can rebind its own name to this address, so browsers must use an IP address or localhost. */
-    private static final class HostCheck extends Authenticator {
+    /** A page can rebind its own name to this address, so browsers must use an IP address, localhost or api.hosts. */
+    private final class HostCheck extends Authenticator {
         @Override
         public Result authenticate(HttpExchange exchange) {
             Headers headers = exchange.getRequestHeaders();
             boolean browser = headers.containsKey("Accept-Language")
                     || String.valueOf(headers.getFirst("User-Agent")).startsWith("Mozilla/");
-            return browser && !String.valueOf(headers.getFirst("Host")).matches("(localhost|[\\d.]+|\\[.*])(:\\d+)?")
+            return browser && !RequestGuard.isKnown(String.valueOf(headers.getFirst("Host")), hosts.get())
                     ? new Failure(403)
                     : new Success(new HttpPrincipal("", ""));
         }

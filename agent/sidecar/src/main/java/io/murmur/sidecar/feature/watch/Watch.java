@@ -133,6 +133,9 @@ public final class Watch implements ChangeStream {
                 if (document != null) {
                     stream.send(name, feed.id(change.position()), Json.text(document));
                 }
+                if (!stream.isWritable()) {
+                    break;
+                }
             }
         }
         stream.flush();

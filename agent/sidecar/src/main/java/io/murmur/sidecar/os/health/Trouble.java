@@ -44,6 +44,8 @@ public enum Trouble {
     LEDGER(true),
     /** The audit log cannot be written. */
     AUDIT(true),
+    /** The API has closed connections, because their output was unread or direct memory ran out. */
+    BUFFERS(true),
     /** The voters cannot decide. Gossip and the ledger are unaffected. */
     QUORUM(true),
     /** The roll file is invalid, or the native library for ballots does not load. */

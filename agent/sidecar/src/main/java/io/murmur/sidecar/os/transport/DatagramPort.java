@@ -211,7 +211,7 @@ public final class DatagramPort implements AutoCloseable {
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
             // an earlier datagram was undeliverable or too long, which is normal for UDP
-            LOG.log(System.Logger.Level.DEBUG, "UDP socket error", cause);
+            EventLoops.logFailure(LOG, "UDP socket error", cause);
         }
     }
 }

@@ -102,4 +102,11 @@ public final class EventLoops {
     public static ChannelFactory<DatagramChannel> channels(Sockets sockets) {
         return resolved(sockets) == Sockets.EPOLL ? EpollDatagramChannel::new : NioDatagramChannel::new;
     }
+
+    /** Logs a channel's failure, and returns whether it is an error of the JVM. Any peer can cause the others. */
+    public static boolean logFailure(System.Logger log, String message, Throwable cause) {
+        boolean error = cause instanceof Error || cause.getCause() instanceof Error; // codecs wrap it
+        log.log(error ? System.Logger.Level.ERROR : System.Logger.Level.DEBUG, message, cause);
+        return error;
+    }
 }

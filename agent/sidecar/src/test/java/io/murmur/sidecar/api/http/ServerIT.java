@@ -1,16 +1,23 @@
 package io.murmur.sidecar.api.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.HostPort;
+import io.murmur.protocol.testing.Eventually;
+import io.murmur.sidecar.os.health.Trouble;
+import io.murmur.sidecar.os.health.Troubles;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.PooledByteBufAllocator;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,6 +28,8 @@ class ServerIT {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
 
     private final RequestThreads threads = new RequestThreads();
+    private final Troubles troubles = new Troubles();
+    private final OutputBudget output = new OutputBudget(6_000_000, troubles);
     private volatile boolean spinning = true;
 
     private Listener listener(Route... routes) throws Exception {
@@ -31,7 +40,7 @@ class ServerIT {
         RouteTable table = new RouteTable(List.of(routes));
         RequestGuard guard = new RequestGuard(100, false, List::of);
         return new ServerContext(
-                table, guard, Access.OPEN, 100, BodyBudget.forHeap(100), new Watchers(1), threads, null);
+                table, guard, Access.OPEN, 100, BodyBudget.forHeap(100), output, new Watchers(1), threads, null);
     }
 
     /** Returns a listener with a short idle timeout. */
@@ -177,6 +186,69 @@ class ServerIT {
                     assertThrows(IllegalArgumentException.class, () -> new Listener("api.health", taken, context))
                             .getMessage());
             assertTrue(message.startsWith("api.health: cannot listen at 127.0.0.1:" + taken.port()), message);
+        }
+    }
+
+    @Test
+    void aLargeReadIsRefusedUntilAStalledReaderIsClosed() throws Exception {
+        try (Listener listener = listener(Route.get("/large", _ -> ApiResponse.bytes(new byte[5_000_000])));
+                RawClient stalled = get(listener, "/large")) {
+            assertEquals(200, stalled.reply(true).code());
+            Eventually.until(() -> {
+                try (RawClient other = get(listener, "/large")) {
+                    RawClient.Reply reply = other.reply();
+                    assertTrue(reply.code() == 429 || reply.body().length() == 5_000_000);
+                    return reply.code() == 200;
+                }
+            });
+            assertThrows(IOException.class, stalled::readToEnd);
+            assertTrue(troubles.reason(Trouble.BUFFERS).contains("unread"));
+        }
+    }
+
+    private static Route events(Consumer<EventStream> writer) {
+        return Route.get(
+                "/events",
+                _ -> ApiResponse.stream(channel -> {
+                    writer.accept(new EventStream(channel));
+                    return () -> {};
+                }));
+    }
+
+    @Test
+    void aLackOfDirectMemoryClosesTheStreamAndIsReported() throws Exception {
+        Route route = events(stream -> {
+            stream.channel().config().setAllocator(new PooledByteBufAllocator(true) {
+                @Override
+                protected ByteBuf newDirectBuffer(int initial, int max) {
+                    if (initial > 1_000) {
+                        throw new OutOfMemoryError("no direct memory");
+                    }
+                    return super.newDirectBuffer(initial, max);
+                }
+            });
+            stream.send("lost", "x".repeat(2_000));
+            stream.send("later", "");
+            stream.end();
+        });
+        try (Listener listener = listener(route);
+                RawClient wire = get(listener, "/events")) {
+            assertFalse(wire.readToEnd().contains("later"));
+            assertTrue(troubles.reason(Trouble.BUFFERS).contains("direct memory"));
+        }
+    }
+
+    @Test
+    void eventsPassProxiesAndReadersOfLines() throws Exception {
+        Route route = events(stream -> {
+            stream.send("part", "\u0085\u2028\u2029");
+            stream.end();
+        });
+        try (Listener listener = listener(route);
+                RawClient wire = get(listener, "/events")) {
+            RawClient.Reply reply = wire.reply();
+            assertEquals("no", reply.header("X-Accel-Buffering"));
+            assertTrue(reply.body().contains("data: \"\\u0085\\u2028\\u2029\"\n"), reply.body());
         }
     }
 }

@@ -24,6 +24,7 @@ import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
 import io.murmur.sidecar.feature.watch.Feed;
 import io.murmur.sidecar.feature.watch.Watch;
 import io.murmur.sidecar.feature.watch.Watch.Filter;
+import io.murmur.sidecar.os.health.Troubles;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -85,6 +86,7 @@ final class SyntheticSwarm implements AutoCloseable {
                         Access.OPEN,
                         100,
                         BodyBudget.forHeap(100),
+                        OutputBudget.forJvm(new Troubles()),
                         new Watchers(10),
                         threads,
                         null));

@@ -112,7 +112,11 @@ public final class FrameClient implements AutoCloseable {
         return new String(frame.body().toArray(), StandardCharsets.UTF_8);
     }
 
-    private Frame read() throws IOException {
+    void skip(int bytes) throws IOException {
+        in.skipNBytes(bytes);
+    }
+
+    Frame read() throws IOException {
         var frame = new DataInputStream(new ByteArrayInputStream(in.readNBytes(in.readInt())));
         int kind = frame.readUnsignedByte();
         long id = frame.readLong();

@@ -127,4 +127,13 @@ class LimitedTokensIT {
             Eventually.until(() -> Files.readAllLines(audit).stream().anyMatch(each -> each.matches(line)));
         }
     }
+
+    @Test
+    void aRefusedFrameIsAudited() throws Exception {
+        try (FrameClient caller = open("", planner)) {
+            caller.send(FrameClient.CALL, 1, "", "service=billing");
+            caller.next(FrameClient.FAILURE);
+        }
+        Eventually.until(() -> Files.readString(audit).contains("\"service\":\"billing\",\"status\":403"));
+    }
 }

@@ -42,7 +42,8 @@ class PipelinesTest {
     }
 
     private static Pipeline start(Config config) {
-        return Pipelines.start(config, AGENT, new Troubles(), reader -> reader);
+        return Pipelines.start(
+                config, AGENT, new Troubles(), reader -> reader, _ -> {}, () -> List.of("named.example"));
     }
 
     @Test
@@ -140,10 +141,16 @@ class PipelinesTest {
                 Map.of("OTEL_EXPORTER_OTLP_ENDPOINT", "http://127.0.0.1:1", "OTEL_METRIC_EXPORT_INTERVAL", "123456"));
         for (Config config : List.of(file, variables)) {
             List<MetricReader> wrapped = new ArrayList<>();
-            Pipelines.start(config, AGENT, new Troubles(), reader -> {
-                        wrapped.add(reader);
-                        return reader;
-                    })
+            Pipelines.start(
+                            config,
+                            AGENT,
+                            new Troubles(),
+                            reader -> {
+                                wrapped.add(reader);
+                                return reader;
+                            },
+                            _ -> {},
+                            List::of)
                     .close(Duration.ZERO);
             assertEquals(2, wrapped.size());
             assertTrue(wrapped.getFirst().toString().contains("intervalNanos=123456000000"), wrapped.toString());
@@ -208,6 +215,7 @@ class PipelinesTest {
             }
             assertEquals(-1, stalled.getFirst().getInputStream().read());
             assertEquals("HTTP/1.1 200", status(port, "127.0.0.1:" + port, "Mozilla/5.0"));
+            assertEquals("HTTP/1.1 200", status(port, "Named.example:" + port, "Mozilla/5.0"));
             assertEquals("HTTP/1.1 403", status(port, "page.example", "Mozilla/5.0"));
         } finally {
             for (Socket socket : stalled) {
