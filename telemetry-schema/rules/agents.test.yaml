@@ -380,3 +380,14 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="MurmurValuesDiscarded", alertstate="firing", severity="warning", job="murmur", instance="a", murmur_swarm_name="prod"}', value: 1}
       - {expr: 'ALERTS{alertname="MurmurValuesDiscarded"}', eval_time: 8m, exp_samples: []}
+
+  - name: closed readers fire until the problem ends
+    interval: 1m
+    input_series:
+      - {series: 'murmur_agent_troubles{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_trouble="buffers"}', values: "1x5 stale"}
+    promql_expr_test:
+      - expr: ALERTS{alertname="MurmurOutputUnread", alertstate="firing"}
+        eval_time: 3m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="MurmurOutputUnread", alertstate="firing", severity="warning", job="murmur", instance="a", murmur_swarm_name="prod"}', value: 1}
+      - {expr: 'ALERTS{alertname="MurmurOutputUnread"}', eval_time: 8m, exp_samples: []}

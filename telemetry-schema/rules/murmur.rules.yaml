@@ -253,6 +253,14 @@ groups:
         annotations:
           summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) discarded values after a long absence."
           description: "The swarm has probably deleted them. `./murmur discarded` lists them with their deadline, and takes `--restore` or `--drop`."
+      - alert: MurmurOutputUnread
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"buffers\"}) > 0"
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) closed API connections for lack of buffers."
+          description: "Its log names the clients that left output unread. Resume or stop them, or raise the heap."
       - alert: MurmurStateFull
         expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"memory\"}) > 0"
         for: 15s

@@ -317,6 +317,14 @@ params:
       description: "The swarm has probably deleted them. `./murmur discarded` lists them with their deadline, and takes `--restore` or `--drop`."
       more: "See [discarded entries](storage.md#discarded-entries)."
 
+    - alert: MurmurOutputUnread
+      expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="buffers"}) > 0
+      for: 1m
+      severity: warning
+      summary: "Agent AGENT closed API connections for lack of buffers."
+      description: "Its log names the clients that left output unread. Resume or stop them, or raise the heap."
+      more: "See [slow readers](../reference/http-api.md#slow-readers)."
+
     - alert: MurmurStateFull
       expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="memory"}) > 0
       for: 15s
