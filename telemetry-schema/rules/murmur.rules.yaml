@@ -196,7 +196,7 @@ groups:
           severity: critical
         annotations:
           summary: "Two agents are running as {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}), with the same identity key."
-          description: "A data directory was copied. Stop one of the agents, or start it once with `--new-identity`. `./murmur health` shows the address of the other one."
+          description: "A data directory was copied. Stop the copy. `./murmur health` shows the address of the other agent, and the steps to a new identity."
       - alert: MurmurClockWrong
         expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_clock_difference_seconds) and on (job, instance) murmur_agent_troubles{murmur_agent_trouble=\"clock\"} > 0"
         for: 30s

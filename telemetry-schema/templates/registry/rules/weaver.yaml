@@ -257,7 +257,7 @@ params:
       for: 15s
       severity: critical
       summary: "Two agents are running as AGENT, with the same identity key."
-      description: "A data directory was copied. Stop one of the agents, or start it once with `--new-identity`. `./murmur health` shows the address of the other one."
+      description: "A data directory was copied. Stop the copy. `./murmur health` shows the address of the other agent, and the steps to a new identity."
       more: "See [members](members.md#two-agents-have-one-identity)."
 
     - alert: MurmurClockWrong

@@ -41,7 +41,8 @@ final class LedgerFounding {
             return onReply(peer, node.call(peer, 0, new PeerRequest.ShowCharter()));
         }
         if (layout.founders().isEmpty()) {
-            return "no agent of the swarm has a ledger, and this one knows no founders";
+            return "it waits for a founder: an agent with ledger.founders, which init --ledger sets."
+                    + " `murmur ledger status` there shows what is missing";
         }
         List<MemberRecord> founders = node.agents()
                 .alive()

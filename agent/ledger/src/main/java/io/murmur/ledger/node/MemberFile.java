@@ -103,7 +103,7 @@ final class MemberFile implements AutoCloseable {
         if (!condition) {
             throw new IOException(
                     directory + " " + otherwise + "; keep it, because it may hold the last copy of a shard;"
-                            + " only if murmur ledger status at another agent shows a leader for every shard, move it aside"
+                            + " only if `murmur ledger status` at another agent shows a leader for every shard, move it aside"
                             + " to join as a new member");
         }
     }

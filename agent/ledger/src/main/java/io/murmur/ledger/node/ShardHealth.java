@@ -88,7 +88,7 @@ record ShardHealth(int shard, int replicas, Map<LedgerPeer, PeerReply> replies) 
         String names = running.stream().map(LedgerPeer::name).sorted().collect(Collectors.joining(", "));
         return "no leader, and " + (running.isEmpty() ? "no replica answers" : "replicas answer only at " + names)
                 + "; start the other members, and keep every data directory, because it may hold the last copy;"
-                + " if their disks are lost, see murmur ledger recover and murmur ledger restore";
+                + " if their disks are lost, see `murmur ledger recover --help` and `murmur ledger restore --help`";
     }
 
     private boolean isRunning(LedgerPeer peer) {

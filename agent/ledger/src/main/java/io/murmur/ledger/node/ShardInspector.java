@@ -43,7 +43,8 @@ final class ShardInspector {
     private final Charter charter;
     private final ReplicaSlot slot;
     private volatile @Nullable LedgerPeer lastLeader;
-    private long healthyNanos = System.nanoTime();
+    /** Starts in the future, because the replicas of a new ledger take seconds to start. */
+    private long healthyNanos = System.nanoTime() + Duration.ofSeconds(15).toNanos();
 
     ShardInspector(NodeContext node, Charter charter, ReplicaSlot slot) {
         this.node = node;

@@ -135,8 +135,9 @@ final class CrashRepair {
     }
 
     private static IOException stop(String why) {
-        return new IOException(why
-                + ". Keep the directory: it may be the last copy. Put the files back, or see murmur ledger recover");
+        return new IOException(
+                why
+                        + ". Keep the directory: it may be the last copy. Put the files back, or see `murmur ledger recover --help`");
     }
 
     /** Retains only the first set of copies since the replica was last intact. */

@@ -239,7 +239,7 @@ final class ReplicaGuard implements Closeable {
     private void startHealing(String what) {
         String message = "the replica has lost entries: " + what + ". It votes only for logs that have them, until a"
                 + " leader has sent them again. Keep its directory and start the other members;"
-                + " if they are permanently lost, see murmur ledger recover";
+                + " if they are permanently lost, see `murmur ledger recover --help`";
         loss = message;
         report(message);
     }

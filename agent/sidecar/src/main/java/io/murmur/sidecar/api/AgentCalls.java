@@ -73,7 +73,7 @@ public final class AgentCalls {
     public static Problem duplicateIdentity() {
         return Problem.of(
                 ProblemKind.IDENTITY,
-                "the other agent started first, so this one is silent; stop one of them, or start it once with --new-identity");
+                "the other agent started first, so this one is silent; `murmur health` shows the remedy");
     }
 
     public static Problem unmet(@Nullable Entry held) {

@@ -2,6 +2,7 @@ package io.murmur.sidecar.run;
 
 import io.murmur.config.Config;
 import io.murmur.config.HeapShares;
+import io.murmur.protocol.host.Refusal;
 import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.admin.AdminRoutes;
@@ -266,7 +267,10 @@ final class Features {
                 admission.authorities(),
                 admission.revocations(),
                 issuerEntries,
-                new Enrolment.Keys(operations.keys()::ring, operations.keys()::receive)));
+                new Enrolment.Keys(
+                        operations.keys()::ring,
+                        operations.keys()::receive,
+                        issuer -> admission.refusedBy(issuer, Refusal.REVOKED))));
     }
 
     private void startHealthChecks(Node node) {

@@ -49,8 +49,11 @@ public final class DoctorCommand extends ApiCommand {
             swarm = examine(findings);
             SetupCheck setup = SetupCheck.of(
                     agent(), swarm.health(), swarm.swarm().coverage().partial());
-            findings.addAll(setup.findings());
-            notes.addAll(setup.notes());
+            // A revoked agent hears no issuer, and cannot become one.
+            if (findings.stream().noneMatch(finding -> finding.contains(": its passport is revoked"))) {
+                findings.addAll(setup.findings());
+                notes.addAll(setup.notes());
+            }
         } catch (Failure failure) {
             if (failure.code() == Failure.MISUSE) {
                 throw failure;
@@ -91,7 +94,9 @@ public final class DoctorCommand extends ApiCommand {
         } else if (swarm.swarm().coverage().agents() > 1) {
             out().println(swarm.summary());
         }
-        swarm.notes().forEach(out()::println);
+        if (!swarm.isShutOut()) {
+            swarm.notes().forEach(out()::println);
+        }
     }
 
     /** Returns a client for the agent, at the address in its configuration if one is given. */
@@ -121,7 +126,7 @@ public final class DoctorCommand extends ApiCommand {
                     .filter(trouble -> !swarm.covers(trouble.trouble(), problem.isEmpty()))
                     .forEach(trouble -> findings.add(trouble.trouble() + ": " + trouble.reason()));
         }
-        if (!problem.isEmpty()) {
+        if (!problem.isEmpty() && !(swarm.isShutOut() && problem.startsWith("joining"))) {
             findings.add(problem);
         }
         findings.addAll(swarm.failingStores(client));

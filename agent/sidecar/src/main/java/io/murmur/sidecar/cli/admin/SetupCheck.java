@@ -44,7 +44,7 @@ record SetupCheck(List<String> findings, List<String> notes) {
         return hasTrouble(health, Set.of("admission", "passport", "enrolment"));
     }
 
-    private static boolean hasTrouble(HealthDocument health, Set<String> kinds) {
+    static boolean hasTrouble(HealthDocument health, Set<String> kinds) {
         return health.troubles() != null && health.troubles().stream().anyMatch(each -> kinds.contains(each.trouble()));
     }
 

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -89,7 +90,7 @@ record SwarmCheck(
      */
     List<String> findings(boolean ready) {
         List<String> findings = new ArrayList<>();
-        if (isUnreachable()) {
+        if (isUnreachable() || isShutOut()) {
             return findings; // its trouble names the cause of all that follows
         }
         CoverageDocument coverage = swarm.coverage();
@@ -181,6 +182,11 @@ record SwarmCheck(
         return "horizon: an agent may be away for " + time + " and still learn of every deletion";
     }
 
+    /** Returns whether the agent is refused or a clone, so that its view of the swarm means nothing. */
+    boolean isShutOut() {
+        return health.lifecycle().equals("silent") || SetupCheck.hasTrouble(health, Set.of("admission"));
+    }
+
     private boolean isUnreachable() {
         return paths != null && paths.reachability().equals("unreachable");
     }
@@ -214,7 +220,8 @@ record SwarmCheck(
         return "tombstones: held back for "
                 + absent.stream().limit(NAMED_MAX).collect(Collectors.joining(", "))
                 + (absent.size() > NAMED_MAX ? " and others" : "")
-                + ", unless room is short. Restart them, or run `murmur forget` if they are gone for good";
+                + ", unless room is short. Restart them, or forget those that are gone for good"
+                + (swarm.deadMembers().isEmpty() ? "" : ": `murmur forget MEMBER`");
     }
 
     private static String describe(LegacyDocument legacy) {

@@ -7,6 +7,7 @@ import io.murmur.sidecar.cli.base.ApiTransport.Request;
 import io.murmur.sidecar.cli.base.ApiTransport.Response;
 import io.murmur.sidecar.feature.admin.HealthDocuments.VersionDocument;
 import io.murmur.sidecar.feature.admin.OperationDocuments.AccessDocument;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -227,15 +228,17 @@ public final class Client {
         }
     }
 
-    /** Returns a client for the same agent's Unix socket, or null if this user cannot reach it. */
+    /** Returns a client for the same agent's Unix socket, or null if this user may not use it. */
     private @Nullable Client throughSocket() {
         try {
             String socket =
                     isLocal() ? Json.read(get(ACCESS), AccessDocument.class).socket() : null;
-            Client owner = socket == null ? null : new Client(SocketTransport.SCHEME + socket, "", "");
+            Client owner = socket == null || !new File(socket).canWrite()
+                    ? null
+                    : new Client(SocketTransport.SCHEME + socket, "", "");
             // Behind a forwarded port, the same path may belong to another agent.
             return owner != null && owner.agentId().equals(agentId()) ? owner : null;
-        } catch (Failure | IOException | IllegalArgumentException e) {
+        } catch (IOException | IllegalArgumentException e) {
             return null; // the refusal says what is needed
         }
     }
@@ -279,7 +282,8 @@ public final class Client {
             return new Failure(
                     Failure.NEGATIVE,
                     token.isEmpty()
-                            ? "the API requires a token: set MURMUR_TOKEN or use --token-file"
+                            ? "the API requires a token: set MURMUR_TOKEN or use --token-file. The agent's user needs none"
+                                    + " on its api.socket, such as --api unix:$HOME/.murmur/swarm/data/api.sock"
                             : "the agent does not recognise this token");
         }
         try {
@@ -303,7 +307,8 @@ public final class Client {
             default ->
                 new Failure(
                         Failure.UNREACHABLE,
-                        "cannot connect to an agent at " + base + "; start one with `murmur agent`, or set --api");
+                        "cannot connect to an agent at " + base
+                                + "; set --api, or start it: `murmur join` restarts a member, and `murmur init` creates a swarm");
         };
     }
 

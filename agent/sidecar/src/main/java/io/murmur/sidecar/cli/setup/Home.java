@@ -14,36 +14,36 @@ import io.murmur.sidecar.host.store.DiskStore;
 import io.murmur.sidecar.trust.authority.DelegationFile;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.security.KeyFile;
+import io.murmur.sidecar.trust.security.PassportAdvice;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Where an agent's files are. Its data directory appears last and at once, so a setup that fails or is killed leaves no
- * agent behind.
+ * Where an agent's files are. Its store appears last, so a setup that fails or is killed leaves no agent behind.
  *
  * @param authorityKey where {@code init} writes the authority's secret key
  */
 record Home(Path config, Path data, Path authorityKey) {
-    private static final String HEADER =
-            "# Written by `murmur init` or `murmur join`. `murmur agent --print-config` lists all settings.\n";
+    private static final String MARK = "Written by `murmur init` or `murmur join`.";
+    private static final String HEADER = "# " + MARK + " `murmur agent --print-config` lists all settings.\n";
 
+    private static final String STORE = "agent.mv";
     private static final String SEEDS = "agent.join";
     private static final String DRAFT = ".murmur-setup-";
     private static final String SOCKET = "api.sock";
     private static final String SWARM_KEY = "swarm.key";
     private static final String AUTHORITY = "authority.pub";
     private static final String PASSPORT = "agent.passport";
-
-    /** The authority at the time of joining, by which its tokens are recognised after it has been replaced. */
-    private static final String JOINED = "joined.pub";
 
     static Home in(Path directory) {
         Path absolute = directory.toAbsolutePath().normalize();
@@ -62,11 +62,30 @@ record Home(Path config, Path data, Path authorityKey) {
     }
 
     boolean hasAgent() throws IOException {
-        if (!Files.isDirectory(data)) {
-            return false;
+        return Files.exists(data.resolve(STORE))
+                || (list(data, DRAFT).isEmpty()
+                        && list(data, "").stream().anyMatch(file -> !file.endsWith("lost+found")));
+    }
+
+    private static List<Path> list(Path directory, String prefix) throws IOException {
+        try (Stream<Path> files = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
+            return files.filter(file -> file.getFileName().toString().startsWith(prefix))
+                    .toList();
         }
-        try (Stream<Path> files = Files.list(data)) {
-            return files.findAny().isPresent();
+    }
+
+    /** Closes an existing data directory to other users, because its socket makes them admin. */
+    void closeData() throws IOException {
+        if (Files.exists(data, LinkOption.NOFOLLOW_LINKS)
+                && data.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            try {
+                Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwx------"));
+            } catch (IOException e) {
+                // Another user's empty directory can be replaced, unless it is a volume.
+                if (Files.isSymbolicLink(data) || !data.toFile().delete()) {
+                    throw new IOException(data + " must be a directory that this user owns", e);
+                }
+            }
         }
     }
 
@@ -78,19 +97,19 @@ record Home(Path config, Path data, Path authorityKey) {
     /** Returns whether an earlier setup has left its configuration file, which the operator may have edited since. */
     boolean hasOwnConfig() throws IOException {
         return Files.exists(config)
-                && new String(Files.readAllBytes(config), StandardCharsets.UTF_8).startsWith(HEADER);
+                && new String(TextFile.normalize(Files.readAllBytes(config)), StandardCharsets.UTF_8).contains(MARK);
     }
 
     /** Returns whether the agent is a member of a token's swarm. */
     boolean belongsTo(JoinToken token) throws IOException {
-        if (Files.notExists(data.resolve(JOINED))) {
+        if (Files.notExists(data.resolve(PassportAdvice.JOINED))) {
             return false;
         }
-        return token.belongsTo(SwarmFile.AUTHORITY.read(data.resolve(JOINED)))
+        return token.belongsTo(SwarmFile.AUTHORITY.read(data.resolve(PassportAdvice.JOINED)))
                 || SwarmFile.AUTHORITY.readAll(data.resolve(AUTHORITY)).stream().anyMatch(token::belongsTo);
     }
 
-    private ConfigText saved() throws ConfigException {
+    ConfigText saved() throws ConfigException {
         return new ConfigText(config.toString(), TextFile.read(config));
     }
 
@@ -132,13 +151,12 @@ record Home(Path config, Path data, Path authorityKey) {
             settings.put(
                     "security.delegation", data.resolve(DelegationFile.NAME).toString());
         }
-        Path parent = DurableFiles.createDirectories(DurableFiles.parent(data));
-        try (DirectoryStream<Path> interrupted = Files.newDirectoryStream(parent, DRAFT + "*")) {
-            for (Path left : interrupted) {
-                delete(left);
-            }
+        if (hasAgent()) {
+            throw new IOException(data + " was filled meanwhile, and is left unchanged");
         }
-        Path draft = Files.createTempDirectory(parent, DRAFT);
+        DurableFiles.createDirectories(data);
+        closeData();
+        Path draft = Files.createTempDirectory(data, DRAFT);
         try {
             write(membership, draft);
             DurableFiles.createDirectories(DurableFiles.parent(config));
@@ -146,9 +164,28 @@ record Home(Path config, Path data, Path authorityKey) {
                 copyConfig(config.resolveSibling("murmur.yaml.old"));
             }
             save(base.with(settings));
-            DurableFiles.rename(draft, data);
-        } finally {
+        } catch (IOException | ConfigException | RuntimeException e) {
             delete(draft);
+            throw e;
+        }
+        publish(draft);
+    }
+
+    /** Moves single files, because the directory may be a volume. Replaces those of an interrupted setup. */
+    private void publish(Path draft) throws IOException {
+        delete(data.resolve(DelegationFile.NAME));
+        for (Path file : list(draft, "")) {
+            if (!file.endsWith(STORE)) {
+                delete(data.resolve(file.getFileName()));
+                Files.move(file, data.resolve(file.getFileName()));
+            }
+        }
+        DurableFiles.sync(data);
+        DurableFiles.rename(draft.resolve(STORE), data.resolve(STORE));
+        for (Path directory : List.of(data, DurableFiles.parent(data))) { // release 0.5 drafted in the parent
+            for (Path left : list(directory, DRAFT)) {
+                delete(left);
+            }
         }
     }
 
@@ -213,7 +250,7 @@ record Home(Path config, Path data, Path authorityKey) {
         DiskStore.create(directory, membership.identity());
         writeSecret(directory.resolve(SWARM_KEY), String.join("\n", grant.keys()) + "\n");
         SwarmFile.AUTHORITY.create(directory.resolve(AUTHORITY), grant.authority());
-        SwarmFile.AUTHORITY.create(directory.resolve(JOINED), grant.authority());
+        SwarmFile.AUTHORITY.create(directory.resolve(PassportAdvice.JOINED), grant.authority());
         SwarmFile.CREDENTIAL.create(directory.resolve(PASSPORT), grant.credential());
         IssuerToken issuer = membership.issuer();
         if (issuer != null) {
@@ -225,7 +262,7 @@ record Home(Path config, Path data, Path authorityKey) {
     void renew(Grant grant) throws IOException {
         new KeyFile(data.resolve(SWARM_KEY)).write(grant.keys());
         SwarmFile.AUTHORITY.replace(data.resolve(AUTHORITY), grant.authority());
-        SwarmFile.AUTHORITY.replace(data.resolve(JOINED), grant.authority());
+        SwarmFile.AUTHORITY.replace(data.resolve(PassportAdvice.JOINED), grant.authority());
         SwarmFile.CREDENTIAL.replace(data.resolve(PASSPORT), grant.credential());
     }
 

@@ -70,11 +70,8 @@ public final class InitCommand extends SetupCommand {
                     "Start no agent, but write tokens for automated deployments: join.token, without limit or end, and one for each issuer.")
     private @Nullable Path secret;
 
-    @Option(
-            names = "--issuers",
-            paramLabel = "N",
-            description = "With --secret: the number of issuers (default: ${DEFAULT-VALUE}).")
-    private int issuers = 2;
+    @Option(names = "--issuers", paramLabel = "N", description = "With --secret: the number of issuers (default: 2).")
+    private @Nullable Integer issuerCount;
 
     @Option(
             names = "--key",
@@ -86,14 +83,18 @@ public final class InitCommand extends SetupCommand {
     @Override
     void run() throws IOException, ConfigException, InterruptedException {
         if (secret != null) {
-            writeSecret(secret);
+            writeSecret(secret, issuerCount == null ? 2 : issuerCount);
             return;
+        }
+        if (issuerCount != null) {
+            say("--issuers has no effect without --secret: `murmur delegate` adds issuers");
         }
         Home home = home();
         if (home.hasAgent()) {
             throw new Failure(
                     Failure.NEGATIVE,
-                    home.data() + " belongs to a swarm and is left unchanged. To start its agent: " + restart(home));
+                    home.data() + " belongs to a swarm and is left unchanged. To start its agent: "
+                            + restart(home, List.of()));
         }
         if (voters < 0 || voters > Epoch.VOTERS_MAX || (voters > 0 && !isStarting())) {
             throw new Failure(
@@ -126,7 +127,7 @@ public final class InitCommand extends SetupCommand {
         chosen.put("swarm.topology", config.hierarchical() ? "hierarchical" : "flat");
         Path keyFile = key == null ? home.authorityKey() : key;
         withKey(swarm, keyFile, () -> install(home, swarm.issuer(USES).membership(name, List.of()), chosen));
-        say("created the swarm " + swarm.id() + "; to start this agent again: " + restart(home));
+        say("created the swarm " + swarm.id() + "; to start this agent again: " + restart(home, List.of()));
         say(keyFile + " controls the swarm: move it offline" + (voters > 0 ? " once the voters are appointed" : "")
                 + ", and keep a backup");
         say(swarm.token().describeSeeds()
@@ -136,7 +137,7 @@ public final class InitCommand extends SetupCommand {
         start(home, List.of(), voters == 0 ? null : new FirstVoters(config, voters, keyFile, this::say));
     }
 
-    private void writeSecret(Path directory) throws IOException, ConfigException, InterruptedException {
+    private void writeSecret(Path directory, int issuers) throws IOException, ConfigException, InterruptedException {
         if (addresses.isEmpty() || voters > 0 || issuers < 1 || issuers > ISSUERS_MAX) {
             throw new Failure(
                     Failure.MISUSE,

@@ -294,7 +294,7 @@ public final class KeyRotation implements Feature {
                 return "the swarm has changed its keys to " + text(next.keyIds())
                         + ", and this agent cannot save them: "
                         + (e instanceof FileSystemException ? e : e.getMessage())
-                        + ". Change them by hand and run `murmur reload`";
+                        + ". Copy the key file of an agent that has them, and run `murmur reload`";
             }
             keys.apply(node.config(), next);
             LOG.log(Logger.Level.INFO, "the swarm has changed its keys: this agent now has {0}", text(next.keyIds()));

@@ -6,6 +6,7 @@ import io.murmur.sidecar.feature.admission.PassportAdmission.Rejection;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.os.transport.Addresses;
+import io.murmur.sidecar.trust.security.PassportAdvice;
 import io.murmur.voting.epoch.RevocationTable;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -19,13 +20,13 @@ final class AdmissionTroubles {
     static final Duration REJECTION_TTL = Duration.ofMinutes(2);
 
     private final PassportAdmission admission;
-    private final String passportFile;
+    private final PassportAdvice advice;
     private final Troubles troubles;
     private final InstantSource clock;
 
     AdmissionTroubles(PassportAdmission admission, Config.Security security, Troubles troubles, InstantSource clock) {
         this.admission = admission;
-        this.passportFile = security.passport();
+        this.advice = new PassportAdvice(security.passport());
         this.troubles = troubles;
         this.clock = clock;
     }
@@ -60,8 +61,7 @@ final class AdmissionTroubles {
         if (admission.requestsPassport()) {
             return "It is requesting one, and reports the trouble `enrolment` if that fails";
         }
-        return "Run `murmur ca issue` on its request, and install the passport "
-                + (passportFile.isEmpty() ? "in a file that security.passport names" : "at " + passportFile);
+        return "To get one, " + advice.replace();
     }
 
     private String explain(Refusal reason) {
@@ -70,8 +70,11 @@ final class AdmissionTroubles {
             case EXPIRED_PASSPORT -> "its passport and the grace period have expired. " + remedy();
             case REVOKED ->
                 admission.isIssuerRevoked()
-                        ? "the issuer of its passport is revoked. Give it a join token from another issuer"
-                        : "its passport is revoked. If the machine is safe, empty its data directory and give it a new passport";
+                        ? "the issuer of its passport is revoked. To enrol it at another, " + advice.enrolAgain()
+                        : "its passport is revoked. If the machine is safe, " + advice.newIdentity()
+                                + (admission.checkSelf() == Refusal.REVOKED
+                                        ? ""
+                                        : ". If only its issuer was revoked, keep the data: " + advice.enrolAgain());
             default -> "its passport is invalid there. Compare security.authority and the clocks of both agents";
         };
     }

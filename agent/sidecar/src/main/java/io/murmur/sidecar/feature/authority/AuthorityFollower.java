@@ -14,6 +14,7 @@ import io.murmur.sidecar.trust.authority.AuthorityPlan;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.security.KeyFile;
+import io.murmur.sidecar.trust.security.PassportAdvice;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import io.murmur.voting.epoch.Passport;
 import io.murmur.voting.epoch.SignatureCheck;
@@ -125,7 +126,8 @@ public final class AuthorityFollower implements Feature {
             throw new IOException(
                     "the new authority has signed this agent's passport, but the agent cannot replace " + path
                             + SwarmFile.reason(e)
-                            + ". Run `murmur ca issue` with the new key, and install the passport",
+                            + ". Make it writable or, with the new key, "
+                            + new PassportAdvice(path.toString()).issue(""),
                     e);
         }
     }

@@ -22,7 +22,7 @@ enum Denial {
             null,
             "the issuer has just started, and waits up to 20 s to hear which join tokens are spent or deleted"),
     CLOCK(13, null, "the clocks of the agent and the issuer differ by more than an hour"),
-    RETIRED(14, null, "the agent or its issuer is retired, so new keys take `murmur join --again`");
+    RETIRED(14, null, "the agent or its issuer is retired, so new keys take a join token");
 
     /** Its number in a response. */
     final int code;

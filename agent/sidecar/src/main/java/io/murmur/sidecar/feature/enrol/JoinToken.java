@@ -11,6 +11,7 @@ import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.trust.security.OwnerKey;
+import io.murmur.sidecar.trust.security.PassportAdvice;
 import io.murmur.sidecar.trust.security.SecretFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -165,8 +166,8 @@ public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<
         boolean inherits = security.joinToken().isEmpty();
         String text = inherits ? System.getenv().getOrDefault(VARIABLE, "") : security.joinToken();
         if (file.isEmpty() && text.isEmpty()) {
-            throw new IOException(
-                    "the agent has neither a join token nor a valid delegation: stop it and run `murmur join --again TOKEN`, or set security.joinTokenFile");
+            throw new IOException("the agent has neither a join token nor a valid delegation: "
+                    + new PassportAdvice(security.passport()).enrolAgain());
         }
         try {
             return parse(file.isEmpty() ? text : read(Path.of(file)));

@@ -4,6 +4,9 @@ import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.trust.authority.Credential;
+import io.murmur.sidecar.trust.security.PassportAdvice;
+import io.murmur.sidecar.trust.security.SecretFile;
+import io.murmur.voting.epoch.Passport;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -30,7 +33,7 @@ final class RenewalTrouble {
                 .filter(token -> endsWithin(token.untilMillis(), TOKEN_WARNING_MILLIS, nowMillis))
                 .map(token ->
                         "join token " + Encodings.hex(token.id()) + " expires at " + Joining.time(token.untilMillis())
-                                + ": replace it with one from `murmur invite`, and run `murmur invite delete "
+                                + ": replace it with one from `murmur invite --uses N --ttl DURATION`, and run `murmur invite delete "
                                 + Encodings.hex(token.id()) + "`");
         Stream<String> ofPassport = Optional.ofNullable(credential).stream()
                 .filter(held -> held.delegation() == null)
@@ -40,12 +43,18 @@ final class RenewalTrouble {
                         && endsWithin(passport.untilMillis(), PASSPORT_WARNING_MILLIS, nowMillis))
                 .map(passport -> "the passport that the authority signed expires at "
                         + Joining.time(passport.untilMillis())
-                        + ": run `murmur ca issue` on the output of `murmur request`, and replace security.passport");
+                        + ": " + new PassportAdvice("").issue(sameTerms(passport)));
         Stream.concat(ofPassport, ofTokens)
                 .findFirst()
                 .ifPresentOrElse(
                         reason -> troubles.raise(Trouble.RENEWAL, reason),
                         () -> troubles.clear(Trouble.RENEWAL, "no long-lived passport or join token is about to end"));
+    }
+
+    private static String sameTerms(Passport passport) {
+        return " --days " + TimeUnit.MILLISECONDS.toDays(passport.untilMillis() - passport.fromMillis())
+                + " --principal " + SecretFile.quoted(passport.principal())
+                + (passport.votes() ? " --voter --weight " + passport.weight() : "");
     }
 
     private static boolean endsWithin(long untilMillis, long warningMillis, long nowMillis) {

@@ -80,7 +80,7 @@ public final class CollectionWatch implements Observer, Feature {
                 troubles.raise(
                         Trouble.RETENTION,
                         "an agent is short of capacity, so tombstones are collected although a member or group is"
-                                + " absent, and a partition may undo deletions: run `murmur forget` for those that are"
+                                + " absent, and a partition may undo deletions: `murmur doctor` names them. Forget those that are"
                                 + " gone for good, or raise the limits");
             }
             case CollectionEvent.WatermarkReset(long watermark) ->

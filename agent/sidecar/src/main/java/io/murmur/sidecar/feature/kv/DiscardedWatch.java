@@ -134,7 +134,7 @@ public final class DiscardedWatch implements Observer, Feature {
                         + " that the swarm lacks and has probably deleted. Until "
                         + Instant.ofEpochSecond(until / 1_000)
                         + (files == null ? " or the agent stops" : "")
-                        + ", `murmur discarded` lists them, and takes --restore or --drop");
+                        + ", `murmur discarded` lists them. Add --restore to keep them, or run `murmur discarded --drop`");
     }
 
     private void eraseFiles(Duration age) {

@@ -177,10 +177,11 @@ public final class LedgerHost implements AutoCloseable {
         if (troubles.isEmpty()) {
             node.troubles().clear(Trouble.LEDGER, "the ledger has recovered");
         } else {
-            node.troubles()
-                    .raise(
-                            Trouble.LEDGER,
-                            troubles.stream().map(LedgerTrouble::message).collect(Collectors.joining("; ")));
+            String cause = node.self().address().isRelayed()
+                    ? "this agent is behind a relay, which does not carry the ledger: unless its other agents reach this one over TCP, forward the port of ledger.bind and set ledger.advertise, or remove ledger.bind; "
+                    : "";
+            String all = troubles.stream().map(LedgerTrouble::message).collect(Collectors.joining("; "));
+            node.troubles().raise(Trouble.LEDGER, cause + all);
         }
         for (LedgerTrouble trouble : troubles) {
             if (!causes.isEmpty() && !causes.contains(trouble.cause())) {

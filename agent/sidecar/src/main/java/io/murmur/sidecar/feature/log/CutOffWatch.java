@@ -12,7 +12,7 @@ final class CutOffWatch {
     static final int TICKS_MIN = 5;
 
     private final Troubles troubles;
-    private int ticks;
+    private long ticks;
 
     CutOffWatch(Troubles troubles) {
         this.troubles = troubles;
@@ -25,11 +25,11 @@ final class CutOffWatch {
             ticks = 0;
             troubles.clear(
                     Trouble.ISOLATED, "this agent has reconnected to the swarm, or waits for no member any more");
-        } else if (++ticks == TICKS_MIN) {
+        } else if (++ticks >= TICKS_MIN) {
             troubles.raise(
                     Trouble.ISOLATED,
                     "this agent is cut off from the swarm: no other member responds; check the network, or run"
-                            + " `murmur forget` for those that are gone for good");
+                            + " `murmur forget MEMBER` for each that is gone for good");
         }
     }
 

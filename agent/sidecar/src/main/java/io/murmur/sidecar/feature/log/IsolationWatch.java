@@ -122,9 +122,7 @@ public final class IsolationWatch implements Observer {
         } else {
             troubles.clear(Trouble.WAITING, "the swarm no longer defers this agent's join");
         }
-        if (refused) {
-            troubles.clear(Trouble.SEEDS, "the agent cannot join until it is admitted");
-        } else if (timedOut) {
+        if (timedOut) {
             troubles.raise(Trouble.SEEDS, seedsReason());
         } else if (joined || waiting) {
             troubles.clear(Trouble.SEEDS, "a seed has responded, or none is left to wait for");

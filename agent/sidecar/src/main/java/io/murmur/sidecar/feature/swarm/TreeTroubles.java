@@ -47,7 +47,7 @@ public final class TreeTroubles implements Feature {
         if (ticks == TICKS_MIN) {
             troubles.raise(Trouble.TREE, describe(tree));
         } else if (!detached) {
-            troubles.clear(Trouble.TREE, "this agent has reconnected to the leader of the swarm");
+            troubles.clear(Trouble.TREE, "this agent's tree has a leader again");
         }
     }
 
@@ -67,6 +67,7 @@ public final class TreeTroubles implements Feature {
                 .map(group -> Encodings.hex(group.group()))
                 .collect(Collectors.joining(", ", "", lost.size() > NAMED_MAX ? ", ..." : ""));
         return (lost.size() == 1 ? "a group is" : lost.size() + " groups are") + " lost (" + named
-                + "): restart or reconnect the agents, or run `murmur forget --group ID`";
+                + "): restart or reconnect the agents, or run `murmur forget --group "
+                + Encodings.hex(lost.getFirst().group()) + "` if that group is gone for good";
     }
 }

@@ -5,16 +5,18 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.os.transport.Addresses;
+import io.murmur.sidecar.trust.security.PassportAdvice;
 
 /** Raises {@link Trouble#IDENTITY} while another agent uses this agent's key pair. */
 final class IdentityTrouble implements Observer {
-    private static final String REMEDY =
-            "; a data directory or disk image was copied: stop one of the two, or start it once with --new-identity";
-
+    private final String remedy;
     private final Troubles troubles;
     private Runnable onGone = () -> {};
 
-    IdentityTrouble(Troubles troubles) {
+    IdentityTrouble(Troubles troubles, PassportAdvice advice) {
+        String flag = "start it once with --new-identity, and replace its passport if it has one";
+        this.remedy = "; a data directory or disk image was copied. If this agent is the copy, "
+                + (advice.hasJoined() ? advice.newIdentity() : flag);
         this.troubles = troubles;
     }
 
@@ -30,7 +32,7 @@ final class IdentityTrouble implements Observer {
             String effect = silent
                     ? " and started first, so this agent is silent and rejects writes"
                     : " and started later, so it is silent and this agent continues";
-            troubles.raise(Trouble.IDENTITY, problem + effect + REMEDY);
+            troubles.raise(Trouble.IDENTITY, problem + effect + remedy);
         } else if (event instanceof Event.DuplicateGone) {
             troubles.clear(Trouble.IDENTITY, "the agent with the same identity is gone");
             onGone.run();

@@ -3,6 +3,7 @@ package io.murmur.sidecar.host.node;
 import io.murmur.config.Config;
 import io.murmur.sidecar.host.store.Store;
 import io.murmur.sidecar.os.health.Troubles;
+import io.murmur.sidecar.trust.security.PassportAdvice;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,8 @@ record NodeObservers(
                 OpenRequests.none(),
                 new NetworkWatch(System::nanoTime),
                 new PatternWatch(System::nanoTime, InstantSource.system()),
-                new IdentityTrouble(troubles),
+                new IdentityTrouble(
+                        troubles, new PassportAdvice(config.security().passport())),
                 new AddressWatch(config, troubles),
                 new Seeds(config.agent().join(), store.restored().peers()));
     }

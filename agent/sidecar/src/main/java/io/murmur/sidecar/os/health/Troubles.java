@@ -13,6 +13,10 @@ import java.util.Map;
 public final class Troubles {
     private static final Logger LOG = System.getLogger("io.murmur.sidecar.health.Troubles");
 
+    /** An agent that is not admitted would have these too, and their remedies would mislead. */
+    private static final List<Trouble> EFFECTS_OF_REFUSAL =
+            List.of(Trouble.SEEDS, Trouble.ISOLATED, Trouble.LOST, Trouble.TREE);
+
     private final Map<Trouble, Report> active = new EnumMap<>(Trouble.class);
     private volatile Listener listener = (report, raised) -> {};
 
@@ -38,11 +42,17 @@ public final class Troubles {
     public void raise(Trouble trouble, String reason) {
         boolean raised;
         synchronized (active) {
+            if (EFFECTS_OF_REFUSAL.contains(trouble) && active.containsKey(Trouble.ADMISSION)) {
+                return;
+            }
             raised = active.put(trouble, new Report(trouble, reason)) == null;
         }
         if (raised) {
             logger(trouble).log(Logger.Level.WARNING, reason);
             listener.changed(new Report(trouble, reason), true);
+            if (trouble == Trouble.ADMISSION) {
+                EFFECTS_OF_REFUSAL.forEach(effect -> clear(effect, "the agent cannot join until it is admitted"));
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package io.murmur.sidecar.trust.access;
 
 import io.murmur.config.text.EncodingException;
 import io.murmur.config.text.TextFile;
+import io.murmur.sidecar.trust.security.SecretFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -105,7 +106,8 @@ public final class Tokens {
         } catch (AccessDeniedException e) {
             throw new IOException("cannot read " + file + ": permission denied", e);
         } catch (NoSuchFileException e) {
-            throw new IOException(file + " does not exist; create it with `murmur token`", e);
+            String command = "`murmur token NAME ROLE --file " + SecretFile.quoted(file.toAbsolutePath()) + "`";
+            throw new IOException(file + " does not exist; create it with " + command, e);
         } catch (EncodingException e) {
             throw new IOException(e.about(file), e);
         }

@@ -4,6 +4,7 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.trust.security.OwnerKey;
+import io.murmur.sidecar.trust.security.PassportAdvice;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import io.murmur.voting.epoch.Passport;
 import java.lang.System.Logger;
@@ -164,7 +165,7 @@ public final class OwnPassport {
                 + (successorMillis > 0
                         ? "install a valid passport there, or move "
                                 + spares.getFirst().path() + " there"
-                        : remedy("there"))
+                        : remedy())
                 + (previous == null ? "" : ". The previous passport is valid until " + time(previous.untilMillis()));
         String known = troubles.reason(Trouble.PASSPORT);
         troubles.raise(Trouble.PASSPORT, reason);
@@ -174,10 +175,10 @@ public final class OwnPassport {
         }
     }
 
-    private String remedy(String where) {
+    private String remedy() {
         return requests
                 ? "the agent is requesting a passport, and reports the trouble `enrolment` if that fails"
-                : "run `murmur ca issue` on this agent's request, and install the passport " + where;
+                : new PassportAdvice(file.path().toString()).replace();
     }
 
     private @Nullable Passport current(long nowMillis) {
@@ -190,8 +191,7 @@ public final class OwnPassport {
             nextWarningMillis = nowMillis + WARNING_INTERVAL.toMillis();
             LOG.log(
                     Logger.Level.WARNING,
-                    "the agent's passport expires at " + time(passport.untilMillis()) + ": "
-                            + remedy("in " + file.path()));
+                    "the agent's passport expires at " + time(passport.untilMillis()) + ": " + remedy());
         }
         return passport;
     }

@@ -59,7 +59,10 @@ public final class SecretFile {
 
     /** Returns a path as one word of a shell command. */
     public static String quoted(Path file) {
-        String text = file.toString();
+        return quoted(file.toString());
+    }
+
+    public static String quoted(String text) {
         return text.matches("[\\w./+@%:,-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }

@@ -165,7 +165,7 @@ class PassportAdmissionTest {
         PassportAdmission admission = start("passport");
 
         admission.revocations().add(authority.revoke(ada.id(), MONTH));
-        assertTrue(trouble(admission, false).endsWith("Give it a join token from another issuer"));
+        assertTrue(trouble(admission, false).endsWith("give it a valid join token in security.joinTokenFile"));
 
         admission.revocations().add(authority.revoke(store.owner().id(), MONTH));
         assertTrue(trouble(admission, false).contains("empty its data directory"));

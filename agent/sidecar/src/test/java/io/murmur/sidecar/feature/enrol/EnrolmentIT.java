@@ -85,10 +85,12 @@ class EnrolmentIT {
                 IssuerDirectory.delegationOf(bob.node(), issuer.node().self().id()) != null);
         assertTrue(at(bob, "revoke", revocation).err().contains("repeat with --force"));
         at(bob, "revoke", revocation, "--force").assertSuccess();
-        Eventually.until(() -> bob.node()
-                .troubles()
-                .reason(Trouble.ADMISSION)
-                .endsWith("the issuer of its passport is revoked. Give it a join token from another issuer"));
+        Eventually.until(
+                () -> bob.node()
+                        .troubles()
+                        .reason(Trouble.ADMISSION)
+                        .endsWith(
+                                "the issuer of its passport is revoked. To enrol it at another, give it a valid join token in security.joinTokenFile"));
         awaitTrouble(bob, Trouble.ENROLMENT, "cannot enrol");
         Eventually.until(() -> bob.node().view().roster().live() == 1);
     }

@@ -63,4 +63,14 @@ final class TroublesTest {
         @Override
         public void close() {}
     }
+
+    @Test
+    void anAgentThatIsNotAdmittedDoesNotBlameTheNetwork() {
+        Troubles refused = new Troubles();
+        refused.raise(Trouble.TREE, "check the network");
+        refused.raise(Trouble.ADMISSION, "revoked");
+        refused.raise(Trouble.ISOLATED, "check the network");
+
+        assertEquals(List.of(new Troubles.Report(Trouble.ADMISSION, "revoked")), List.copyOf(refused.active()));
+    }
 }

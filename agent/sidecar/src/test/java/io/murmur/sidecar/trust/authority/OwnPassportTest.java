@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class OwnPassportTest {
+    private static final String ADVICE =
+            "; run `murmur request > agent.request` and `murmur ca issue agent.request --key authority.key`, and copy agent.passport to ";
     private static final Duration MONTH = Duration.ofDays(30);
 
     private final SecureRandom random = new SecureRandom();
@@ -63,10 +65,7 @@ class OwnPassportTest {
         assertNull(own.poll());
         assertEquals("", trouble(), "the first poll reports nothing");
         assertNull(own.poll());
-        assertEquals(
-                "there is no file " + file
-                        + "; run `murmur ca issue` on this agent's request, and install the passport there",
-                trouble());
+        assertEquals("there is no file " + file + ADVICE + file, trouble());
         assertEquals(0, own.secondsLeft());
 
         Passport first = put(issue(authority, self));
@@ -103,8 +102,8 @@ class OwnPassportTest {
             for (int i = 0; i < 9; i++) {
                 assertEquals(good, own.poll());
             }
-            String reason = file + " is truncated: its last lines are missing; run `murmur ca issue` on this"
-                    + " agent's request, and install the passport there. The previous passport is valid until 2027-01-31T00:00:00Z";
+            String reason = file + " is truncated: its last lines are missing" + ADVICE + file
+                    + ". The previous passport is valid until 2027-01-31T00:00:00Z";
             assertEquals(reason, trouble());
             assertTrue(troubles.ready());
             assertEquals(List.of("WARNING " + reason), lines.seen());
