@@ -1,5 +1,5 @@
 # A Collector for a swarm on this machine. It receives OTLP from agents, exposes their metrics and span metrics to
-# Prometheus, and prints each event and warning. Build it from builder.yaml: see docs/reference/details/observability.md.
+# Prometheus, and prints each event and warning. Build it from builder.yaml: see docs/operate/observability.md.
 #
 #   otelcol --config=collector.yaml
 #
