@@ -73,7 +73,7 @@ final class ExpectationKeys {
             Key.flag(
                     "dataIsSafe",
                     false,
-                    "no write is lost, no deletion is undone and values that merge are exact, except where the run has met a [stated limit](details/simulator.md#limits-that-a-run-can-meet); tombstones are collected when due"));
+                    "no write is lost, no deletion is undone and values that merge are exact, except where the run has met a [stated limit](../guides/simulator-testing.md#limits-that-a-run-can-meet); tombstones are collected when due"));
 
     private ExpectationKeys() {}
 }
