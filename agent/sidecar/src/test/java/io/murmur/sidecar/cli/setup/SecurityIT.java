@@ -170,10 +170,9 @@ class SecurityIT {
     }
 
     private CommandRun followManual(Sidecar agent, String command) throws IOException {
-        assertTrue(
-                Files.readString(Page.root().resolve("docs/operate/admission.md"))
-                        .contains("    " + command),
-                command);
+        String admission = Files.readString(Page.root().resolve("docs/operate/admission.md"));
+        String removal = Files.readString(Page.root().resolve("docs/operate/removal.md"));
+        assertTrue((admission + removal).contains("    " + command), command);
         return run(agent, command);
     }
 
