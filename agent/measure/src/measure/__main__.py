@@ -7,7 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 from functools import partial
 
-from measure import agents, builds, ledger, newcomers, simulator, starts, telemetry
+from measure import agents, builds, gossip, ledger, newcomers, simulator, starts, telemetry
 from measure.builds import Build, Unmeasured
 from measure.fleet import command as fleet
 from measure.options import positive
@@ -58,6 +58,9 @@ def figures(options: argparse.Namespace) -> dict[str, list[Measurement]]:
         "tree-input": [quiet("in a tree", "hierarchical")],
         "starts": [Measurement("an installed agent, until it is ready", starts.starts)],
         "idle": installed("idle: the median agent", agents.idle),
+        "gossip": installed(
+            "from `init`, beside Serf", lambda build, *load: gossip.beside_serf(replace(build, is_secure=True), *load)
+        ),
         "overwrites": installed("memory after overwrites", agents.overwrites),
         "writes": installed("writes by HTTP", agents.writes),
         "telemetry": installed("writes with and without default telemetry", telemetry.writes),

@@ -35,28 +35,9 @@ def free_address() -> str:
         return f"127.0.0.1:{probe.getsockname()[1]}"
 
 
-class Agent:
+class Process:
     def __init__(self, process: subprocess.Popen[bytes], log: Path) -> None:
         self.process, self.log = process, log
-        self.address, self.api = wait_for("starting an agent", self.addresses, pause=0.02).groups()
-
-    def addresses(self) -> re.Match[str] | None:
-        if self.process.poll() is not None:
-            raise Unmeasured(f"an agent exited with {self.process.returncode}\n{self.log.read_text().strip()}")
-        return re.search(r" at (\S+), API at (\S+?)[,\n]", self.log.read_text())
-
-    def join_token(self) -> str:
-        (token,) = re.findall(r"^murmur join (\S+)", self.log.read_text(), re.MULTILINE)
-        return str(token)
-
-    def get(self, path: str) -> Any:
-        return json.loads(request(f"{self.api}/v1/{path}")[1])
-
-    def values(self, prefix: str) -> dict[str, str]:
-        pages = [self.get(f"entries?prefix={prefix}")]
-        while after := pages[-1].get("next"):
-            pages.append(self.get(f"entries?prefix={prefix}&after={quote(after)}"))
-        return {entry["key"]: entry["value"] for page in pages for entry in page["entries"]}
 
     def resident_mb(self) -> float:
         return total("VmRSS", Path(f"/proc/{self.process.pid}/status")) / 1024
@@ -77,6 +58,30 @@ class Agent:
     def wake_ups(self) -> int:
         """Counts those of the threads that still run."""
         return total("voluntary_ctxt_switches", *Path(f"/proc/{self.process.pid}/task").glob("*/status"))
+
+
+class Agent(Process):
+    def __init__(self, process: subprocess.Popen[bytes], log: Path) -> None:
+        super().__init__(process, log)
+        self.address, self.api = wait_for("starting an agent", self.addresses, pause=0.02).groups()
+
+    def addresses(self) -> re.Match[str] | None:
+        if self.process.poll() is not None:
+            raise Unmeasured(f"an agent exited with {self.process.returncode}\n{self.log.read_text().strip()}")
+        return re.search(r" at (\S+), API at (\S+?)[,\n]", self.log.read_text())
+
+    def join_token(self) -> str:
+        (token,) = re.findall(r"^murmur join (\S+)", self.log.read_text(), re.MULTILINE)
+        return str(token)
+
+    def get(self, path: str) -> Any:
+        return json.loads(request(f"{self.api}/v1/{path}")[1])
+
+    def values(self, prefix: str) -> dict[str, str]:
+        pages = [self.get(f"entries?prefix={prefix}")]
+        while after := pages[-1].get("next"):
+            pages.append(self.get(f"entries?prefix={prefix}&after={quote(after)}"))
+        return {entry["key"]: entry["value"] for page in pages for entry in page["entries"]}
 
     def deaths_logged(self) -> int:
         return len(re.findall(r" (?:is|are) dead\b", self.log.read_text()))
