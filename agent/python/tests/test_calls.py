@@ -51,9 +51,9 @@ def pool() -> Iterator[ThreadPoolExecutor]:
         yield pool
 
 
-def test_the_readme_s_worker_and_caller_run_as_printed(clients: list[Client], monkeypatch: pytest.MonkeyPatch) -> None:
-    readme = (CHECKOUT / "README.md").read_text(encoding="utf-8")
-    worker, caller = re.findall(r"^```python\n(.*?)^```", readme, re.MULTILINE | re.DOTALL)
+def test_the_first_worker_and_caller_run_as_printed(clients: list[Client], monkeypatch: pytest.MonkeyPatch) -> None:
+    page = (CHECKOUT / "docs/start/first-program.md").read_text(encoding="utf-8")
+    _, worker, caller = re.findall(r"^```python\n(.*?)^```", page, re.MULTILINE | re.DOTALL)
     assert len(worker.splitlines()) <= 10 and len(caller.splitlines()) <= 10
     with program(clients[1], worker, monkeypatch) as serving:
         known(clients[0], "editor")

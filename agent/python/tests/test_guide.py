@@ -27,9 +27,9 @@ def test_a_snippet_runs(client: Client, snippet: str) -> None:
 
 
 def test_the_first_steps_show_the_programs_that_other_tests_run() -> None:
-    page, readme, hello = (
+    page, hello = (
         (CHECKOUT / name).read_text(encoding="utf-8")
-        for name in ("docs/start/first-program.md", "README.md", "agent/python/examples/hello.py")
+        for name in ("docs/start/first-program.md", "agent/python/examples/hello.py")
     )
     code = re.compile(r"^```python\n(.*?)^```", re.MULTILINE | re.DOTALL)
-    assert code.findall(page) == [hello, *code.findall(readme)]
+    assert code.findall(page)[0] == hello

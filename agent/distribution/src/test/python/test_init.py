@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import ClassVar
 
 from measure.system import stop
-from support import WorkspaceTest, beside, built, on_bridge, run, until
+from support import MODULE, WorkspaceTest, beside, built, on_bridge, run, until
 
 ISSUER = "10.244.0.2"
 ADDRESSES = (f"10.244.0.{host}" for host in range(3, 255))
@@ -41,6 +41,20 @@ class InitTest(WorkspaceTest):
 
     def murmur(self, host: subprocess.Popen[bytes], *words: str) -> str:
         return run(*beside(host, self.launcher, *words))
+
+    def test_the_commands_of_the_readme_run_as_written(self) -> None:
+        """ReadmeScenarioTest runs its simulation, and ObserveIT its dashboards."""
+        readme = (MODULE.parents[1] / "README.md").read_text()
+        commands = [line.strip() for line in re.findall(r"^\./murmur ((?!sim|dev)[^#\n]*)", readme, re.MULTILINE)]
+        demo, init, join, *proving = commands
+        (verdict,) = re.findall(r"^verified: .*( held .*)", readme, re.MULTILINE)
+        self.assertIn(verdict, run(self.launcher, demo))
+
+        self.host("reader", init)
+        other = self.host("friend", *join.replace("TOKEN", self.printed_command("reader")[1]).split())
+        until(lambda: json.loads(self.murmur(other, "health", "--json"))["ready"])
+        script = " && ".join(f"{self.launcher} {command}" for command in proving)
+        self.assertIn("present = hello", run(*beside(other, "sh", "-c", script), env=self.home("friend")))
 
     def test_three_hosts_become_a_tree_with_passports(self) -> None:
         began = time.monotonic()

@@ -44,15 +44,6 @@ class FirstStepsIT {
     @Test
     @Timeout(600)
     @Tag("slow")
-    void readme() throws Exception {
-        Map<String, String> printed = follow("README.md");
-        assertContains("Done", printed.get("./murmur demo"));
-        assertEquals("hello\n", printed.get("./murmur get greeting --api http://127.0.0.1:7957"));
-    }
-
-    @Test
-    @Timeout(600)
-    @Tag("slow")
     void gettingStarted() throws Exception {
         Map<String, String> printed = follow("docs/start/getting-started.md");
         assertContains("holding the lock", printed.get("./murmur lock backup -- echo holding the lock"));
