@@ -21,24 +21,25 @@ record OtherTree(
         long from) {
     private static final int CONFIRMATIONS_MAX = 3;
 
-    /** Returns whether this tree gives way to another of the same height. */
-    boolean yieldsTo(List<Descriptor> chain) {
-        int larger = local.host().provesSenders() ? weight(chain) - weight(discovery.chain()) : 0;
-        return larger > 0
-                || (larger == 0
-                        && Long.compareUnsigned(
-                                        chain.getLast().group(), discovery.top().group())
-                                < 0);
+    MergeStep.Top top() {
+        return topOf(discovery.chain(), discovery.size());
     }
 
-    /** Returns whether the tree with this chain may move into this tree's group or unit at a level. */
-    boolean mayAbsorb(List<Descriptor> chain, int level) {
-        return isConfirmed(level, weight(chain));
+    /** Describes any tree in the same terms as this one. */
+    MergeStep.Top topOf(List<Descriptor> chain, int size) {
+        Descriptor top = chain.getLast();
+        return new MergeStep.Top(top.group(), top.level(), size, local.host().provesSenders() ? weight(chain) : 0);
     }
 
-    /** Returns whether the claimed size is credible enough to found a unit above both trees. */
-    boolean hasClaimedSize() {
-        return isConfirmed(discovery.top().level(), Math.min(discovery.size(), confirmationsMax()));
+    /** Returns whether enough nodes have confirmed this tree for a step of the tree with a chain. Asks them if not. */
+    boolean confirms(MergeStep step, List<Descriptor> chain) {
+        int level = chain.getLast().level();
+        return switch (step) {
+            case ATTACH -> isConfirmed(level + 1, weight(chain));
+            case MERGE -> !discovery.top().nodes().isEmpty() && isConfirmed(level, weight(chain));
+            case FOUND -> isConfirmed(level, Math.min(discovery.size(), confirmationsMax()));
+            case ABSORB, WAIT -> true;
+        };
     }
 
     private boolean isConfirmed(int level, int needed) {

@@ -1,6 +1,5 @@
 package io.murmur.hierarchical.tree.reshape;
 
-import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
@@ -25,10 +24,8 @@ import org.jspecify.annotations.Nullable;
  * Merges separate trees. They arise from concurrent bootstraps, from partitions, and from units that lose their quorum
  * and orphan their groups.
  *
- * <p>The leader of a separate tree sends discovery messages to agents that may be in another. When two trees meet, the
- * lower one attaches to a unit of the higher one. At equal height, the top group with the higher id merges into the
- * other if both fit into one group. At level 0 one of them must also be undersized, because its agents have to move.
- * Otherwise the leader of the group with the lower id founds a unit above both.
+ * <p>The leader of a separate tree sends discovery messages to agents that may be in another. When two trees meet,
+ * each leader takes a {@link MergeStep}.
  */
 public final class TreeMerge {
     /** The maximum number of retained nodes of lost units. */
@@ -277,36 +274,42 @@ public final class TreeMerge {
     }
 
     private void reconcile(LocalGroup top, OtherTree other) {
-        TreeMessage.Discovery discovery = other.discovery();
         List<Descriptor> own = ledTree();
-        Descriptor mine = own.getLast();
-        Descriptor theirs = discovery.top();
-        boolean first = other.yieldsTo(own);
-        boolean equal = theirs.level() == top.level() && hasNoParent(top);
-        boolean fits = shouldMerge(top.level(), size(top.level()), discovery.size());
-        if (theirs.level() > top.level() && other.mayAbsorb(own, top.level() + 1)) {
-            groups.absences().former().onOrphaned();
-            abandon(top.level() + 1);
-            joinAbove(top, discovery.chain());
-        } else if (equal && fits && !first && !theirs.nodes().isEmpty() && other.mayAbsorb(own, top.level())) {
-            giveUp(top.level() + 1);
-            orders.merge(top, theirs);
-        } else if (equal && !fits && first && other.hasClaimedSize()) {
-            giveUp(top.level() + 1);
-            groups.foundAbove(new Descriptor(
-                    SplitMix64.next(mine.group() ^ local.random().nextLong()) | 1,
-                    top.level() + 1,
-                    0,
-                    1,
-                    List.of(groups.self())));
-            contactNext(theirs);
-        } else {
-            if (equal && fits && first) {
-                giveUp(top.level() + 1); // the other tree merges into this one
+        MergeStep step = MergeStep.choose(
+                other.topOf(own, size(top.level())), other.top(), !hasNoParent(top), settings.formation());
+        take(other.confirms(step, own) ? step : MergeStep.WAIT, top, own.getLast(), other.discovery());
+    }
+
+    private void take(MergeStep step, LocalGroup top, Descriptor mine, TreeMessage.Discovery discovery) {
+        int above = top.level() + 1;
+        switch (step) {
+            case ATTACH -> {
+                groups.absences().former().onOrphaned();
+                abandon(above);
+                joinAbove(top, discovery.chain());
             }
-            if (discovery.response()) {
-                contactNext(theirs);
+            case MERGE -> {
+                giveUp(above);
+                orders.merge(top, discovery.top());
             }
+            case FOUND -> {
+                giveUp(above);
+                long unit = SplitMix64.next(mine.group() ^ local.random().nextLong()) | 1;
+                groups.foundAbove(new Descriptor(unit, above, 0, 1, List.of(groups.self())));
+                contactNext(discovery.top());
+            }
+            case ABSORB -> {
+                giveUp(above);
+                awaitOther(discovery);
+            }
+            case WAIT -> awaitOther(discovery);
+        }
+    }
+
+    /** A response may be from a follower, so the other leader may not know of this tree yet. */
+    private void awaitOther(TreeMessage.Discovery discovery) {
+        if (discovery.response()) {
+            contactNext(discovery.top());
         }
     }
 
@@ -319,13 +322,6 @@ public final class TreeMerge {
             }
             addLostNode(leader, true);
         }
-    }
-
-    /** Returns whether two top groups should merge. */
-    private boolean shouldMerge(int level, int size, int other) {
-        FormationSettings formation = settings.formation();
-        boolean small = level > 0 || Math.min(size, other) < formation.groupMin();
-        return small && other <= formation.groupMax() - size;
     }
 
     /**
