@@ -1,6 +1,5 @@
 package io.murmur.protocol.agent;
 
-import io.murmur.protocol.call.Calls;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
@@ -120,12 +119,8 @@ final class DatagramHandler {
             case Message.Fragment fragment -> agent.gossip().onFragment(fragment, reply, datagram);
             case Message.Nodes nodes -> agent.gossip().repair().nodes(nodes, reply, datagram);
             case Message.Leaves leaves -> agent.gossip().repair().leaves(leaves, reply);
-            case Message.Fetch fetch
-            when Calls.owns(fetch.content()) -> agent.calls().receive(datagram.sender(), reply.to(), fetch);
-            case Message.Chunk chunk
-            when Calls.owns(chunk.content()) -> agent.calls().receive(datagram.sender(), reply.to(), chunk);
-            case Message.Fetch fetch -> agent.gossip().onFetch(fetch, reply);
-            case Message.Chunk chunk -> agent.gossip().onChunk(chunk, reply, datagram);
+            case Message.Fetch fetch -> ContentDispatcher.onFetch(agent, fetch, datagram, reply);
+            case Message.Chunk chunk -> ContentDispatcher.onChunk(agent, chunk, datagram, reply);
             case Message.Join join -> {
                 if (!agent.extension().handlesJoin(join, datagram, reply)) {
                     agent.membership().onJoin(join, datagram.sender(), isOfOwnGroup(agent, datagram), reply);

@@ -1,6 +1,5 @@
 package io.murmur.protocol.gossip;
 
-import io.murmur.protocol.event.QueryHeader;
 import io.murmur.protocol.gossip.ContentFetch.Purpose;
 import io.murmur.protocol.gossip.ContentFetch.Source;
 import io.murmur.protocol.gossip.ContentRoutes.Trail;
@@ -250,13 +249,17 @@ public final class ContentFetcher {
         return known;
     }
 
-    private @Nullable Bytes content(Hash name) {
-        return responses != null && QueryHeader.isResponse(name) ? responses.find(name) : local.content(name);
+    /** Resends a query response. The response to any other id, such as a challenge, is an empty chunk. */
+    public void serveResponse(Message.Fetch request, Reply reply) {
+        serve(request, responses == null ? null : responses.find(request.content()), reply);
     }
 
     /** Responds with one window of chunks, or as many as the send budget allows. The peer requests the rest. */
     public void serve(Message.Fetch request, Reply reply) {
-        Bytes content = content(request.content());
+        serve(request, local.content(request.content()), reply);
+    }
+
+    private void serve(Message.Fetch request, @Nullable Bytes content, Reply reply) {
         if (content != null && request.offset() < content.length()) {
             sendWindow(request, content, content.length(), reply);
         } else if (content != null || !relay(request, reply)) {

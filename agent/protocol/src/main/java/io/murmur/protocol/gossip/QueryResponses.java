@@ -93,7 +93,7 @@ public final class QueryResponses {
     }
 
     /** Handles a response. An empty chunk means that the sender has none, or responds to a challenge. */
-    void onResponse(Message.Chunk chunk, long from, Reply reply) {
+    public void onResponse(Message.Chunk chunk, long from, Reply reply) {
         if (chunk.total() == 0) {
             release(chunk.content(), from, reply);
         } else if (chunk.part().length() == chunk.total()) {
