@@ -66,7 +66,7 @@ public final class ValueWriter {
         }
         List<EntryDraft> drafts = Stream.concat(
                         batch.stream().map(part -> Bytes.of(part.entry().keyBytes())),
-                        Fences.keys(name, batch, local.nowMillis()).stream())
+                        Fences.keys(name, batch, local.wallMillis()).stream())
                 .map(key -> new EntryDraft(key, new EntryDraft.Deletion(), Scope.SWARM))
                 .toList();
         ChangeOutcome outcome = write(drafts);

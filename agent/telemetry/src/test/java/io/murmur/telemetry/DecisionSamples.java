@@ -16,7 +16,7 @@ import io.murmur.voting.census.proof.CensusQuestion;
 import io.murmur.voting.census.proof.RollHeader;
 import io.murmur.voting.chain.DecisionEvent;
 import io.murmur.voting.chain.DecisionView;
-import io.murmur.voting.chain.DecisionView.Poll;
+import io.murmur.voting.chain.DecisionView.QuestionTally;
 import io.murmur.voting.epoch.Epoch;
 import io.murmur.voting.epoch.Nominee;
 import io.murmur.voting.epoch.SignedEpoch;
@@ -93,7 +93,7 @@ final class DecisionSamples {
     }
 
     /** Returns the view of a voter with these open questions. */
-    static DecisionView view(Poll... open) {
+    static DecisionView view(QuestionTally... open) {
         List<Nominee> nominees = IntStream.range(0, VOTERS)
                 .mapToObj(voter -> new Nominee(Bytes.of(new byte[] {(byte) voter}), 1, "principal " + voter))
                 .toList();
@@ -104,9 +104,9 @@ final class DecisionSamples {
     }
 
     /** Returns an open question with {@code votes} votes for its first choice. */
-    static Poll poll(long endMillis, long votes) {
+    static QuestionTally poll(long endMillis, long votes) {
         Question question = new Question("roll out v2", Question.YES_OR_NO, endMillis);
         AskedQuestion asked = new AskedQuestion(QUESTION, Bytes.NONE, question, EventSamples.PEER);
-        return new Poll(asked, List.of(votes, 0L, 0L), 0);
+        return new QuestionTally(asked, List.of(votes, 0L, 0L), 0);
     }
 }

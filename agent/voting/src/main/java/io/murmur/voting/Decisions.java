@@ -96,7 +96,7 @@ public final class Decisions {
         this.authorities = List.of(authority);
         this.publicKey = own.publicKey();
         this.store = new AuthorityStore(store);
-        this.questions = new Questions(this::isUndecided, local::nowMillis);
+        this.questions = new Questions(this::isUndecided, local::wallMillis);
         this.identity = VoterDirectory.identity(own.publicKey(), hasher());
         this.passports = new Passports(authority, signatures, hasher());
         this.follower =
@@ -378,7 +378,7 @@ public final class Decisions {
                 identity,
                 chain == null
                         ? DecisionNames.QUESTION + name
-                        : chain.origin(local.nowMillis()).name(name));
+                        : chain.origin(local.wallMillis()).name(name));
     }
 
     /**

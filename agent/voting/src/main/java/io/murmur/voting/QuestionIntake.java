@@ -223,7 +223,7 @@ final class QuestionIntake {
                 }
             } else if (!isOpen
                     && question.author == local.id()
-                    && question.endMillis < local.nowMillis() - Reweighting.DAY_MILLIS) {
+                    && question.endMillis < local.wallMillis() - Reweighting.DAY_MILLIS) {
                 local.write(each.getKey(), null); // its result is before the horizon, and only its author can delete it
             }
         }
@@ -271,7 +271,7 @@ final class QuestionIntake {
      * once the question is due, because a voter may have yet to publish its own.
      */
     private boolean isLate(OpenQuestion question, Chain chain) {
-        boolean isDue = question.isCancelled() || question.endMillis() <= local.nowMillis();
+        boolean isDue = question.isCancelled() || question.endMillis() <= local.wallMillis();
         return !chain.isAfter(question.origin(), chain.position(chain.recent()))
                 && !lists.isConfirmedForAll(chain, question.id())
                 && (isDue || lists.isOmitted(chain, question.id()));

@@ -50,7 +50,7 @@ public record ElectedStart(ElectedTerm term, List<Child> children) {
     private void recordReports(AgentContext local, MemberReports reports) {
         long root = local.root(Scope.SWARM).prefix();
         for (Child child : children) {
-            Summary summary = new Summary(child.live, child.groups, 0, root, child.live, 0, local.nowMillis(), false);
+            Summary summary = new Summary(child.live, child.groups, 0, root, child.live, 0, local.wallMillis(), false);
             reports.report(child.id, summary, local.nowNanos());
         }
     }

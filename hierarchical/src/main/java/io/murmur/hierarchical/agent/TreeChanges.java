@@ -1,7 +1,7 @@
 package io.murmur.hierarchical.agent;
 
-import io.murmur.hierarchical.tree.group.GroupPolls;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
+import io.murmur.hierarchical.tree.group.LeaderChecks;
 import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
 import io.murmur.hierarchical.tree.group.TreeEvent;
@@ -87,7 +87,7 @@ final class TreeChanges {
             case TreeMessage.CountRedirect pointer -> counting().receive(pointer, from);
             case TreeMessage.AddressList addresses -> onAddressList(addresses, from);
             case TreeMessage.OrderSignature _ -> {} // read with its order
-            case TreeMessage.GroupRequest request -> GroupPolls.respond(groups, reports.reach(), request, reply);
+            case TreeMessage.GroupRequest request -> LeaderChecks.respond(groups, reports.reach(), request, reply);
             case TreeMessage.GroupResponse response -> onGroupResponse(response, from, reply);
             default -> throw new IllegalArgumentException("not a message about changes: " + message);
         }
@@ -100,7 +100,7 @@ final class TreeChanges {
         if (groups.losses() != null || !AwaitedMembers.list(local).isEmpty()) {
             groups.absences().onResponse(response, from, reply.to());
         }
-        for (GroupPolls.Claim claim : groups.onResponse(response, from)) {
+        for (LeaderChecks.Claim claim : groups.onResponse(response, from)) {
             switch (claim.message()) {
                 case TreeMessage.Report report -> reports.record(report, claim.claimant());
                 case TreeMessage.Discovery discovery -> merge().reconcile(discovery, claim.claimant());

@@ -65,7 +65,7 @@ public final class DurabilityChecker implements Checker {
             }
             states[slot] = now;
             diskLosses[slot] = losses;
-            clockMillis[slot] = view.nowMillis(agent);
+            clockMillis[slot] = view.wallMillis(agent);
         }
     }
 
@@ -97,7 +97,7 @@ public final class DurabilityChecker implements Checker {
 
     private boolean hasReason(ObservedSwarm view, int slot, Entry entry, State before, State now) {
         int agent = view.agentAt(slot);
-        long nowMillis = view.nowMillis(agent);
+        long nowMillis = view.wallMillis(agent);
         Predicate<Entry> covers = other -> other.key().equals(entry.key()) && !entry.supersedes(other);
         return removals.tombstones(agent).stream().anyMatch(covers)
                 || (entry.version() <= now.watermark()

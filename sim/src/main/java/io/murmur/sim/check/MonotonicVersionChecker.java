@@ -69,7 +69,7 @@ public final class MonotonicVersionChecker implements Checker {
             }
             groups[slot] = view.group(agent);
             states[slot] = now;
-            clockMillis[slot] = view.nowMillis(agent);
+            clockMillis[slot] = view.wallMillis(agent);
             processes[slot] = life;
         }
     }
@@ -81,7 +81,7 @@ public final class MonotonicVersionChecker implements Checker {
             return;
         }
         boolean[] valid = {true};
-        boolean setBack = view.nowMillis(agent) < clockMillis[slot];
+        boolean setBack = view.wallMillis(agent) < clockMillis[slot];
         now.trie().forEachMissing(before.trie(), entry -> {
             Entry held = now.get(entry.key());
             boolean collected = entry.version() <= view.watermark(agent);

@@ -100,7 +100,7 @@ public interface ObservedSwarm {
     int bytesSent(int agent);
 
     /** Returns the Unix time that an agent uses, or {@link Long#MAX_VALUE} if that is unknown. */
-    default long nowMillis(int agent) {
+    default long wallMillis(int agent) {
         return Long.MAX_VALUE;
     }
 
@@ -111,7 +111,7 @@ public interface ObservedSwarm {
     default boolean isAhead(int agent, Entry entry, GossipSettings settings) {
         long trueMillis = (Swarm.EPOCH_NANOS + (round() - 1) * settings.intervalNanos()) / 1_000_000;
         return Version.millis(entry.version()) - settings.driftNanosMax() / 1_000_000
-                > Math.min(trueMillis, nowMillis(agent) - settings.intervalNanos() / 1_000_000);
+                > Math.min(trueMillis, wallMillis(agent) - settings.intervalNanos() / 1_000_000);
     }
 
     /** Returns an agent's level-0 group, or 0 in a flat swarm. */

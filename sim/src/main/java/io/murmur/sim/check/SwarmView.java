@@ -186,9 +186,9 @@ public class SwarmView implements ObservedSwarm {
     }
 
     @Override
-    public long nowMillis(int agent) {
+    public long wallMillis(int agent) {
         Agent seen = swarm.agent(agent);
-        return seen == null ? Long.MAX_VALUE : seen.nowMillis();
+        return seen == null ? Long.MAX_VALUE : seen.wallMillis();
     }
 
     @Override

@@ -168,13 +168,13 @@ final class SimulatedVoter implements AgreementHost {
     }
 
     /** Returns the voter's wall-clock time, which is skewed by some seconds. */
-    private long nowMillis() {
+    private long wallMillis() {
         return START_MILLIS + clockMillis + time.nowNanos() / Timeline.MILLI;
     }
 
     @Override
     public Block propose() {
-        return question.block(nowMillis());
+        return question.block(wallMillis());
     }
 
     @Override
@@ -184,7 +184,7 @@ final class SimulatedVoter implements AgreementHost {
 
     @Override
     public Judgement evaluate(Block block) {
-        return question.isAcceptable(block, nowMillis()) ? Judgement.ACCEPTED : Judgement.REJECTED;
+        return question.isAcceptable(block, wallMillis()) ? Judgement.ACCEPTED : Judgement.REJECTED;
     }
 
     @Override

@@ -98,7 +98,7 @@ final class ExpiryChecker implements Expectation {
                     && agent != null
                     && !swarm.paused(index)
                     // a clock that was ahead has set a later expiry
-                    && agent.nowMillis() >= Version.millis(ending.entry.version()) + ttlMillis
+                    && agent.wallMillis() >= Version.millis(ending.entry.version()) + ttlMillis
                     && !agent.expiries().isExpired(ending.entry);
             ending.shownFor.set(index, shows ? ending.shownFor.get(index) + 1 : 0);
             if (ending.shownFor.get(index) > roundsMax && shown == null) {

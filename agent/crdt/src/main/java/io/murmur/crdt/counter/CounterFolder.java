@@ -60,7 +60,7 @@ public final class CounterFolder {
             return 0; // it is about to be deleted
         }
         // A reader that saw a deletion before the base would miss those additions.
-        boolean hasSpread = counter.foldedMillis() + retentionMillis / STEPS <= local.nowMillis();
+        boolean hasSpread = counter.foldedMillis() + retentionMillis / STEPS <= local.wallMillis();
         int deletions = hasSpread ? delete(counter.obsolete(), max) : 0;
         return deletions + (writeBase(name, counter, settledMillis) ? 1 : 0);
     }

@@ -95,7 +95,7 @@ public final class CounterWriter {
 
     private AddOutcome append(Agent agent, Parts parts, OwnShare own, long amount, @Nullable Receipt receipt) {
         String name = own.name();
-        Share open = own.openAt(nowMillis());
+        Share open = own.openAt(versionMillis());
         Share share = open == null ? newShare(agent, own) : open;
         if (open == null && isFull(parts, name, share.endMillis())) {
             return new AddOutcome.Exceeded(AddOutcome.Limit.SHARES);
@@ -121,13 +121,13 @@ public final class CounterWriter {
     }
 
     /** Returns the time that a version would have, so that a share is never older than a plain write. */
-    private long nowMillis() {
-        return Math.max(local.nowMillis(), Version.millis(local.clock().last()));
+    private long versionMillis() {
+        return Math.max(local.wallMillis(), Version.millis(local.clock().last()));
     }
 
     private Share newShare(Agent agent, OwnShare own) {
         long periodMillis = agent.settings().gossip().tombstoneNanos() / 1_000_000;
-        return new Share(own.nextEnd(nowMillis(), periodMillis), local.id(), local.nonce(), Total.ZERO, List.of());
+        return new Share(own.nextEnd(versionMillis(), periodMillis), local.id(), local.nonce(), Total.ZERO, List.of());
     }
 
     /** Counts only one period, so that a counter stays usable while a dead member prevents folding. */

@@ -67,10 +67,10 @@ final class Votes {
     private List<Question> unanswered(DecisionView view) {
         List<Question> questions = new ArrayList<>();
         Set<Hash> ids = new HashSet<>();
-        for (DecisionView.Poll poll : view.open()) {
-            ids.add(poll.asked().id());
-            if (poll.answer() == 0 && !offered.contains(poll.asked().id())) {
-                questions.add(question(poll.asked()));
+        for (DecisionView.QuestionTally tally : view.open()) {
+            ids.add(tally.asked().id());
+            if (tally.answer() == 0 && !offered.contains(tally.asked().id())) {
+                questions.add(question(tally.asked()));
             }
         }
         offered = ids;

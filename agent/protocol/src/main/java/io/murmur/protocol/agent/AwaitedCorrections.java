@@ -98,7 +98,7 @@ final class AwaitedCorrections {
         Entry sealed = signer.sealed(copy);
         if (local.state().judge(sealed) == Verdict.FRESH
                 && local.clock().accepts(sealed.version(), local.wallNanos())) {
-            local.clock().witness(sealed.version(), local.wallNanos());
+            local.clock().observe(sealed.version(), local.wallNanos());
             writes.apply(sealed);
         }
         return true;

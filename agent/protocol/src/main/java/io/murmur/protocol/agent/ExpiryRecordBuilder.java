@@ -55,7 +55,7 @@ final class ExpiryRecordBuilder {
 
     /** Returns the expiry record for an entry that is being written now. */
     Entry expiryRecord(Entry entry, Lifetime lifetime) {
-        long expiry = lifetime.millis() == 0 ? 0 : local.nowMillis() + lifetime.millis();
+        long expiry = lifetime.millis() == 0 ? 0 : local.wallMillis() + lifetime.millis();
         boolean reusesVersion = isShortLived(lifetime)
                 && Entry.tombstone(
                                 new Origin(entry.version(), entry.owner(), entry.scope()),
@@ -63,7 +63,7 @@ final class ExpiryRecordBuilder {
                                 local.tools().hasher())
                         .supersedes(entry);
         long deletion =
-                reusesVersion ? 0 : Version.of(expiry == 0 ? local.nowMillis() + retentionMillis / 2 : expiry, 0);
+                reusesVersion ? 0 : Version.of(expiry == 0 ? local.wallMillis() + retentionMillis / 2 : expiry, 0);
         return expiryRecord(
                 entry, new Fields(entry.version(), lifetime.withOwner(), lifetime.withApplication(), expiry, deletion));
     }

@@ -36,7 +36,7 @@ final class VersionRepair {
         this.local = local;
         this.signer = signer;
         this.expiries = expiries;
-        this.nowMillis = local.nowMillis();
+        this.nowMillis = local.wallMillis();
         this.aheadMillis =
                 aheadMillis > 0 ? aheadMillis : Version.millis(local.clock().last()) - nowMillis + ageMillis;
     }

@@ -112,7 +112,7 @@ public final class Deletions implements DeletionPolicy {
     /** Handles the members that were dead when the agent stopped. */
     public void onRestart(List<Departure> dead) {
         int peers = AwaitedMembers.list(local).size();
-        restart = new Restart(local.nowMillis(), cutOffMillis(gossip.sync().sharedMillis(), dead, peers));
+        restart = new Restart(local.wallMillis(), cutOffMillis(gossip.sync().sharedMillis(), dead, peers));
     }
 
     @Override

@@ -41,7 +41,7 @@ public final class LeaveMarker {
 
     /** Queues the marker's write. One that is younger than a retention lasts long enough for this agent too. */
     public static void write(AgentContext local, GossipSettings settings) {
-        if (local.nowMillis() - millis(local.state()) >= settings.tombstoneNanos() / 1_000_000) {
+        if (local.wallMillis() - millis(local.state()) >= settings.tombstoneNanos() / 1_000_000) {
             local.writeAcknowledged(KEY, null, Scope.SWARM);
         }
     }

@@ -132,7 +132,7 @@ final class Rejoin implements Supplier<State> {
             progressNanos = local.nowNanos();
             retryNanos = local.nowNanos();
         }
-        peers = peers.union(theirs.upTo(local.nowMillis()));
+        peers = peers.union(theirs.upTo(local.wallMillis()));
         watermark = Math.max(watermark, header.watermark());
         remote = reply.reach() == Scope.GROUP ? null : new TreeLinks.Peer(header.sender(), reply.to());
         if (peers.endOfPeriodAt(absence.syncedMillis) >= absence.syncedMillis) {
@@ -271,7 +271,7 @@ final class Rejoin implements Supplier<State> {
     private boolean hasEffect(Entry value) {
         return !gossip.expiries().isExpired(value)
                 && !gossip.expiries().expiresWithOwner(value)
-                && !ExpiryRecord.isSpent(value, local.nowMillis())
+                && !ExpiryRecord.isSpent(value, local.wallMillis())
                 && !gossip.extension().isObsolete(value);
     }
 }

@@ -63,13 +63,13 @@ final class Retention {
         long age = isNearlyFull(state) ? settings.tombstoneNanosMin() : retention;
         if (isShortOfRoom(state) && settlement.isRunningFor(settings.tombstoneNanosMin())) {
             int count = settings.horizonNanos() == 0 ? state.tombstones() : state.tombstones() / STEPS + 1;
-            collect(local.nowMillis() - age / NANOS_PER_MILLI, age, count);
+            collect(local.wallMillis() - age / NANOS_PER_MILLI, age, count);
             if (isShortOfRoom(local.state())) {
                 settlement.onPressure();
             }
         } else if (state.tombstones() > 0) {
-            long dueMillis = local.nowMillis() - settings.horizonNanos() / NANOS_PER_MILLI;
-            collect(Math.min(dueMillis, settlement.millis()), retention, state.tombstones());
+            long dueMillis = local.wallMillis() - settings.horizonNanos() / NANOS_PER_MILLI;
+            collect(Math.min(dueMillis, settlement.settledMillis()), retention, state.tombstones());
         }
     }
 
@@ -118,7 +118,7 @@ final class Retention {
 
     long horizonMillis() {
         GossipSettings settings = gossip.settings();
-        long ageMillis = local.nowMillis() - Version.millis(local.replica().watermark());
+        long ageMillis = local.wallMillis() - Version.millis(local.replica().watermark());
         long keptNanos = Math.max(settings.horizonNanos(), Math.max(gossip.forgetNanos(), settings.tombstoneNanos()));
         boolean waits = settings.horizonNanos() == 0 && !settlement.isUnderPressure();
         return Math.clamp(waits ? Long.MAX_VALUE : ageMillis, 0, keptNanos / NANOS_PER_MILLI);

@@ -67,7 +67,7 @@ final class Settlement implements KeyExpirer.Completeness {
             sawAbsence = local.peers() == 0 || gossip.isAbsenceKnown();
             intactSinceNanos = local.nowNanos();
         } else {
-            wholeMillis = local.nowMillis();
+            wholeMillis = local.wallMillis();
         }
     }
 
@@ -76,7 +76,7 @@ final class Settlement implements KeyExpirer.Completeness {
     }
 
     void onPressure() {
-        pressureMillis = local.nowMillis();
+        pressureMillis = local.wallMillis();
     }
 
     /** Returns whether room was short during an absence that would still be remembered. */
@@ -85,11 +85,11 @@ final class Settlement implements KeyExpirer.Completeness {
     }
 
     /** Returns the time up to which writes are settled, or 0. It is at least a retention period ago. */
-    long millis() {
+    long settledMillis() {
         if (isIntactFor(retentionNanos())) {
             boolean awaitsLeaver =
                     LeaveMarker.millis(local.state()) > Math.max(0, forgottenMillis() - retentionMillis());
-            return (awaitsLeaver ? waitedMillis() : local.nowMillis()) - retentionMillis();
+            return (awaitsLeaver ? waitedMillis() : local.wallMillis()) - retentionMillis();
         }
         return mayStopWaitingAfter(retentionNanos()) ? forgottenMillis() - retentionMillis() : 0;
     }
@@ -97,7 +97,7 @@ final class Settlement implements KeyExpirer.Completeness {
     /** Counters also wait out a gap in the history, because a share that a base has passed is lost. */
     long foldableMillis() {
         long gapMillis = gossip.sync().gapAfter(forgottenMillis() - retentionMillis());
-        return Math.min(millis(), Math.max(forgottenMillis(), gapMillis) - retentionMillis());
+        return Math.min(settledMillis(), Math.max(forgottenMillis(), gapMillis) - retentionMillis());
     }
 
     /** An agent that is full or alone matches no peer, so it suffices that its room is short. */
@@ -109,11 +109,11 @@ final class Settlement implements KeyExpirer.Completeness {
 
     /** Returns the time before which no remembered absence began. A series of absences thus does not add up. */
     long forgottenMillis() {
-        return local.nowMillis() - gossip.forgetNanos() / NANOS_PER_MILLI;
+        return local.wallMillis() - gossip.forgetNanos() / NANOS_PER_MILLI;
     }
 
     private long waitedMillis() {
-        return Math.max(forgottenMillis(), Math.min(pressureMillis, local.nowMillis()));
+        return Math.max(forgottenMillis(), Math.min(pressureMillis, local.wallMillis()));
     }
 
     /** A tombstone below the watermark is never stored, so it supersedes no write. */

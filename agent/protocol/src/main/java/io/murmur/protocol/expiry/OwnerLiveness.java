@@ -134,14 +134,14 @@ public final class OwnerLiveness {
         Presence presence = Presence.read(entry);
         owner.presence = presence;
         owner.withdrawn = entry.isTombstone();
-        long now = local.nowMillis();
+        long now = local.wallMillis();
         owner.catchingUpMillis = now - Version.millis(entry.version()) > FRESH_MILLIS ? now + CATCH_UP_MILLIS : 0;
         owner.voidMillis = presence != null && isVoid(presence) ? voidMillis(owner, REFUTATION_MILLIS) : Long.MAX_VALUE;
         touched.add(owner);
     }
 
     private void onNotice(long id, long version) {
-        long now = local.nowMillis();
+        long now = local.wallMillis();
         while (!notices.isEmpty() && Version.millis(notices.firstEntry().getValue()) < now - 2 * lapseMillis) {
             notices.pollFirstEntry();
         }
@@ -158,7 +158,7 @@ public final class OwnerLiveness {
     }
 
     private long voidMillis(Owner owner, long graceMillis) {
-        return local.nowMillis() < owner.catchingUpMillis ? 0 : local.nowMillis() + graceMillis;
+        return local.wallMillis() < owner.catchingUpMillis ? 0 : local.wallMillis() + graceMillis;
     }
 
     /** Returns whether a notice voids a presence. */
@@ -190,7 +190,7 @@ public final class OwnerLiveness {
         if (sameMembers && touched.isEmpty()) {
             return;
         }
-        long now = local.nowMillis();
+        long now = local.wallMillis();
         for (Owner owner : sameMembers ? touched : owners.values()) {
             Member member = local.roster().find(owner.id);
             boolean live =
@@ -230,7 +230,7 @@ public final class OwnerLiveness {
     /** Returns the presences of other agents that have not lapsed, and that no notice voids. */
     public List<Presence> presences() {
         List<Presence> valid = new ArrayList<>(0);
-        long now = local.nowMillis();
+        long now = local.wallMillis();
         for (Owner owner : owners.values()) {
             Presence presence = owner.presence;
             if (presence != null

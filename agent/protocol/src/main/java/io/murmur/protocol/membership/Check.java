@@ -21,8 +21,8 @@ sealed class Check permits Suspicion {
     final Member claim;
     /** The member from which the claim arrived. */
     final long sender;
-    /** The claim's source field. */
-    final long source;
+    /** The claim's author or, for a dead member, the time of death. */
+    final long authorOrTime;
 
     final long startNanos;
     /** The claim that the pings carry, to which the member responds with its own. */
@@ -42,12 +42,12 @@ sealed class Check permits Suspicion {
     /** Whether the member made this claim itself, in a datagram that may have been forged. */
     boolean asserted;
 
-    Check(Kind kind, Member claim, long sender, long source, long startNanos) {
+    Check(Kind kind, Member claim, long sender, long authorOrTime, long startNanos) {
         this.kind = kind;
         this.claim = claim;
         this.carried = claim;
         this.sender = sender;
-        this.source = source;
+        this.authorOrTime = authorOrTime;
         this.startNanos = startNanos;
         this.probeNanos = startNanos;
     }

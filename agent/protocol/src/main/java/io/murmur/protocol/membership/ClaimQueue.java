@@ -45,7 +45,7 @@ final class ClaimQueue {
 
     private static final class Claim {
         final Member member;
-        final long source;
+        final long authorOrTime;
 
         /** What each transmission adds to {@link #transmits}. */
         final int weight;
@@ -55,9 +55,9 @@ final class ClaimQueue {
         /** Whether it announces a new member. Joins are as frequent as the operator makes them, and need no budget. */
         boolean join;
 
-        Claim(Member member, long source, int weight) {
+        Claim(Member member, long authorOrTime, int weight) {
             this.member = member;
-            this.source = source;
+            this.authorOrTime = authorOrTime;
             this.weight = weight;
         }
     }
@@ -66,16 +66,16 @@ final class ClaimQueue {
         this.local = local;
     }
 
-    void add(Member member, long source) {
-        add(new Claim(member, source, 1));
+    void add(Member member, long authorOrTime) {
+        add(new Claim(member, authorOrTime, 1));
     }
 
     /**
      * Queues the claim of a new member. In a burst, pushing each claim to the last few agents costs more than letting
      * them pull all that they missed at once.
      */
-    void addJoin(Member member, long source) {
-        Claim claim = new Claim(member, source, claims.isEmpty() ? 1 : BURST_WEIGHT);
+    void addJoin(Member member, long authorOrTime) {
+        Claim claim = new Claim(member, authorOrTime, claims.isEmpty() ? 1 : BURST_WEIGHT);
         claim.join = true;
         add(claim);
     }
@@ -90,13 +90,13 @@ final class ClaimQueue {
     }
 
     /** Queues a claim again, unless one about that member is already queued. */
-    void requeue(Member member, long source) {
+    void requeue(Member member, long authorOrTime) {
         for (Claim claim : claims) {
             if (claim.member.id() == member.id()) {
                 return;
             }
         }
-        add(member, source);
+        add(member, authorOrTime);
     }
 
     void clear() {
@@ -148,7 +148,7 @@ final class ClaimQueue {
         for (int i = 0; i < claims.size(); i++) {
             Claim claim = claims.get(i);
             int before = datagram.remaining();
-            if (before <= reserved || !datagram.update(claim.member, claim.source)) {
+            if (before <= reserved || !datagram.update(claim.member, claim.authorOrTime)) {
                 claims.sort(Comparator.comparingInt(queued -> queued.transmits));
                 return;
             }

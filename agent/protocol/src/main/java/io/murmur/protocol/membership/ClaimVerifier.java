@@ -76,7 +76,7 @@ final class ClaimVerifier {
     }
 
     /** Handles a claim that needs verification. An accusation never moves or renames a member. */
-    void verify(Member claimed, Member current, long source, long sender) {
+    void verify(Member claimed, Member current, long authorOrTime, long sender) {
         boolean leaps = leaps(claimed, current);
         if (leaps && claimed.status() == Status.SUSPECT) {
             return; // if it is true, a dead claim follows
@@ -87,11 +87,11 @@ final class ClaimVerifier {
                 open(Kind.PRESENCE, claimed.with(Status.ALIVE), claimed.id(), sender);
             }
         } else if (accused.overrides(current)) {
-            onAccusation(accused, current, source, sender);
+            onAccusation(accused, current, authorOrTime, sender);
         }
     }
 
-    private void onAccusation(Member claim, Member current, long source, long sender) {
+    private void onAccusation(Member claim, Member current, long authorOrTime, long sender) {
         boolean live = current.status().live();
         boolean dead = claim.status() == Status.DEAD;
         boolean left = claim.status() == Status.LEFT;
@@ -99,18 +99,18 @@ final class ClaimVerifier {
             return;
         }
         if ((left && live) || (dead && current.status() == Status.LEFT)) {
-            open(Kind.DEPARTURE, claim, source, sender);
+            open(Kind.DEPARTURE, claim, authorOrTime, sender);
         } else if (live && (dead || credibility.doubts(sender))) {
-            open(Kind.ACCUSATION, claim, source, sender);
+            open(Kind.ACCUSATION, claim, authorOrTime, sender);
         } else {
-            membership.apply(claim, source, true);
+            membership.apply(claim, authorOrTime, true);
         }
     }
 
     /** Queues a check, unless the queue is full or the sender is ignored. Gossip and synchronisation repeat a claim. */
-    void open(Kind kind, Member claim, long source, long sender) {
+    void open(Kind kind, Member claim, long authorOrTime, long sender) {
         dropChecksOfFormerGroup();
-        Check check = new Check(kind, claim, sender, source, local.nowNanos());
+        Check check = new Check(kind, claim, sender, authorOrTime, local.nowNanos());
         if (!credibility.ignores(sender) && checks.accepts(check)) {
             check.probeNanos += kind == Kind.PRESENCE ? random(presenceWindowNanos()) : 0;
             Member current = local.roster().find(claim.id());
@@ -127,7 +127,7 @@ final class ClaimVerifier {
         if (check.kind == Kind.PRESENCE) {
             return moves(check.claim, current);
         }
-        boolean ownSuspicion = check.claim.status() == Status.SUSPECT && check.source == check.sender;
+        boolean ownSuspicion = check.claim.status() == Status.SUSPECT && check.authorOrTime == check.sender;
         return ownSuspicion ? !credibility.distrusts(check.sender) : !credibility.doubts(check.sender);
     }
 
@@ -235,7 +235,7 @@ final class ClaimVerifier {
             suspicion.onAck(direct);
             suspicion.probeNanos = local.nowNanos() + (direct ? settings.probeIntervalNanos() / 2 : 0);
         } else if (checks.remove(check) && direct && (check.kind == Kind.PRESENCE || isOwnLeave(check))) {
-            membership.apply(check.claim, check.source, true);
+            membership.apply(check.claim, check.authorOrTime, true);
         } else if (direct
                 && local.group() != 0
                 && check.kind == Kind.DEPARTURE
@@ -313,7 +313,7 @@ final class ClaimVerifier {
                 case ACCUSATION -> adopt(check, current);
                 case DEPARTURE -> {
                     if (current == null || current.address().equals(check.claim.address())) {
-                        membership.apply(check.claim, check.source, true);
+                        membership.apply(check.claim, check.authorOrTime, true);
                     }
                 }
                 case PRESENCE -> strike(check, Refusal.ADDRESS);
@@ -341,7 +341,7 @@ final class ClaimVerifier {
         if (check.claim.status() == Status.DEAD) {
             confirmFully(suspect.id());
         } else {
-            confirm(suspect.id(), check.source);
+            confirm(suspect.id(), check.authorOrTime);
         }
     }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * entries that no other agent has, so tombstones are not collected while one is remembered. New members must wait for
  * it too, so every ping carries some of the dead, round-robin.
  *
- * <p>A claim about a dead member carries the time of death, in Unix milliseconds, in its source field, so that all
+ * <p>A claim about a dead member carries the time of death, in Unix milliseconds, in place of its author, so that all
  * members forget it at the same time. An id is unlikely to be mistaken for such a time: a random one falls within a day
  * of now once in 10^11 claims.
  */
@@ -51,33 +51,38 @@ final class DepartedMembers {
     }
 
     /** Returns whether a claim reports a death recent enough to be remembered. */
-    static boolean isRecentDeath(Member claimed, long source, long nowMillis, MembershipSettings settings) {
+    static boolean isRecentDeath(Member claimed, long authorOrTime, long nowMillis, MembershipSettings settings) {
         return claimed.status() == Status.DEAD
-                && Math.abs(nowMillis - source) < settings.forgetNanos() / NANOS_PER_MILLI;
+                && Math.abs(nowMillis - authorOrTime) < settings.forgetNanos() / NANOS_PER_MILLI;
     }
 
     /**
-     * Returns the source field to forward a claim with. For a dead member it is the time of death, or now if unknown.
+     * Returns the author to forward a claim with. For a dead member it is the time of death, or now if unknown.
      */
-    static long source(Member claimed, long source, long nowMillis, MembershipSettings settings) {
+    static long forwarded(Member claimed, long authorOrTime, long nowMillis, MembershipSettings settings) {
         if (claimed.status() != Status.DEAD) {
-            return source;
+            return authorOrTime;
         }
-        return isRecentDeath(claimed, source, nowMillis, settings) ? Math.min(source, nowMillis) : nowMillis;
+        return isRecentDeath(claimed, authorOrTime, nowMillis, settings)
+                ? Math.min(authorOrTime, nowMillis)
+                : nowMillis;
     }
 
     /**
      * Records a claim that was just applied.
      *
-     * @param source the source field that it is forwarded with
+     * @param authorOrTime the value that it is forwarded with
      */
-    void onClaim(Member member, long source) {
+    void onClaim(Member member, long authorOrTime) {
         boolean wasLive = !all.removeIf(gone -> gone.id == member.id());
         if (!member.status().live()) {
             boolean died = member.status() == Status.DEAD;
-            assert !died || source <= local.nowMillis() : "a death in the future";
+            assert !died || authorOrTime <= local.wallMillis() : "a death in the future";
             all.add(new Gone(
-                    member.id(), (died ? source : local.nowMillis()) - wallAheadMillis(), died, wasLive && !died));
+                    member.id(),
+                    (died ? authorOrTime : local.wallMillis()) - wallAheadMillis(),
+                    died,
+                    wasLive && !died));
         }
     }
 
@@ -94,7 +99,7 @@ final class DepartedMembers {
             next = next >= all.size() ? 0 : next;
             Gone gone = all.get(next);
             Member dead = dead(gone);
-            if (dead != null && !sink.test(new Message.Update(dead, wallMillis(gone)))) {
+            if (dead != null && !sink.test(new Message.Update(dead, departedMillis(gone)))) {
                 return;
             }
             appended += dead == null ? 0 : 1;
@@ -108,7 +113,7 @@ final class DepartedMembers {
         for (Gone gone : all) {
             Member member = dead(gone);
             if (member != null) {
-                dead.add(new Departure(member, wallMillis(gone)));
+                dead.add(new Departure(member, departedMillis(gone)));
             }
         }
         return dead;
@@ -117,27 +122,28 @@ final class DepartedMembers {
     long deathMillis(long member) {
         return all.stream()
                 .filter(gone -> gone.id == member && gone.died)
-                .mapToLong(this::wallMillis)
+                .mapToLong(this::departedMillis)
                 .findAny()
-                .orElse(local.nowMillis());
+                .orElse(local.wallMillis());
     }
 
     /** Returns whether a member has left so recently that it may still be handing over. */
     boolean mayBeLeaving(Member member) {
-        long sinceMillis = local.nowMillis() - RECENT_MILLIS;
+        long sinceMillis = local.wallMillis() - RECENT_MILLIS;
         return member.status() == Status.LEFT
-                && all.stream().anyMatch(gone -> gone.id == member.id() && wallMillis(gone) > sinceMillis);
+                && all.stream().anyMatch(gone -> gone.id == member.id() && departedMillis(gone) > sinceMillis);
     }
 
     /** Returns the members that have just left by themselves. */
     List<Member> justLeft() {
         return all.stream()
-                .filter(gone -> gone.graceful && wallMillis(gone) > local.nowMillis() - AwaitedMembers.TOGETHER_MILLIS)
+                .filter(gone ->
+                        gone.graceful && departedMillis(gone) > local.wallMillis() - AwaitedMembers.TOGETHER_MILLIS)
                 .flatMap(gone -> Stream.ofNullable(local.roster().find(gone.id)))
                 .toList();
     }
 
-    private long wallMillis(Gone gone) {
+    private long departedMillis(Gone gone) {
         return gone.sinceMillis + wallAheadMillis();
     }
 
@@ -152,9 +158,9 @@ final class DepartedMembers {
 
     /** Removes members that departed more than {@code forgetNanos} ago, and the oldest if too many have left. */
     void forget(long forgetNanos) {
-        long before = local.nowMillis() - forgetNanos / NANOS_PER_MILLI;
+        long before = local.wallMillis() - forgetNanos / NANOS_PER_MILLI;
         all.removeIf(gone -> {
-            boolean old = wallMillis(gone) <= before || isSurplus(gone);
+            boolean old = departedMillis(gone) <= before || isSurplus(gone);
             if (old) {
                 Member known = local.roster().find(gone.id);
                 local.forget(gone.id);
@@ -167,7 +173,7 @@ final class DepartedMembers {
     private boolean isSurplus(Gone gone) {
         Roster roster = local.roster();
         return roster.size() - roster.live() - roster.dead() > Math.max(LEFT_RETAINED, roster.live())
-                && wallMillis(gone) <= local.nowMillis() - RECENT_MILLIS
+                && departedMillis(gone) <= local.wallMillis() - RECENT_MILLIS
                 && dead(gone) == null;
     }
 }

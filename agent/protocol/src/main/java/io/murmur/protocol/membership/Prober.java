@@ -174,7 +174,7 @@ public final class Prober {
     }
 
     /** Probes a member on behalf of a peer, within the limits. */
-    void relay(Member target, Probe.Request request) {
+    void probeForPeer(Member target, Probe.Request request) {
         if (count(probe -> probe.request != null) < RELAYED_MAX
                 && count(probe -> probe.request != null && probe.request.peer() == request.peer())
                         < RELAYED_PER_PEER_MAX) {
@@ -323,7 +323,7 @@ public final class Prober {
                 DatagramWriter datagram = local.open(relay.address());
                 datagram.write(new Message.PingRequest(probe.sequence, probe.targetId, probe.target.address()));
                 if (probe.check instanceof Suspicion suspicion && suspicion.isCurrent(local.roster())) {
-                    datagram.update(suspicion.claim, suspicion.source); // so that the relay's ping carries it too
+                    datagram.update(suspicion.claim, suspicion.authorOrTime); // so that the relay's ping carries it too
                 }
                 local.sendUrgent(relay.address(), datagram);
             }

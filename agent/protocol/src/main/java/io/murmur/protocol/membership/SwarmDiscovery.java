@@ -135,9 +135,9 @@ public final class SwarmDiscovery {
     /**
      * Records a claim that was just applied.
      *
-     * @param source the source field that it is forwarded with
+     * @param authorOrTime the value that it is forwarded with
      */
-    void onClaim(Member member, long source) {
+    void onClaim(Member member, long authorOrTime) {
         if (local.lifecycle() == Lifecycle.JOINING && member.status().live()) {
             local.enter(Lifecycle.READY);
             scheduleHeal();
@@ -146,7 +146,7 @@ public final class SwarmDiscovery {
             departed = new DepartedMembers(local);
         }
         if (departed != null) {
-            departed.onClaim(member, source);
+            departed.onClaim(member, authorOrTime);
         }
     }
 
@@ -176,7 +176,7 @@ public final class SwarmDiscovery {
 
     /** Returns when a member died, even if that was in a former group, or else the present time. */
     long deathMillis(long member) {
-        return departed == null ? local.nowMillis() : departed.deathMillis(member);
+        return departed == null ? local.wallMillis() : departed.deathMillis(member);
     }
 
     /** A dead member has turned up in another group. Others probably returned with it, so the next attempt is soon. */

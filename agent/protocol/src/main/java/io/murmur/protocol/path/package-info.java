@@ -8,8 +8,8 @@
  * <p><b>Invariants.</b>
  * <ol>
  * <li>A witness that withholds its dial-backs cannot take an agent off a working address, because one witness that
- *     reaches the address confirms it. If the seeds are in other subnets, that witness must be in another subnet too
- *     ({@code ObstaclesTest}).
+ *     reaches the address confirms it ({@code ObstaclesTest}). If the seeds are in other subnets, a witness in the
+ *     agent's own may not suffice.
  * <li>A client leaves a relay that has crashed or forwards nothing, if another is available ({@code ObstaclesTest}).
  * <li>A detour is taken only after the agent's own tests of the direct link have failed, and ends when they succeed
  *     again ({@code ObstaclesTest}). A response may still return the way that its request came.

@@ -32,7 +32,7 @@ public final class HybridClock {
     /** The result of observing a remote timestamp. */
     public enum Verdict {
         /** The timestamp was accepted: every later {@link #tick} exceeds it. */
-        WITNESSED,
+        ACCEPTED,
         /** The timestamp exceeds the drift limit. The clock is unchanged. */
         TOO_FAR_AHEAD
     }
@@ -44,15 +44,15 @@ public final class HybridClock {
     }
 
     /** Advances the clock to a remote timestamp, unless that exceeds the drift limit. */
-    public Verdict witness(long stamp, long nowNanos) {
+    public Verdict observe(long stamp, long nowNanos) {
         if (!accepts(stamp, nowNanos)) {
             return Verdict.TOO_FAR_AHEAD;
         }
         last = Math.max(last, stamp);
-        return Verdict.WITNESSED;
+        return Verdict.ACCEPTED;
     }
 
-    /** Returns whether {@link #witness} would accept this timestamp. */
+    /** Returns whether {@link #observe} would accept this timestamp. */
     public boolean accepts(long stamp, long nowNanos) {
         return stamp >= 0 && Version.millis(stamp) - nowNanos / NANOS_PER_MILLI <= driftMillisMax;
     }

@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
  * The wire form of a claim about a member.
  *
  * @param member the member, with the claimed status
- * @param source the agent that made the claim
+ * @param authorOrTime the agent that made the claim or, for a dead member, the time of death
  */
-record Claim(Member member, long source) {
+record Claim(Member member, long authorOrTime) {
     private static final int BYTES_MIN = 8 + Address.BYTES + 17;
 
     /** Returns whether the member made the claim about itself. */
     boolean isOwn() {
-        return source == member.id();
+        return authorOrTime == member.id();
     }
 
     /** Reads a claim. Returns null if it is malformed, and records the error in the cursor. */
@@ -29,7 +29,7 @@ record Claim(Member member, long source) {
         Address address = in.address();
         long incarnation = in.u64();
         int status = in.u8();
-        long source = in.u64();
+        long authorOrTime = in.u64();
         if (incarnation < 0 || status > Status.CODE_MAX) {
             in.reject(Malformed.RANGE);
             return null;
@@ -38,7 +38,7 @@ record Claim(Member member, long source) {
         Zone zone = name == null ? null : zone(in);
         return name == null || zone == null
                 ? null
-                : new Claim(new Member(id, address, incarnation, Status.ofCode(status), name, zone), source);
+                : new Claim(new Member(id, address, incarnation, Status.ofCode(status), name, zone), authorOrTime);
     }
 
     private static @Nullable Zone zone(Cursor in) {

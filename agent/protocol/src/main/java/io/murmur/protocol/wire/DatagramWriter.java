@@ -146,7 +146,7 @@ public final class DatagramWriter {
             case Message.Chunk m -> chunk(m);
             case Message.Join m ->
                 member(DatagramLayout.JOIN, m.self(), m.self().id());
-            case Message.Update m -> member(DatagramLayout.UPDATE, m.member(), m.source());
+            case Message.Update m -> member(DatagramLayout.UPDATE, m.member(), m.authorOrTime());
             case Message.Known m ->
                 member(DatagramLayout.KNOWN, m.member(), m.member().id());
             case Message.Rosters m -> rosters(m.response(), m.sums());
@@ -284,11 +284,11 @@ public final class DatagramWriter {
     }
 
     /** Appends a claim about a member. Returns false if it does not fit. */
-    public boolean update(Member member, long source) {
-        return member(DatagramLayout.UPDATE, member, source);
+    public boolean update(Member member, long authorOrTime) {
+        return member(DatagramLayout.UPDATE, member, authorOrTime);
     }
 
-    private boolean member(int kind, Member member, long source) {
+    private boolean member(int kind, Member member, long authorOrTime) {
         byte[] name = utf8(member.name());
         byte[] zone = utf8(member.zone().label());
         if (!startMessage(kind, 8 + Address.BYTES + 8 + 1 + 8 + 1 + name.length + 1 + zone.length)) {
@@ -298,7 +298,7 @@ public final class DatagramWriter {
         address(member.address());
         u64(member.incarnation());
         u8(member.status().code());
-        u64(source);
+        u64(authorOrTime);
         text(name);
         text(zone);
         flagUpdates();

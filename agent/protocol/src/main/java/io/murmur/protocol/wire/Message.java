@@ -97,10 +97,10 @@ public sealed interface Message {
     /**
      * A claim about a member.
      *
-     * @param source the agent that made the claim: an accuser, or the member itself; for a dead member, the time of
-     *     death
+     * @param authorOrTime the agent that made the claim: an accuser, or the member itself; for a dead member, the
+     *     time of death
      */
-    record Update(Member member, long source) implements Message {}
+    record Update(Member member, long authorOrTime) implements Message {}
 
     /**
      * An entry of the sender's roster, sent in response to a join or a roster comparison. An alive one is not gossiped

@@ -174,7 +174,7 @@ final class MessageDecoder {
 
     private @Nullable Message update() {
         Claim claim = Claim.read(in);
-        return claim == null ? null : new Message.Update(claim.member(), claim.source());
+        return claim == null ? null : new Message.Update(claim.member(), claim.authorOrTime());
     }
 
     private @Nullable Message known() {

@@ -45,8 +45,8 @@ class HybridClockProperties {
                 boolean honest = step.aheadMillis <= DRIFT_MILLIS_MAX;
                 assertEquals(honest, clock.accepts(stamp, now));
                 assertEquals(
-                        honest ? HybridClock.Verdict.WITNESSED : HybridClock.Verdict.TOO_FAR_AHEAD,
-                        clock.witness(stamp, now));
+                        honest ? HybridClock.Verdict.ACCEPTED : HybridClock.Verdict.TOO_FAR_AHEAD,
+                        clock.observe(stamp, now));
                 seen = honest ? Math.max(seen, stamp) : seen;
             } else {
                 long stamp = clock.tick(now);
@@ -78,8 +78,8 @@ class HybridClockProperties {
     @Example
     void rejectsInvalidTimestamps() {
         HybridClock clock = new HybridClock(Version.NEVER, 0);
-        assertEquals(HybridClock.Verdict.TOO_FAR_AHEAD, clock.witness(-1, MILLI));
-        assertEquals(HybridClock.Verdict.TOO_FAR_AHEAD, clock.witness(Long.MAX_VALUE, MILLI));
+        assertEquals(HybridClock.Verdict.TOO_FAR_AHEAD, clock.observe(-1, MILLI));
+        assertEquals(HybridClock.Verdict.TOO_FAR_AHEAD, clock.observe(Long.MAX_VALUE, MILLI));
         assertEquals(Version.NEVER, clock.last());
         assertThrows(IllegalArgumentException.class, () -> new HybridClock(-1, 0));
         assertThrows(IllegalArgumentException.class, () -> new HybridClock(0, -1));

@@ -5,7 +5,7 @@ import io.murmur.schema.MurmurMetrics;
 import io.murmur.telemetry.vocabulary.Series;
 import io.murmur.voting.agreement.VoterSet;
 import io.murmur.voting.chain.DecisionView;
-import io.murmur.voting.chain.DecisionView.Poll;
+import io.murmur.voting.chain.DecisionView.QuestionTally;
 import io.murmur.voting.epoch.Epoch;
 import io.murmur.voting.epoch.SignedEpoch;
 import io.murmur.voting.epoch.WeightRule;
@@ -73,13 +73,13 @@ public final class DecisionGauges implements AutoCloseable {
     private void questions(DecisionView now, VoterSet voters) {
         long nowMillis = System.currentTimeMillis();
         Map<QuestionState, Long> counts = new EnumMap<>(QuestionState.class);
-        now.open().forEach(poll -> counts.merge(state(poll, voters, nowMillis), 1L, Long::sum));
+        now.open().forEach(tally -> counts.merge(state(tally, voters, nowMillis), 1L, Long::sum));
         for (QuestionState state : QuestionState.values()) {
             questions.record(counts.getOrDefault(state, 0L), Series.QUESTIONS.get(state.ordinal()));
         }
     }
 
-    private static QuestionState state(Poll poll, VoterSet voters, long nowMillis) {
-        return poll.isDue(voters, nowMillis) ? QuestionState.DUE : QuestionState.ANSWERING;
+    private static QuestionState state(QuestionTally tally, VoterSet voters, long nowMillis) {
+        return tally.isDue(voters, nowMillis) ? QuestionState.DUE : QuestionState.ANSWERING;
     }
 }

@@ -112,7 +112,7 @@ final class Asker {
         }
         if (!hasAttempt) {
             hasAttempt = true;
-            long attempt = Math.max(entry.attempt() + 1, context.local().nowMillis());
+            long attempt = Math.max(entry.attempt() + 1, context.local().wallMillis());
             Address address = context.local().self().address();
             replace(new CensusEntry(
                     entry.id(),

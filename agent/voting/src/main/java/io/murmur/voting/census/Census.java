@@ -87,7 +87,7 @@ final class Census {
     /** The asker counts for one turn after the deadline. The others wait two more for its result. */
     private long remainingMillis() {
         long graceMillis = (asker == null ? 3 : 1) * turnNanos() / NANOS_PER_MILLI;
-        return entry.endMillis() - context.local().nowMillis() + graceMillis;
+        return entry.endMillis() - context.local().wallMillis() + graceMillis;
     }
 
     boolean isOverdue() {
@@ -182,7 +182,7 @@ final class Census {
     }
 
     private boolean isBeforeDeadline() {
-        return context.local().nowMillis() < entry.endMillis();
+        return context.local().wallMillis() < entry.endMillis();
     }
 
     VoteOutcome vote(int chosen) {
@@ -198,7 +198,7 @@ final class Census {
         if (place == null) {
             return VoteOutcome.NOT_A_VOTER;
         }
-        if (!context.records().choose(entry, chosen, context.local().nowMillis())) {
+        if (!context.records().choose(entry, chosen, context.local().wallMillis())) {
             return VoteOutcome.NOT_SAVED;
         }
         choice = chosen;

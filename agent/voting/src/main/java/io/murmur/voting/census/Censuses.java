@@ -88,7 +88,7 @@ public final class Censuses {
         local.now(nowNanos);
         Roll loaded = host.roll(roll);
         Hasher hasher = local.tools().hasher();
-        long openMillis = question.endMillis() - local.nowMillis();
+        long openMillis = question.endMillis() - local.wallMillis();
         if (loaded == null || !loaded.header().isSignedBy(host.authority(), host.signatures(), hasher)) {
             return AskOutcome.Declined.NO_ROLL;
         }
@@ -99,7 +99,7 @@ public final class Censuses {
         CensusEntry entry = new CensusEntry(
                 asked.id(hasher),
                 asked,
-                local.nowMillis(),
+                local.wallMillis(),
                 local.self().address(),
                 host.signer().publicKey(),
                 CensusResult.none(asked));

@@ -163,7 +163,7 @@ final class KnownCensuses {
 
     private void admit(CensusEntry entry) {
         CensusHost host = context.host();
-        long nowMillis = context.local().nowMillis();
+        long nowMillis = context.local().wallMillis();
         boolean needsRoom = entry.result().isOpen() && entry.endMillis() > nowMillis;
         if (entry.endMillis() > nowMillis + Censuses.OPEN_MILLIS_MAX + SKEW_MILLIS) {
             context.reject(entry.asker(), CensusEvent.Reason.MALFORMED);

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public record DecisionView(
         NavigableMap<Integer, StartedEpoch> epochs,
         int self,
-        List<Poll> open,
+        List<QuestionTally> open,
         Map<Long, Certificate> certificates,
         Map<Hash, AskedQuestion> closed,
         Map<Bytes, Evidence> evidence) {
@@ -57,7 +57,7 @@ public record DecisionView(
      * @param weights the weight of each choice, by the ballots received
      * @param answer this agent's choice; 0 for none
      */
-    public record Poll(AskedQuestion asked, List<Long> weights, int answer) {
+    public record QuestionTally(AskedQuestion asked, List<Long> weights, int answer) {
         /** Returns whether only the agreement is outstanding: the deadline has passed, or a choice has a quorum. */
         public boolean isDue(VoterSet voters, long nowMillis) {
             return asked.question().endMillis() <= nowMillis || weights.stream().anyMatch(voters::isQuorum);
@@ -94,9 +94,9 @@ public record DecisionView(
 
     public static DecisionView of(
             Epochs epochs, Chain chain, Questions questions, EvidencePool evidencePool, int self) {
-        List<Poll> open = new ArrayList<>();
+        List<QuestionTally> open = new ArrayList<>();
         for (OpenQuestion question : questions.shown()) {
-            open.add(poll(question, chain.voters(), self));
+            open.add(tally(question, chain.voters(), self));
         }
         return new DecisionView(
                 Collections.unmodifiableNavigableMap(new TreeMap<>(epochs.started())),
@@ -107,13 +107,13 @@ public record DecisionView(
                 Collections.unmodifiableMap(new LinkedHashMap<>(evidencePool.latest())));
     }
 
-    private static Poll poll(OpenQuestion question, VoterSet voters, int self) {
+    private static QuestionTally tally(OpenQuestion question, VoterSet voters, int self) {
         QuestionResult count = question.count(voters);
         List<Long> weights = new ArrayList<>();
         for (int choice = 1; choice <= question.question().choices().size(); choice++) {
             weights.add(count.weight(choice, voters));
         }
         Ballot own = question.ballot(self);
-        return new Poll(question.asked(), List.copyOf(weights), own == null ? 0 : own.choice());
+        return new QuestionTally(question.asked(), List.copyOf(weights), own == null ? 0 : own.choice());
     }
 }

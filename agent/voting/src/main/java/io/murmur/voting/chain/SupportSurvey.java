@@ -53,7 +53,7 @@ public final class SupportSurvey {
 
     /** Returns the value of a request made now. */
     public byte[] request() {
-        return new RecordWriter().u64(local.nowMillis()).toArray();
+        return new RecordWriter().u64(local.wallMillis()).toArray();
     }
 
     /** Handles a request, whose writer may be any member. */
@@ -63,7 +63,7 @@ public final class SupportSurvey {
         if (isRecent
                 && !isWithin(PERIOD_MILLIS, announcedMillis)
                 && candidates().contains(own.publicKey())) {
-            announcedMillis = local.nowMillis();
+            announcedMillis = local.wallMillis();
             Support support = Support.of(own, announcedMillis, local.tools().hasher());
             local.write(Bytes.of(key(own.publicKey(), DecisionNames.SUPPORT)), Support.encode(List.of(support)));
         }
@@ -96,12 +96,12 @@ public final class SupportSurvey {
         if (current != null) {
             current.epoch().voters().forEach(voter -> keys.add(voter.key()));
         }
-        keys.addAll(passports.eligible(local.nowMillis()));
+        keys.addAll(passports.eligible(local.wallMillis()));
         return keys;
     }
 
     private boolean isWithin(long spanMillis, long millis) {
-        return millis > local.nowMillis() - spanMillis && millis < local.nowMillis() + spanMillis;
+        return millis > local.wallMillis() - spanMillis && millis < local.wallMillis() + spanMillis;
     }
 
     private byte[] key(Bytes agent, String name) {

@@ -50,7 +50,7 @@ public final class OpenBlock implements AgreementHost {
     /** The services that the agreement needs from the agent. */
     interface Context {
         /** Returns the agent's wall-clock time. */
-        long nowMillis();
+        long wallMillis();
 
         long clockSkewMillis();
 
@@ -117,7 +117,7 @@ public final class OpenBlock implements AgreementHost {
 
     /** Selects the results for a block of this round. */
     private List<QuestionResult> select(int round) {
-        long nowMillis = context.nowMillis(); // not the block's time, which may be ahead of all clocks
+        long nowMillis = context.wallMillis(); // not the block's time, which may be ahead of all clocks
         Stream<QuestionResult> results = Stream.concat(
                         ripe(questions, chain, nowMillis, chain::isVoter).limit(RESULTS_OF_VOTERS),
                         ripe(questions, chain, nowMillis, _ -> true))
@@ -131,7 +131,7 @@ public final class OpenBlock implements AgreementHost {
 
     @Override
     public @Nullable Block propose() {
-        long millis = Math.max(context.nowMillis(), chain.millis());
+        long millis = Math.max(context.wallMillis(), chain.millis());
         List<QuestionResult> results = select(agreement.state().round());
         if (results.isEmpty() && !context.isUrgent(millis)) {
             return null;
@@ -155,9 +155,9 @@ public final class OpenBlock implements AgreementHost {
 
     @Override
     public Judgement evaluate(Block block) {
-        long latestMillis = context.nowMillis() + context.clockSkewMillis();
+        long latestMillis = context.wallMillis() + context.clockSkewMillis();
         // after a block from fast clocks, the chain's time stands still until the clocks catch up
-        if (block.millis() < context.nowMillis() - context.clockSkewMillis()
+        if (block.millis() < context.wallMillis() - context.clockSkewMillis()
                 || block.millis() > Math.max(latestMillis, chain.millis())) {
             return Judgement.REJECTED;
         }

@@ -313,8 +313,8 @@ public final class Voter implements OpenBlock.Context {
     }
 
     private boolean hasResults() {
-        return isUrgent(nowMillis())
-                || OpenBlock.ripe(questions, chain, nowMillis(), _ -> true)
+        return isUrgent(wallMillis())
+                || OpenBlock.ripe(questions, chain, wallMillis(), _ -> true)
                         .findAny()
                         .isPresent();
     }
@@ -345,7 +345,7 @@ public final class Voter implements OpenBlock.Context {
 
     /** Returns the nanoseconds until the next deadline of a question, or the next poll for missing ballots. */
     private long untilNextEnd() {
-        long nowMillis = nowMillis();
+        long nowMillis = wallMillis();
         long endMillis = questions.all().stream()
                 .mapToLong(OpenQuestion::endMillis)
                 .filter(end -> end > nowMillis)
@@ -414,8 +414,8 @@ public final class Voter implements OpenBlock.Context {
     // --- services for the agreement --------------------------------------------------------------------------------
 
     @Override
-    public long nowMillis() {
-        return local.nowMillis();
+    public long wallMillis() {
+        return local.wallMillis();
     }
 
     @Override

@@ -88,7 +88,7 @@ public record Total(
                 .hash();
         Step unsigned = new Step(
                 local.id(),
-                local.nowMillis(),
+                local.wallMillis(),
                 agents,
                 partial,
                 new SumNode(root, summary.stats()),

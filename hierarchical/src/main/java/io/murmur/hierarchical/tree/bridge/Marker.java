@@ -63,7 +63,7 @@ public final class Marker {
      */
     public void tick(long agent, int height) {
         witnessed = agent;
-        witnessedMillis = local.nowMillis();
+        witnessedMillis = local.wallMillis();
         unmarked = agent == 0 || isValid() ? 0 : unmarked + 1;
         if (agent != 0) {
             double exponent = unmarked > 0
@@ -106,6 +106,6 @@ public final class Marker {
     }
 
     private long ageMillis() {
-        return latest == null ? Long.MAX_VALUE : local.nowMillis() - Version.millis(latest.version());
+        return latest == null ? Long.MAX_VALUE : local.wallMillis() - Version.millis(latest.version());
     }
 }

@@ -44,7 +44,7 @@ public final class SwitchState {
     /** Returns whether flat agents remain or may return. */
     boolean isOpen() {
         return marker.isPresent()
-                || (markerVersion > endVersion && local.nowMillis() - Version.millis(markerVersion) < forgetMillis);
+                || (markerVersion > endVersion && local.wallMillis() - Version.millis(markerVersion) < forgetMillis);
     }
 
     /** Publishes that no flat agent is left. */

@@ -8,17 +8,17 @@ import io.murmur.hierarchical.tree.wire.Slice;
  * Starts a term, votes for itself and requests votes (Ongaro 2014, section 3.4). Reverts to follower if its own vote
  * cannot be persisted.
  */
-final class Candidate implements Role, Poll.Requester {
+final class Candidate implements Role, VoteCollector.Requester {
     private final ElectionContext context;
     private final long term;
     private final long startedNanos;
-    private final Poll poll;
+    private final VoteCollector votes;
 
     private Candidate(ElectionContext context, long term, Ids alive, Ids recentRelays) {
         this.context = context;
         this.term = term;
         this.startedNanos = context.nowNanos;
-        this.poll = new Poll(context, alive, recentRelays, this);
+        this.votes = new VoteCollector(context, alive, recentRelays, this);
     }
 
     /** Campaigns without a pre-vote, as the target of a leadership transfer does. */
@@ -27,14 +27,14 @@ final class Candidate implements Role, Poll.Requester {
     }
 
     /** Campaigns after a successful pre-vote. */
-    Candidate(ElectionContext context, long term, Poll preVote) {
+    Candidate(ElectionContext context, long term, VoteCollector preVote) {
         this(context, term, preVote.granted(), preVote.relays());
     }
 
     /** Campaigns for the first term of a group whose founders vote as they receive the order that founds it. */
     static Candidate ordered(ElectionContext context) {
         Candidate candidate = new Candidate(context, 1);
-        candidate.poll.awaitFounders();
+        candidate.votes.awaitFounders();
         return candidate;
     }
 
@@ -52,7 +52,7 @@ final class Candidate implements Role, Poll.Requester {
     public void enter() {
         if (context.vote(term, context.id)) {
             context.host.observe(new ElectionEvent.BecameCandidate(term));
-            poll.start();
+            votes.start();
         } else {
             context.failures++;
             context.enter(new Follower(context));
@@ -69,7 +69,7 @@ final class Candidate implements Role, Poll.Requester {
     @Override
     public void onQuorum() {
         context.host.observe(new ElectionEvent.BecameLeader(term, context.nowNanos - startedNanos));
-        context.enter(new Leader(context, poll, context.nowNanos - startedNanos));
+        context.enter(new Leader(context, votes, context.nowNanos - startedNanos));
     }
 
     @Override
@@ -80,7 +80,7 @@ final class Candidate implements Role, Poll.Requester {
     @Override
     public void onVoteResponse(long from, ElectionMessage.VoteResponse response) {
         if (response.term() == term && context.configuration().contains(from)) {
-            poll.onResponse(from, response.granted(), response.ownTerm());
+            votes.onResponse(from, response.granted(), response.ownTerm());
         } else {
             context.reject(from, response, ElectionRejection.UNASKED);
         }
@@ -88,6 +88,6 @@ final class Candidate implements Role, Poll.Requester {
 
     @Override
     public void fire() {
-        poll.fire();
+        votes.fire();
     }
 }

@@ -24,7 +24,7 @@ final class FollowedLeader {
 
     private int round;
     /** Null until this member relays a heartbeat. */
-    private @Nullable Relay relay;
+    private @Nullable HeartbeatRelay relay;
 
     FollowedLeader(ElectionContext context) {
         this.context = context;
@@ -181,7 +181,7 @@ final class FollowedLeader {
                 || !context.configuration().stamp().equals(heartbeat.stamp())) {
             acknowledge(to, heartbeat);
         } else if (relay == null || !relay.isOf(heartbeat)) {
-            relay = new Relay(context, heartbeat);
+            relay = new HeartbeatRelay(context, heartbeat);
             relay.forward(heartbeat);
         }
     }

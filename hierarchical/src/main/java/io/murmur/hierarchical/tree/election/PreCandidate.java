@@ -9,17 +9,17 @@ import org.jspecify.annotations.Nullable;
  * Runs a pre-vote before incrementing the term (Ongaro 2014, section 9.6). A member that returns from a partition
  * learns that it cannot win, and does not disrupt the leader.
  */
-final class PreCandidate implements Role, Poll.Requester {
+final class PreCandidate implements Role, VoteCollector.Requester {
     private final ElectionContext context;
     private final long term;
     private final int attempt;
-    private final Poll poll;
+    private final VoteCollector votes;
 
     PreCandidate(ElectionContext context) {
         this.context = context;
         this.term = context.term() + 1;
         this.attempt = context.nextAttempt();
-        this.poll = new Poll(context, Ids.NONE, Ids.NONE, this);
+        this.votes = new VoteCollector(context, Ids.NONE, Ids.NONE, this);
     }
 
     @Override
@@ -38,7 +38,7 @@ final class PreCandidate implements Role, Poll.Requester {
         if (context.followed.leader() != HardState.NO_MEMBER) {
             context.host.unresponsive(context.followed.leader());
         }
-        poll.start();
+        votes.start();
     }
 
     @Override
@@ -55,7 +55,7 @@ final class PreCandidate implements Role, Poll.Requester {
 
     @Override
     public void onQuorum() {
-        context.enter(new Candidate(context, term, poll));
+        context.enter(new Candidate(context, term, votes));
     }
 
     /** Breaks the tie between concurrent pre-candidates: by deputy rank, then by higher priority, then by lower id. */
@@ -81,7 +81,7 @@ final class PreCandidate implements Role, Poll.Requester {
     public void onPreVoteResponse(long from, ElectionMessage.PreVoteResponse response) {
         boolean expected = response.term() == term && response.attempt() == attempt;
         if (expected && context.configuration().contains(from)) {
-            poll.onResponse(from, response.granted(), response.ownTerm());
+            votes.onResponse(from, response.granted(), response.ownTerm());
         } else {
             context.reject(from, response, ElectionRejection.UNASKED);
         }
@@ -89,6 +89,6 @@ final class PreCandidate implements Role, Poll.Requester {
 
     @Override
     public void fire() {
-        poll.fire();
+        votes.fire();
     }
 }

@@ -9,8 +9,9 @@
  * handles vote requests, and {@link FollowedLeader} handles heartbeats. The {@link ElectionHost} persists the
  * {@link HardState} before any message that depends on it is sent.
  *
- * <p>Relays bound the fan-out in a large group. A candidate's {@link Poll} and a leader's {@link HeartbeatRounds}
- * address {@link Slices} of the members, each through a {@link Relay}. {@link ElectionQueue} enforces the send limit.
+ * <p>Relays bound the fan-out in a large group. A candidate's {@link VoteCollector} and a leader's
+ * {@link HeartbeatRounds} address {@link Slices} of the members, each through a relay (see {@link HeartbeatRelay}).
+ * {@link ElectionQueue} enforces the send limit.
  *
  * <p><b>States.</b> A follower becomes a pre-candidate after its election timeout, a candidate with a quorum of
  * pre-votes, and the leader with a quorum of votes. A leader stops acting when its lease expires. A late one

@@ -93,7 +93,7 @@ public final class Absences {
 
     /** Fixes what a leaving agent saves. Groups that leave with it are probably restarting too. */
     public void onLeavingSwarm() {
-        long sinceMillis = local.nowMillis() - AwaitedMembers.TOGETHER_MILLIS;
+        long sinceMillis = local.wallMillis() - AwaitedMembers.TOGETHER_MILLIS;
         atLeave = new SavedTree(
                 saved().view(),
                 saved().losses().stream()
@@ -118,7 +118,7 @@ public final class Absences {
     /** The top counts all lost groups. A lower unit counts its own until the top must have learned of them. */
     int missing(int level) {
         int below = groups.tree().top() - level;
-        long sinceMillis = local.nowMillis() - (SPREAD_REPORTS + below) * settings.reportNanos() / NANOS_PER_MILLI;
+        long sinceMillis = local.wallMillis() - (SPREAD_REPORTS + below) * settings.reportNanos() / NANOS_PER_MILLI;
         Directory directory = groups.tree().directory(level);
         int missing = below == 0 && losses != null ? losses.count() : 0;
         for (MissingGroup absent : directory == null ? List.<MissingGroup>of() : directory.absent()) {
@@ -161,7 +161,7 @@ public final class Absences {
      */
     public void separate(int level, long leaderlessNanos) {
         former().giveUp();
-        separate(groups.tree(), level, local.nowMillis() - leaderlessNanos / NANOS_PER_MILLI);
+        separate(groups.tree(), level, local.wallMillis() - leaderlessNanos / NANOS_PER_MILLI);
     }
 
     void separate(KnownTree tree, int level, long sinceMillis) {

@@ -186,7 +186,7 @@ public final class FormerView {
             long group = tree.chain().getFirst().group();
             boolean accounted = Renewal.isSameGroup(group, local.group())
                     || groups.absences().resolver().isDissolved(group);
-            groups.absences().separate(tree, accounted ? 1 : 0, local.nowMillis());
+            groups.absences().separate(tree, accounted ? 1 : 0, local.wallMillis());
         }
         tree = KnownTree.NONE;
     }

@@ -46,7 +46,7 @@ public record KnownTerm(AgentContext local, LocalGroups groups) {
     }
 
     private boolean isAttainable(SwarmTerm term, boolean ofLeader) {
-        return SwarmTerm.isAttainable(term.value(), local.nowMillis(), ofLeader);
+        return SwarmTerm.isAttainable(term.value(), local.wallMillis(), ofLeader);
     }
 
     /** Returns this agent's membership of the top group, or null. */

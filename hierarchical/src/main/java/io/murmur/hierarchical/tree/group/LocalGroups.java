@@ -39,7 +39,7 @@ public final class LocalGroups extends TreeKnowledge {
     private @Nullable AddressBook addresses;
     private @Nullable Absences absences;
     private @Nullable TieBreakers seats;
-    private @Nullable GroupPolls polls;
+    private @Nullable LeaderChecks leaderChecks;
     private boolean expedited;
 
     /** The live members of the latest roster that was read. */
@@ -122,16 +122,16 @@ public final class LocalGroups extends TreeKnowledge {
         return absences;
     }
 
-    public GroupPolls polls() {
-        if (polls == null) {
-            polls = new GroupPolls(local, settings.formation().reportNanos());
+    public LeaderChecks leaderChecks() {
+        if (leaderChecks == null) {
+            leaderChecks = new LeaderChecks(local, settings.formation().reportNanos());
         }
-        return polls;
+        return leaderChecks;
     }
 
     /** Returns the claims that a response confirms. */
-    public List<GroupPolls.Claim> onResponse(TreeMessage.GroupResponse response, long from) {
-        return polls == null ? List.of() : polls.receive(response, from);
+    public List<LeaderChecks.Claim> onResponse(TreeMessage.GroupResponse response, long from) {
+        return leaderChecks == null ? List.of() : leaderChecks.receive(response, from);
     }
 
     private @Nullable ProvenMembers proven() {
@@ -260,7 +260,7 @@ public final class LocalGroups extends TreeKnowledge {
     /** Continues the level-0 group alone, under a new id and in its next term; see {@link Renewal}. */
     public void renew() {
         long term = memberships[0].election().term();
-        long group = Renewal.nextId(local.group(), local.random().nextLong() ^ local.nowMillis());
+        long group = Renewal.nextId(local.group(), local.random().nextLong() ^ local.wallMillis());
         leave();
         join(group, Configuration.founding(Ids.of(local.id()), local.id()));
         markUnconfirmed(true);

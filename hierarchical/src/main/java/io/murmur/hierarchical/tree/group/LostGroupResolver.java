@@ -60,11 +60,11 @@ final class LostGroupResolver {
     void remember(LocalGroup group) {
         rosters.put(
                 group.group(),
-                new FormerGroup(local.nowMillis(), group.election().configuration()));
+                new FormerGroup(local.wallMillis(), group.election().configuration()));
     }
 
     void remember(Directory directory) {
-        directories.put(directory.unit(), new FormerUnit(local.nowMillis(), directory));
+        directories.put(directory.unit(), new FormerUnit(local.wallMillis(), directory));
     }
 
     void remember(Descriptor group) {

@@ -125,7 +125,7 @@ public final class LostGroups {
 
     /** Records that a group has left, or is to be forgotten. */
     public void markGone(long group) {
-        record(new Loss(group, Loss.State.GONE, local.nowMillis(), null));
+        record(new Loss(group, Loss.State.GONE, local.wallMillis(), null));
     }
 
     /** Records that a group is in the tree, if it was lost or gone. */
@@ -224,7 +224,8 @@ public final class LostGroups {
 
     /** A time far in the future counts too, or the record could never expire. */
     private boolean isExpired(Loss loss) {
-        return loss.atMillis() < local.nowMillis() - forgetMillis || loss.atMillis() > local.nowMillis() + forgetMillis;
+        return loss.atMillis() < local.wallMillis() - forgetMillis
+                || loss.atMillis() > local.wallMillis() + forgetMillis;
     }
 
     /** Returns the records of the lost groups, in the order of their versions. */

@@ -171,7 +171,7 @@ public final class DirectorySync {
         }
         Directory directory = groups.tree().directory(absent.level());
         if (directory != null && directory.unit() == absent.unit()) {
-            long now = local.nowMillis();
+            long now = local.wallMillis();
             List<MissingGroup> clamped = absent.groups().stream()
                     .map(absence -> absence.clampedTo(now))
                     .toList();

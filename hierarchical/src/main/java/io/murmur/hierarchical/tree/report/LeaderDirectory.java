@@ -219,15 +219,15 @@ public final class LeaderDirectory {
         Directory directory = groups.tree().directory(level);
         Descriptor listed = directory == null ? null : directory.find(group);
         if (directory != null && listed != null) {
-            groups.absences().losses().record(new Loss(group, Loss.State.SILENT, local.nowMillis(), listed.node(0)));
-            groups.tree(groups.tree().with(directory.missing(new MissingGroup(group, local.nowMillis()))));
+            groups.absences().losses().record(new Loss(group, Loss.State.SILENT, local.wallMillis(), listed.node(0)));
+            groups.tree(groups.tree().with(directory.missing(new MissingGroup(group, local.wallMillis()))));
         }
     }
 
     /** Forgets groups that have been missing for too long. */
     public void forgetMissing(int level) {
         Directory directory = groups.tree().directory(level);
-        long beforeMillis = local.nowMillis() - settings.formation().forgetMillis();
+        long beforeMillis = local.wallMillis() - settings.formation().forgetMillis();
         if (directory != null
                 && directory.absent().stream().anyMatch(missing -> missing.sinceMillis() < beforeMillis)) {
             List<MissingGroup> waited = directory.absent().stream()

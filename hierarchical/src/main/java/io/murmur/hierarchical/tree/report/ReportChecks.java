@@ -1,6 +1,6 @@
 package io.murmur.hierarchical.tree.report;
 
-import io.murmur.hierarchical.tree.group.GroupPolls;
+import io.murmur.hierarchical.tree.group.LeaderChecks;
 import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
 import io.murmur.hierarchical.tree.group.TreeEvent;
@@ -32,7 +32,7 @@ record ReportChecks(AgentContext local, LocalGroups groups, Summaries summaries)
         }
         return listed == null
                 || listed.nodes().isEmpty()
-                || succeeds(new GroupPolls.Claim(from, group, report), listed);
+                || succeeds(new LeaderChecks.Claim(from, group, report), listed);
     }
 
     private boolean reportsForAnother(Directory directory, TreeMessage.Report report, long from) {
@@ -48,34 +48,34 @@ record ReportChecks(AgentContext local, LocalGroups groups, Summaries summaries)
     }
 
     /** Requires a majority of the listed nodes, not counting the former leader, which may have failed. */
-    private boolean succeeds(GroupPolls.Claim claim, Descriptor listed) {
+    private boolean succeeds(LeaderChecks.Claim claim, Descriptor listed) {
         List<Contact> known = witnesses(listed);
         int majority = (known.size() - 1) / 2 + 1;
-        GroupPolls polls = groups.polls();
-        if (polls.isOverdue(claim.claimant())) {
-            return polls.count(claim, known) >= majority || outnumbers(claim, listed);
+        LeaderChecks checks = groups.leaderChecks();
+        if (checks.isOverdue(claim.claimant())) {
+            return checks.count(claim, known) >= majority || outnumbers(claim, listed);
         }
-        // The nodes may all have left. The two polls then time out together, before the group does.
-        polls.confirms(rival(listed), known, known.size() / 2 + 1);
-        return polls.confirms(claim, known, majority);
+        // The nodes may all have left. The two checks then time out together, before the group does.
+        checks.confirms(rival(listed), known, known.size() / 2 + 1);
+        return checks.confirms(claim, known, majority);
     }
 
-    private static GroupPolls.Claim rival(Descriptor listed) {
-        return new GroupPolls.Claim(listed.nodes().getFirst().id(), listed, null);
+    private static LeaderChecks.Claim rival(Descriptor listed) {
+        return new LeaderChecks.Claim(listed.nodes().getFirst().id(), listed, null);
     }
 
     /** Returns whether more nodes confirm the claimant than the listed leader, which may have taken the id first. */
-    private boolean outnumbers(GroupPolls.Claim claim, Descriptor listed) {
+    private boolean outnumbers(LeaderChecks.Claim claim, Descriptor listed) {
         List<Contact> known = witnesses(listed);
-        GroupPolls polls = groups.polls();
-        GroupPolls.Claim rival = rival(listed);
-        return !polls.confirms(rival, known, known.size() / 2 + 1)
-                && polls.confirms(claim, witnesses(claim.group()), polls.count(rival, known) + 1)
-                && polls.isOverdue(rival.claimant());
+        LeaderChecks checks = groups.leaderChecks();
+        LeaderChecks.Claim rival = rival(listed);
+        return !checks.confirms(rival, known, known.size() / 2 + 1)
+                && checks.confirms(claim, witnesses(claim.group()), checks.count(rival, known) + 1)
+                && checks.isOverdue(rival.claimant());
     }
 
     private static List<Contact> witnesses(Descriptor group) {
-        return group.nodes().stream().limit(GroupPolls.WITNESSES_MAX).toList();
+        return group.nodes().stream().limit(LeaderChecks.WITNESSES_MAX).toList();
     }
 
     /** Returns the group that a report may remove from the directory, or 0: the sender's own, or a silent one. */

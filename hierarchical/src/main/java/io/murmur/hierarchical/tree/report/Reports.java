@@ -290,7 +290,7 @@ public final class Reports {
         if (membership == null || !membership.leads() || (self != null && !checks.accepts(report, self, from))) {
             return;
         }
-        Summary clamped = report.summary().clampedTo(local.nowMillis());
+        Summary clamped = report.summary().clampedTo(local.wallMillis());
         summaries().reports(report.level()).report(self == null ? from : self.group(), clamped, local.nowNanos());
         if (self != null) {
             directories().leaderDirectory().list(report.level(), self, checks.replaced(report, from));

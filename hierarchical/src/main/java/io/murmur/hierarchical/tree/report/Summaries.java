@@ -51,7 +51,7 @@ public final class Summaries {
     static Summary own(AgentContext local, LocalGroups groups) {
         long root = local.root(Scope.SWARM).prefix();
         int load = Summary.LOAD_MAX * local.limiter().load() / SendLimiter.LOAD_MAX;
-        return new Summary(1, 0, 0, root, 1, load, local.nowMillis(), groups.hasMissing());
+        return new Summary(1, 0, 0, root, 1, load, local.wallMillis(), groups.hasMissing());
     }
 
     /** Returns whether this agent's group at a level has split, and the other half is not listed yet. */
@@ -69,7 +69,7 @@ public final class Summaries {
             return summary;
         }
         int uncertain =
-                losses.countUncertain(local.nowMillis() - settings.formation().holdDownNanos() / NANOS_PER_MILLI);
+                losses.countUncertain(local.wallMillis() - settings.formation().holdDownNanos() / NANOS_PER_MILLI);
         int missing = Math.max(uncertain, groups.absences().isReuniting() ? 1 : 0);
         return summary.plusMissing(Math.max(0, missing - summary.missing()));
     }
@@ -140,7 +140,7 @@ public final class Summaries {
 
     /** Counts the groups that were lost recently enough to count as missing. */
     private int vanished(@Nullable Directory directory) {
-        long sinceMillis = local.nowMillis() - settings.formation().holdDownNanos() / NANOS_PER_MILLI;
+        long sinceMillis = local.wallMillis() - settings.formation().holdDownNanos() / NANOS_PER_MILLI;
         return directory == null
                 ? 0
                 : (int) directory.absent().stream()
@@ -189,6 +189,6 @@ public final class Summaries {
                 .confirm(
                         member -> group.election().isResponsive(local.nowNanos(), member),
                         local.nowNanos() - (ReportSchedule.INTERVALS_MAX + LATE_REPORTS) * reportNanos,
-                        local.nowMillis() - reportNanos / NANOS_PER_MILLI);
+                        local.wallMillis() - reportNanos / NANOS_PER_MILLI);
     }
 }

@@ -179,7 +179,7 @@ public final class SwarmCount {
             local.observe(new TreeEvent.Rejected(from, TreeEvent.Reason.DOES_NOT_ADD_UP));
         } else {
             int height = Math.max(counted.height(), groups.tree().top());
-            Summary clamped = summary.clampedTo(local.nowMillis());
+            Summary clamped = summary.clampedTo(local.wallMillis());
             accept(counted.number(), pending, new Headcount(height, counted.reach(), clamped));
         }
     }

@@ -2,8 +2,8 @@ package io.murmur.hierarchical.tree.reshape;
 
 import io.murmur.hierarchical.tree.election.Configuration;
 import io.murmur.hierarchical.tree.election.HardState;
-import io.murmur.hierarchical.tree.group.GroupPolls;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
+import io.murmur.hierarchical.tree.group.LeaderChecks;
 import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
 import io.murmur.hierarchical.tree.group.TreeEvent;
@@ -103,7 +103,7 @@ public final class LeaderDuties {
         }
         Directory parent = groups.tree().directory(half.level() + 1);
         if (parent != null && parent.find(half.group()) != null && orders.wasSplitIn(half.replaced(), parent.unit())) {
-            groups.absences().losses().record(new Loss(half.replaced(), Loss.State.SILENT, local.nowMillis(), null));
+            groups.absences().losses().record(new Loss(half.replaced(), Loss.State.SILENT, local.wallMillis(), null));
         }
     }
 
@@ -200,11 +200,13 @@ public final class LeaderDuties {
             return true;
         }
         List<Contact> nodes =
-                group.nodes().stream().limit(GroupPolls.WITNESSES_MAX).toList();
+                group.nodes().stream().limit(LeaderChecks.WITNESSES_MAX).toList();
         return !nodes.isEmpty()
-                && groups.polls()
+                && groups.leaderChecks()
                         .confirms(
-                                new GroupPolls.Claim(nodes.getFirst().id(), group, null), nodes, nodes.size() / 2 + 1);
+                                new LeaderChecks.Claim(nodes.getFirst().id(), group, null),
+                                nodes,
+                                nodes.size() / 2 + 1);
     }
 
     /** If senders are proven, excludes a group that lists too few nodes for its size, or that they did not confirm. */
@@ -217,7 +219,7 @@ public final class LeaderDuties {
         Contact leader = group.node(0);
         return leader != null
                 && group.nodes().size() >= expected
-                && (!groups.polls().isOverdue(leader.id()) || isConfirmed(group));
+                && (!groups.leaderChecks().isOverdue(leader.id()) || isConfirmed(group));
     }
 
     private boolean isOwn(Descriptor group) {

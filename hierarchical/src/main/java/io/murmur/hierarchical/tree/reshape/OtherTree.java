@@ -1,7 +1,7 @@
 package io.murmur.hierarchical.tree.reshape;
 
 import io.murmur.hierarchical.tree.group.FormationSettings;
-import io.murmur.hierarchical.tree.group.GroupPolls;
+import io.murmur.hierarchical.tree.group.LeaderChecks;
 import io.murmur.hierarchical.tree.group.LocalGroups;
 import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.Descriptor;
@@ -46,8 +46,9 @@ record OtherTree(
         if (!local.host().provesSenders()) {
             return true;
         }
-        GroupPolls.Claim claim = new GroupPolls.Claim(from, discovery.chain().get(level), discovery);
-        return groups.polls().confirms(claim, nodes(discovery.chain().subList(0, level + 1)), needed);
+        LeaderChecks.Claim claim =
+                new LeaderChecks.Claim(from, discovery.chain().get(level), discovery);
+        return groups.leaderChecks().confirms(claim, nodes(discovery.chain().subList(0, level + 1)), needed);
     }
 
     /** Returns how many confirmations a tree can provide, and so requires of another. */
@@ -64,7 +65,7 @@ record OtherTree(
         return chain.reversed().stream()
                 .flatMap(unit -> unit.nodes().stream())
                 .distinct()
-                .limit(GroupPolls.WITNESSES_MAX)
+                .limit(LeaderChecks.WITNESSES_MAX)
                 .toList();
     }
 }

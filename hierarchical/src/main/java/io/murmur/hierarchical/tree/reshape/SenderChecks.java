@@ -1,7 +1,7 @@
 package io.murmur.hierarchical.tree.reshape;
 
 import io.murmur.hierarchical.tree.election.HardState;
-import io.murmur.hierarchical.tree.group.GroupPolls;
+import io.murmur.hierarchical.tree.group.LeaderChecks;
 import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
 import io.murmur.hierarchical.tree.group.TreeEvent;
@@ -137,7 +137,7 @@ public final class SenderChecks {
     }
 
     /**
-     * Returns whether two peers name the signer as their leader, and polls some if not. Peers that have applied the
+     * Returns whether two peers name the signer as their leader, and asks some if not. Peers that have applied the
      * order respond with it instead.
      */
     private boolean isConfirmed(LocalGroup membership, TreeMessage.Order order, long signer, long from) {
@@ -155,8 +155,8 @@ public final class SenderChecks {
                 peer -> peer.id() == from ? Long.MIN_VALUE : SplitMix64.next(peer.id() ^ local.id())));
         Descriptor claimed = new Descriptor(
                 order.group(), 0, 0, 0, List.of(new Contact(signer, local.self().address())));
-        List<Contact> witnesses = peers.subList(0, Math.min(peers.size(), GroupPolls.WITNESSES_MAX));
-        return groups.polls().confirms(new GroupPolls.Claim(from, claimed, order), witnesses, 2);
+        List<Contact> witnesses = peers.subList(0, Math.min(peers.size(), LeaderChecks.WITNESSES_MAX));
+        return groups.leaderChecks().confirms(new LeaderChecks.Claim(from, claimed, order), witnesses, 2);
     }
 
     /** Returns why an address list is rejected, or null. */

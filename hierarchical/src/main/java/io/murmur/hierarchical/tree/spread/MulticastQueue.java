@@ -171,7 +171,7 @@ final class MulticastQueue {
         }
         while (maySend(waiting.peek())) {
             OutgoingBatch batch = waiting.remove();
-            relayed -= batch.isRelayed() ? 1 : 0;
+            relayed -= batch.coversOtherGroups() ? 1 : 0;
             open.remove(batch.target, batch);
             send(batch, now);
         }
@@ -180,12 +180,12 @@ final class MulticastQueue {
     }
 
     private boolean maySend(@Nullable OutgoingBatch first) {
-        return first != null && budget.payloads(first.isRelayed()) > 0;
+        return first != null && budget.payloads(first.coversOtherGroups()) > 0;
     }
 
     private void enqueue(OutgoingBatch batch) {
         waiting.add(batch);
-        relayed += batch.isRelayed() ? 1 : 0;
+        relayed += batch.coversOtherGroups() ? 1 : 0;
     }
 
     private void updateBudget() {
@@ -277,7 +277,8 @@ final class MulticastQueue {
             awaited |= batch != null && batch.wasSentTo(from) && sameBackoff.remove(acked, batch);
         }
         if (!awaited && waiting.removeIf(batch -> batch.number == acked && batch.wasSentTo(from))) {
-            relayed = (int) waiting.stream().filter(OutgoingBatch::isRelayed).count();
+            relayed = (int)
+                    waiting.stream().filter(OutgoingBatch::coversOtherGroups).count();
             updateBudget();
         }
     }

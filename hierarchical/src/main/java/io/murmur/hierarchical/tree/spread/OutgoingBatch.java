@@ -102,7 +102,7 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
     }
 
     /** Returns whether the job covers more than the recipient's own group. */
-    boolean isRelayed() {
+    boolean coversOtherGroups() {
         return level() > 0;
     }
 

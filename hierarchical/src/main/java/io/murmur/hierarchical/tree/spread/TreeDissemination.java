@@ -100,7 +100,7 @@ public final class TreeDissemination implements Dissemination {
             return false;
         }
         rate().recordArrival(entry);
-        long ageNanos = (local.nowMillis() - Version.millis(entry.version())) * NANOS_PER_MILLI;
+        long ageNanos = (local.wallMillis() - Version.millis(entry.version())) * NANOS_PER_MILLI;
         if (hops < HOPS_UNKNOWN) { // catching up does not reflect the swarm's write rate
             rate().record(relayedBytes(entry));
         } else if (ageNanos > travelNanos()) {

@@ -69,7 +69,7 @@ final class UpdateRate {
 
     /** Returns whether the jobs of an entry's first multicast may still arrive. */
     boolean isRecent(Entry entry) {
-        return local.nowMillis() - Version.millis(entry.version()) < RECENT_MILLIS;
+        return local.wallMillis() - Version.millis(entry.version()) < RECENT_MILLIS;
     }
 
     /** Returns whether an old entry has arrived lately, as after a partition, so that jobs for old entries are due. */

@@ -14,7 +14,7 @@ class LostGroupsTest {
 
     private final TestContext context = new TestContext(1, 1);
     private final LostGroups losses = new LostGroups(context.local, ValueInterner.NONE, FORGET_MILLIS);
-    private final long now = context.local.nowMillis();
+    private final long now = context.local.wallMillis();
 
     private Loss silent(long group, long afterMillis) {
         return new Loss(group, Loss.State.SILENT, now + afterMillis, null);

@@ -33,7 +33,7 @@ public final class AuthorityFollower implements Feature {
     private final Authorities authorities;
     private final AuthorityEntries entries;
     private final AuthorityFile file;
-    private final PlanRelay relay;
+    private final PlanSender planSender;
     private final FormerSignatures former;
     private final FactPublisher facts;
     private final SignatureCheck signatures = new VoteSignatures();
@@ -53,17 +53,17 @@ public final class AuthorityFollower implements Feature {
         this.authorities = admission.authorities();
         this.entries = entries;
         this.file = new AuthorityFile(node.config().security().authority(), authorities);
-        this.relay = new PlanRelay(node.channel(), store);
+        this.planSender = new PlanSender(node.channel(), store);
         this.former = new FormerSignatures(voting, admission);
         this.facts = new FactPublisher(node);
         entries.restore(node.view().state());
         authorities.addListener(voting::trustAgain);
-        admission.onDistrusted(relay::sendTo);
+        admission.onDistrusted(planSender::sendTo);
     }
 
     @Override
     public void tick() {
-        List<AuthorityPlan> relayed = relay.tick();
+        List<AuthorityPlan> relayed = planSender.tick();
         try {
             file.poll();
             follow(relayed);
@@ -97,7 +97,7 @@ public final class AuthorityFollower implements Feature {
         unsaved = AuthorityPlan.path(authorities.all(), plans, signatures);
         for (AuthorityPlan plan : unsaved) {
             file.save(plan.after());
-            relay.onApplied(plan);
+            planSender.onApplied(plan);
         }
         settled = authorities.all();
     }

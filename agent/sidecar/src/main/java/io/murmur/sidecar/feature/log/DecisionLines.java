@@ -93,7 +93,7 @@ public final class DecisionLines {
 
     private @Nullable AskedQuestion find(Hash question) {
         return view.open().stream()
-                .map(DecisionView.Poll::asked)
+                .map(DecisionView.QuestionTally::asked)
                 .filter(asked -> asked.id().equals(question))
                 .findFirst()
                 .orElse(view.closed().get(question));

@@ -32,10 +32,10 @@ final class QuestionFinder {
     }
 
     /** A question without a result. */
-    record Open(DecisionView.Poll poll) implements Finding {
+    record Open(DecisionView.QuestionTally tally) implements Finding {
         @Override
         public Hash id() {
-            return poll.asked().id();
+            return tally.asked().id();
         }
     }
 
@@ -89,21 +89,21 @@ final class QuestionFinder {
 
     static QuestionDocument describe(DecisionView view, Finding finding) {
         return switch (finding) {
-            case Open(DecisionView.Poll poll) -> open(poll);
+            case Open(DecisionView.QuestionTally tally) -> open(tally);
             case Closed(QuestionResult result, Certificate certificate) -> closed(view, result, certificate);
         };
     }
 
-    private static QuestionDocument open(DecisionView.Poll poll) {
-        AskedQuestion asked = poll.asked();
+    private static QuestionDocument open(DecisionView.QuestionTally tally) {
+        AskedQuestion asked = tally.asked();
         List<String> names = asked.question().choices();
         return new QuestionDocument(
                 asked.id().hex(),
                 "open",
                 asked.question().text(),
-                choices(names, poll.weights()),
+                choices(names, tally.weights()),
                 null,
-                name(names, poll.answer()),
+                name(names, tally.answer()),
                 asked.question().endMillis(),
                 Encodings.hex(asked.author()),
                 null);

@@ -119,7 +119,7 @@ final class QuestionRequests {
         needs.requireVoters(voting.board());
         DecisionView view = voting.board().view();
         Open open = findOpen(view, id);
-        AskedQuestion asked = open.poll().asked();
+        AskedQuestion asked = open.tally().asked();
         if (asked.author() != node.self().id()) {
             String author = Encodings.hex(asked.author());
             throw new ApiException(ProblemKind.KEY_OWNER, "only agent " + author + " can cancel it");
@@ -139,7 +139,7 @@ final class QuestionRequests {
             throw new ApiException(AgentCalls.duplicateIdentity());
         }
         Open open = findOpen(voting.board().view(), id);
-        int choice = QuestionBodies.choice(body, open.poll().asked().question());
+        int choice = QuestionBodies.choice(body, open.tally().asked().question());
         Hash question = open.id();
         VoteOutcome outcome = AgentCalls.await(voting.vote(question, choice));
         Problem problem = problem(outcome);

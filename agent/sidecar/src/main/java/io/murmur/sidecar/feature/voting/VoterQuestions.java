@@ -33,8 +33,8 @@ public record VoterQuestions(Voting voting) implements QuestionSource {
         }
         Set<Long> ids = voters.stream().map(voter -> OwnerKey.idOf(voter.key())).collect(Collectors.toSet());
         return view.open().stream()
-                .filter(poll -> poll.answer() == 0)
-                .map(DecisionView.Poll::asked)
+                .filter(tally -> tally.answer() == 0)
+                .map(DecisionView.QuestionTally::asked)
                 .sorted(Comparator.comparing(asked -> !ids.contains(asked.author())))
                 .map(asked -> new Unanswered(asked.id(), asked.question(), asked.author()))
                 .toList();

@@ -10,7 +10,7 @@ import io.murmur.voting.agreement.QuestionOutcome;
 import io.murmur.voting.agreement.QuestionResult;
 import io.murmur.voting.chain.DecisionEvent;
 import io.murmur.voting.chain.DecisionView;
-import io.murmur.voting.chain.DecisionView.Poll;
+import io.murmur.voting.chain.DecisionView.QuestionTally;
 import io.murmur.voting.epoch.Epoch;
 import io.murmur.voting.epoch.EpochVoter;
 import io.murmur.voting.epoch.Nominee;
@@ -50,7 +50,7 @@ class DecisionLinesTest {
         return new DecisionView(
                 new TreeMap<>(Map.of(0, new StartedEpoch(new SignedEpoch(epoch, Bytes.NONE), null))),
                 -1,
-                List.of(new Poll(asked(OPEN, openText), List.of(0L, 0L, 0L), 0)),
+                List.of(new QuestionTally(asked(OPEN, openText), List.of(0L, 0L, 0L), 0)),
                 Map.of(),
                 Map.of(CLOSED, asked(CLOSED, "roll out v2")),
                 Map.of());

@@ -83,7 +83,7 @@ final class ApiModel {
         switch (step) {
             case Put(String key, int value, long ttl) -> {
                 write(key, new EntryDraft.Value(bytes("v" + value)), ttl);
-                entries.put(key, new Value("v" + value, ttl == 0 ? Long.MAX_VALUE : swarm.nowMillis() + ttl));
+                entries.put(key, new Value("v" + value, ttl == 0 ? Long.MAX_VALUE : swarm.wallMillis() + ttl));
             }
             case Delete(String key) -> {
                 write(key, new EntryDraft.Deletion(), 0);
@@ -191,7 +191,7 @@ final class ApiModel {
         Agent agent = swarm.flushed(index);
         for (String key : KEYS) {
             Value value = entries.getOrDefault(key, new Value("", 0));
-            long overdue = swarm.nowMillis() - value.expiryMillis();
+            long overdue = swarm.wallMillis() - value.expiryMillis();
             if (overdue < 0 || overdue > EXPIRY_LAG_MILLIS) {
                 assertEquals(overdue < 0 ? List.of(value) : List.of(), read(agent, key), key + " at agent " + index);
             }

@@ -53,7 +53,7 @@ final class ModelledSwarm implements AutoCloseable {
         return IntStream.range(0, size()).filter(swarm::runs).boxed().toList();
     }
 
-    long nowMillis() {
+    long wallMillis() {
         return swarm.nowNanos() / Swarm.MILLI;
     }
 

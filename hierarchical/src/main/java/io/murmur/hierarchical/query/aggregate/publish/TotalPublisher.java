@@ -47,7 +47,7 @@ public final class TotalPublisher {
 
     public TotalPublisher(AgentContext local) {
         this.local = local;
-        this.leadsSinceMillis = local.nowMillis();
+        this.leadsSinceMillis = local.wallMillis();
     }
 
     /** Runs once per report interval. Starts at most one gather and deletes at most one result, to spread the load. */
@@ -90,7 +90,7 @@ public final class TotalPublisher {
         if (result.outcome() == Gathered.Outcome.THROTTLED) {
             return; // it covers only this agent's group, so the last result is the better one
         }
-        long nowMillis = local.nowMillis();
+        long nowMillis = local.wallMillis();
         PublishedTotal last = PublishedTotal.find(
                 local.state(), round.definition, nowMillis, local.tools().hasher());
         long startMillis = nowMillis - (local.nowNanos() - round.startNanos) / NANOS_PER_MILLI;

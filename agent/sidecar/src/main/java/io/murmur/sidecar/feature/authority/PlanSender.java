@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Sends the plans that this agent has applied to agents that have missed them. Such an agent refuses the passports of
  * the new authority, so it receives no entries. Thread-safe.
  */
-final class PlanRelay {
+final class PlanSender {
     private static final int PLANS = HostChannel.FEATURE_KIND_MIN + 1;
     private static final String RECORD = "authority/plans";
 
@@ -36,7 +36,7 @@ final class PlanRelay {
 
     private volatile Bytes applied;
 
-    PlanRelay(HostChannel channel, Store store) {
+    PlanSender(HostChannel channel, Store store) {
         this.channel = channel;
         this.store = store;
         this.applied = store.decisions().readAll().getOrDefault(RECORD, Bytes.NONE);

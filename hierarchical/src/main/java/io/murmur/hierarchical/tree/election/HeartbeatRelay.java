@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Relays one heartbeat: forwards it to a slice and aggregates the acknowledgements into one message for the leader.
  * Responds when all have arrived or on timeout. Late acknowledgements are sent together with the earlier ones.
  */
-final class Relay {
+final class HeartbeatRelay {
     private final ElectionContext context;
     private final Configuration configuration;
     private final long leader;
@@ -25,7 +25,7 @@ final class Relay {
     private boolean waiting;
 
     /** This member must have the heartbeat's configuration. */
-    Relay(ElectionContext context, ElectionMessage.Heartbeat heartbeat) {
+    HeartbeatRelay(ElectionContext context, ElectionMessage.Heartbeat heartbeat) {
         this.context = context;
         this.configuration = context.configuration();
         this.leader = heartbeat.origin();

@@ -15,7 +15,7 @@ import java.util.function.LongPredicate;
  * responded: once, and again while that brings new grants. In a large group the request goes through relays, and the retry through different ones, because any
  * relay may be dead.
  */
-final class Poll {
+final class VoteCollector {
     private static final int ATTEMPTS_MIN = 2;
     private static final int ATTEMPTS_MAX = 5;
 
@@ -35,7 +35,7 @@ final class Poll {
     /** The number of grants when the latest attempt started. */
     private int grantedBefore;
 
-    /** When the wait for the founders' unrequested votes began, or {@link #NEVER} in any other poll. */
+    /** When the wait for the founders' unrequested votes began, or {@link #NEVER} in any other vote. */
     private long orderedNanos = NEVER;
 
     /** The highest term in a denial. */
@@ -44,12 +44,12 @@ final class Poll {
     private Ids ahead = Ids.NONE;
 
     /**
-     * Creates a poll that has not started.
+     * Creates a collector that has not started.
      *
      * @param alive the members known to be alive
      * @param recentRelays the members that have just relayed, which relay again only as a last resort
      */
-    Poll(ElectionContext context, Ids alive, Ids recentRelays, Requester requester) {
+    VoteCollector(ElectionContext context, Ids alive, Ids recentRelays, Requester requester) {
         this.context = context;
         this.configuration = context.configuration();
         this.alive = alive;
@@ -57,7 +57,7 @@ final class Poll {
         this.requester = requester;
     }
 
-    /** The role that runs the poll. */
+    /** The role that collects the votes. */
     interface Requester {
         /** Builds the request for a relay with this slice. */
         ElectionMessage.Relayable request(Slice slice);
@@ -89,7 +89,7 @@ final class Poll {
         return attempts > 1;
     }
 
-    /** Returns the members that relayed in this poll or the previous one. */
+    /** Returns the members that relayed in this vote or the previous one. */
     Ids relays() {
         return relays;
     }

@@ -17,21 +17,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Confirms that a group exists and has a certain leader, with one request to each of some of its nodes. There is one
- * poll per claimant, so a liar neither displaces the polls of others nor multiplies the requests.
+ * check per claimant, so a liar neither displaces the checks of others nor multiplies the requests.
  */
-public final class GroupPolls {
-    /** The maximum number of nodes of one descriptor that are polled. */
+public final class LeaderChecks {
+    /** The maximum number of nodes of one descriptor that are asked. */
     public static final int WITNESSES_MAX = 7;
 
-    private static final int POLLS_MAX = 128;
-    /** A poll's lifetime, and the time after which it counts as failed, in report intervals. */
+    private static final int CHECKS_MAX = 128;
+    /** A check's lifetime, and the time after which it counts as failed, in report intervals. */
     private static final int LIFETIME = 8;
 
     private static final int TIMEOUT = 2;
 
     private final AgentContext local;
     private final long intervalNanos;
-    private final Map<Long, Poll> polls = new LinkedHashMap<>();
+    private final Map<Long, Check> checks = new LinkedHashMap<>();
 
     /**
      * A claim that a group's first node leads it.
@@ -45,14 +45,14 @@ public final class GroupPolls {
         }
     }
 
-    private static final class Poll {
+    private static final class Check {
         final long startedNanos;
         Claim claim;
         List<Contact> witnesses = List.of();
         Ids confirmed;
         long sentNanos;
 
-        Poll(Claim claim, long startedNanos, long sentNanos) {
+        Check(Claim claim, long startedNanos, long sentNanos) {
             this.claim = claim;
             this.confirmed = Ids.of(claim.claimant);
             this.startedNanos = startedNanos;
@@ -68,7 +68,7 @@ public final class GroupPolls {
         }
     }
 
-    GroupPolls(AgentContext local, long intervalNanos) {
+    LeaderChecks(AgentContext local, long intervalNanos) {
         this.local = local;
         this.intervalNanos = intervalNanos;
     }
@@ -97,18 +97,18 @@ public final class GroupPolls {
      * requests to the others, unless it has just done so.
      */
     public boolean confirms(Claim claim, List<Contact> witnesses, int needed) {
-        Poll poll = poll(claim);
-        if (poll.count(witnesses) >= needed) {
+        Check check = check(claim);
+        if (check.count(witnesses) >= needed) {
             return true;
         }
-        if (local.nowNanos() - poll.sentNanos >= intervalNanos / 2) {
-            poll.sentNanos = local.nowNanos();
-            poll.witnesses = List.copyOf(witnesses);
+        if (local.nowNanos() - check.sentNanos >= intervalNanos / 2) {
+            check.sentNanos = local.nowNanos();
+            check.witnesses = List.copyOf(witnesses);
             Message request = TreeCodec.wrap(new TreeMessage.GroupRequest(claim.group.group()));
             witnesses.stream()
-                    .filter(witness -> !poll.confirmed.contains(witness.id()))
+                    .filter(witness -> !check.confirmed.contains(witness.id()))
                     .forEach(witness -> local.send(witness.address(), request));
-            if (isOverdue(poll)) {
+            if (isOverdue(check)) {
                 local.refuse(claim.claimant, Refusal.GROUP);
             }
         }
@@ -117,49 +117,50 @@ public final class GroupPolls {
 
     /** Returns how many of some agents have confirmed a claim so far. */
     public int count(Claim claim, List<Contact> among) {
-        return poll(claim).count(among);
+        return check(claim).count(among);
     }
 
-    /** Returns whether a claimant's poll has had time to complete. */
+    /** Returns whether a claimant's check has had time to complete. */
     public boolean isOverdue(long claimant) {
-        Poll poll = polls.get(claimant);
-        return poll != null && !isExpired(poll) && isOverdue(poll);
+        Check check = checks.get(claimant);
+        return check != null && !isExpired(check) && isOverdue(check);
     }
 
-    private boolean isOverdue(Poll poll) {
-        return local.nowNanos() - poll.startedNanos > TIMEOUT * intervalNanos;
+    private boolean isOverdue(Check check) {
+        return local.nowNanos() - check.startedNanos > TIMEOUT * intervalNanos;
     }
 
-    private boolean isExpired(Poll poll) {
-        return local.nowNanos() - poll.startedNanos > LIFETIME * intervalNanos;
+    private boolean isExpired(Check check) {
+        return local.nowNanos() - check.startedNanos > LIFETIME * intervalNanos;
     }
 
-    private Poll poll(Claim claim) {
-        polls.values().removeIf(this::isExpired);
-        Poll poll = polls.get(claim.claimant);
+    private Check check(Claim claim) {
+        checks.values().removeIf(this::isExpired);
+        Check check = checks.get(claim.claimant);
         Contact leader = claim.group.node(0);
-        if (poll == null || leader == null || !poll.claim.names(claim.group.group(), leader.id())) {
-            poll = new Poll(claim, local.nowNanos(), poll == null ? local.nowNanos() - intervalNanos : poll.sentNanos);
-            polls.put(claim.claimant, poll);
+        if (check == null || leader == null || !check.claim.names(claim.group.group(), leader.id())) {
+            check = new Check(
+                    claim, local.nowNanos(), check == null ? local.nowNanos() - intervalNanos : check.sentNanos);
+            checks.put(claim.claimant, check);
         }
-        poll.claim = claim;
-        if (polls.size() > POLLS_MAX) {
-            polls.remove(polls.keySet().iterator().next());
+        check.claim = claim;
+        if (checks.size() > CHECKS_MAX) {
+            checks.remove(checks.keySet().iterator().next());
         }
-        return poll;
+        return check;
     }
 
     /** Records a response, and returns the claims that it confirms. */
     List<Claim> receive(TreeMessage.GroupResponse response, long from) {
         List<Claim> confirmed = new ArrayList<>();
-        for (Poll poll : polls.values()) {
-            if (poll.claim.names(response.group(), response.leader())
-                    && !isExpired(poll)
-                    && !poll.confirmed.contains(from)
-                    && poll.confirmed.size() < Ids.MAX
-                    && poll.witnesses.stream().anyMatch(witness -> witness.id() == from)) {
-                poll.confirmed = poll.confirmed.with(from);
-                confirmed.add(poll.claim);
+        for (Check check : checks.values()) {
+            if (check.claim.names(response.group(), response.leader())
+                    && !isExpired(check)
+                    && !check.confirmed.contains(from)
+                    && check.confirmed.size() < Ids.MAX
+                    && check.witnesses.stream().anyMatch(witness -> witness.id() == from)) {
+                check.confirmed = check.confirmed.with(from);
+                confirmed.add(check.claim);
             }
         }
         return confirmed;
