@@ -4,6 +4,7 @@ import static io.murmur.sidecar.testing.CommandRun.at;
 import static io.murmur.sidecar.testing.TestSwarm.awaitTrouble;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,17 +25,23 @@ import io.murmur.sidecar.feature.voting.DecisionDocuments.VotersDocument;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.host.publish.Publisher;
+import io.murmur.sidecar.host.store.DiskStore;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.TestAuthority;
 import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.trust.authority.Authority;
+import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.authority.DelegationFile;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.security.OwnerKey;
+import io.murmur.sidecar.trust.security.SealedBox;
 import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -42,6 +49,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -202,6 +210,49 @@ class IssuersIT {
         String beforeLeave = enrol(token);
         swarm.leave(first);
         Eventually.until(() -> Requests.to(second).get("/v1/enrolments").body().contains(beforeLeave));
+    }
+
+    @Test
+    @Tag("slow")
+    void aRetiredIssuersBackdatedPassportGetsNoKeys() throws Exception {
+        Sidecar first = startFirst();
+        Sidecar second = start("second", only(first, invite(first, "1")));
+        swarm.awaitMembers();
+        at(first, "delegate", "--member=second", key).assertSuccess();
+        swarm.leave(first);
+        OwnerKey unlogged = TestIssuer.newKey();
+        Credential backdated = Credential.issue(
+                DiskStore.identity(folder.resolve("first")),
+                DelegationFile.read(folder.resolve("first").resolve(DelegationFile.NAME))
+                        .delegation(),
+                unlogged.publicKey(),
+                "unlogged",
+                List.of(),
+                System.currentTimeMillis() - Duration.ofDays(1).toMillis());
+        assertInstanceOf(JoinResponse.Granted.class, askForKeys(second, unlogged, backdated));
+
+        at(second, "delegate", "--retire=" + id(first), key).assertSuccess();
+
+        assertEquals(
+                Denial.RETIRED,
+                assertInstanceOf(JoinResponse.Denied.class, askForKeys(second, unlogged, backdated))
+                        .denial());
+    }
+
+    private static JoinResponse askForKeys(Sidecar issuer, OwnerKey agent, Credential passport) throws IOException {
+        SealedBox box = new SealedBox();
+        byte[] bytes = JoinRequest.of(box.publicKey(), System.currentTimeMillis(), agent, "agent", passport)
+                .encode()
+                .toArray();
+        DatagramPacket packet = new DatagramPacket(
+                bytes, bytes.length, Addresses.socket(issuer.node().self().address()));
+        try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            socket.setSoTimeout(60_000);
+            socket.send(packet);
+            socket.receive(packet);
+        }
+        Bytes response = Bytes.of(Arrays.copyOf(bytes, packet.getLength()));
+        return Objects.requireNonNull(new JoinSeal(box.publicKey(), agent.publicKey()).open(response, box, _ -> true));
     }
 
     private void shareBetween(Sidecar first, Sidecar second, JoinTokenDocument token) throws JoinException {
