@@ -32,7 +32,10 @@ class ReadmeScenarioTest {
         for (String command : commands) {
             StringWriter out = new StringWriter();
             PrintWriter writer = new PrintWriter(out, true);
-            int code = Main.command().setOut(writer).setErr(writer).execute(command.replace("1000000", "100000").split(" +"));
+            int code = Main.command()
+                    .setOut(writer)
+                    .setErr(writer)
+                    .execute(command.replace("1000000", "100000").split(" +"));
             assertEquals(0, code, () -> command + "\n" + out);
         }
     }
