@@ -120,7 +120,7 @@ final class Mailbox {
                     due.add(new Cancelled(call));
                 }
             }
-            case CallEvent.Parts _, CallEvent.Credit _ -> {}
+            case CallEvent.Parts _, CallEvent.Credit _, CallEvent.Pinned _ -> {}
             case CallEvent.Completed(long number, CallOutcome outcome, Callee callee, Bytes body, int _) -> {
                 if (number < 0) {
                     open--;

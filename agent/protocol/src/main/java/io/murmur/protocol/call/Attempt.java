@@ -53,7 +53,8 @@ final class Attempt {
     /** Null until the request is sent. */
     private @Nullable CallId id;
 
-    private Bytes request = Bytes.NONE;
+    Bytes request = Bytes.NONE;
+    boolean isDelivered;
     private @Nullable BodyReceiver response;
 
     private State state = State.SENDING;
@@ -62,6 +63,7 @@ final class Attempt {
     private int unread;
 
     private long sentNanos;
+    private long wantedNanos;
 
     private int unanswered;
     private long pollNanos;
@@ -104,7 +106,10 @@ final class Attempt {
     }
 
     private void sendRequest(Want want) {
-        if (context.sendFragments(link.peer, want, request) && state == State.SENDING) {
+        wantedNanos = context.local.nowNanos();
+        if (request.length() == 0 && state == State.RUNNING) {
+            end(CallOutcome.UNKNOWN, Bytes.utf8("it asked for a request that was dropped for lack of memory"), true);
+        } else if (context.sendFragments(link.peer, want, request) && state == State.SENDING) {
             state = State.RUNNING;
             sentNanos = context.local.nowNanos();
         }
@@ -116,6 +121,8 @@ final class Attempt {
         }
         if (message instanceof Close) {
             onLost();
+        } else if (state == State.STALLED && unanswered > 0 && context.evicts(unread)) {
+            end(CallOutcome.CANCELLED, Bytes.utf8(CallContext.UNREAD), true);
         } else if (state != State.CLOSING) {
             unanswered = 0;
             pollAfter(message instanceof Want ? context.retryNanos() : POLL_NANOS);
@@ -124,12 +131,16 @@ final class Attempt {
             } else if (message instanceof Fragment fragment && state != State.STALLED) {
                 onFragment(fragment);
             }
+            // A callee responds with Poll even while it lacks fragments, but then wants them at least every 8 delays.
+            isDelivered = mayRun() && context.local.nowNanos() - wantedNanos >= 10 * context.retryNanos();
         }
     }
 
     private void onFragment(Fragment fragment) {
         boolean single = fragment.total() == fragment.bytes().length();
-        if (!single && response == null && context.hasRoom(fragment.total(), false)) {
+        // This agent's own responses are counted already, and could otherwise wait for each other's room.
+        int more = callee.id() == context.local.id() ? 0 : fragment.total();
+        if (!single && response == null && context.hasRoom(more, false)) {
             response = new BodyReceiver(context, link.peer, fragment);
         }
         Bytes whole = single ? fragment.bytes() : response == null ? null : response.accept(fragment);

@@ -22,6 +22,7 @@ import java.util.function.BiConsumer;
 /** What both sides of calls share: the outbox, the timer, and the bounds on memory and traffic. */
 final class CallContext {
     static final long SECOND = 1_000_000_000L;
+    static final String UNREAD = "its stream was left unread, and memory is short";
 
     /** Calls have a send budget of their own, so that they take nothing from heartbeats and gossip. */
     private static final int DATAGRAMS_PER_INTERVAL = 8_192;
@@ -42,6 +43,7 @@ final class CallContext {
     final Set<BodyReceiver> receivers = new LinkedHashSet<>();
 
     private final Queue<Outgoing> outbox = new ArrayDeque<>(2);
+    private final long limit;
     private long heldBytes;
     private long partBytes;
     private long interval;
@@ -56,6 +58,7 @@ final class CallContext {
 
     CallContext(AgentContext local) {
         this.local = local;
+        limit = Math.clamp(local.state().limits().memoryBytesMax() / 2, 8 << 20, 256 << 20);
         lastNumber = secret() >>> 2;
     }
 
@@ -81,8 +84,12 @@ final class CallContext {
 
     /** Returns whether more bytes fit. Requests get half of the memory, so that they cannot block responses. */
     boolean hasRoom(long bytes, boolean forRequest) {
-        long limit = Math.clamp(local.state().limits().memoryBytesMax() / 2, 8 << 20, 256 << 20);
         return heldBytes + bytes <= (forRequest ? limit / 2 + Math.min(partBytes, limit * 3 / 8) : limit);
+    }
+
+    /** Returns whether a stalled stream that holds these bytes must end. One of short parts would free too little. */
+    boolean evicts(int bytes) {
+        return bytes > 2 * PendingParts.WINDOW && partBytes > limit * 3 / 8;
     }
 
     /** Counts bytes against the memory of calls. A negative number releases them. */

@@ -45,6 +45,9 @@ public sealed interface CallEvent extends Event.Extended {
     /** The next parts of a streamed response arrived. More come as the host {@linkplain Calls#consume consumes} them. */
     record Parts(long number, List<StreamPart> parts) implements CallEvent {}
 
+    /** An open call has dropped its request, and goes to no other callee. The host should drop its copy too. */
+    record Pinned(long number) implements CallEvent {}
+
     /** Parts of this {@linkplain StreamPart#cost cost} have left the window of a received call. */
     record Credit(long id, int cost) implements CallEvent {}
 

@@ -23,7 +23,7 @@ final class Caller {
 
     private static final int OPENS_MAX_WITH_ALTERNATIVE = 2;
 
-    private final CallContext context;
+    final CallContext context;
     private final Map<Long, OpenCall> open = new LinkedHashMap<>(2);
     private final Map<Long, Link> links = new LinkedHashMap<>(2);
 
@@ -33,20 +33,29 @@ final class Caller {
 
     void start(long number, CallRequest request) {
         boolean isLong = request.body().length() >= CallMessage.FRAGMENT_BYTES;
-        if (open.size() >= OPEN_MAX || !context.hasRoom(bytes(request), isLong)) {
+        long bytes = bytes(request);
+        if (open.size() >= OPEN_MAX || !(isLong ? makeRoom(bytes, request.service()) : context.hasRoom(bytes, false))) {
             context.local.observe(new Completed(
                     number, CallOutcome.OVERLOADED, request.callees().getFirst(), Bytes.NONE, 0));
             return;
         }
         OpenCall call = new OpenCall(this, context.local, number, request);
         open.put(number, call);
-        context.hold(bytes(request));
+        context.hold(bytes);
         context.wakeAt(call.deadlineNanos);
         call.tryNext();
     }
 
+    /** Drops delivered requests, oldest first, until another fits. {@code service} is null for an incoming one. */
+    boolean makeRoom(long bytes, @Nullable String service) {
+        for (var calls = open.values().iterator(); calls.hasNext() && !context.hasRoom(bytes, true); ) {
+            calls.next().yieldTo(service);
+        }
+        return context.hasRoom(bytes, true);
+    }
+
     /** An attempt holds a copy of the body. */
-    private static long bytes(CallRequest request) {
+    static long bytes(CallRequest request) {
         return 2L * request.body().length();
     }
 
@@ -63,10 +72,10 @@ final class Caller {
         return call == null ? null : call.attempt;
     }
 
-    void complete(CallRequest request, Completed result) {
+    void complete(@Nullable CallRequest request, Completed result) {
         assert open.containsKey(result.number()) : "a call has two outcomes";
         open.remove(result.number());
-        context.hold(-bytes(request));
+        context.hold(request == null ? 0 : -bytes(request));
         context.local.observe(result);
     }
 

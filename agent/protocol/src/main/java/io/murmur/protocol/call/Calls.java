@@ -30,7 +30,7 @@ public final class Calls {
     public Calls(AgentContext local) {
         context = new CallContext(local);
         caller = new Caller(context);
-        responder = new Responder(context);
+        responder = new Responder(context, caller);
     }
 
     /** Starts a call. {@code number} identifies it, and must differ from those of the other open calls. */

@@ -21,7 +21,7 @@ final class OpenCall {
     private final AgentContext local;
     private final List<Callee> untried;
 
-    /** Null once the call has ended, so that attempts that are still closing do not retain the body. */
+    /** Null once the call is pinned or has ended, so that its attempts do not retain the body. */
     private @Nullable CallRequest request;
 
     @Nullable
@@ -65,6 +65,19 @@ final class OpenCall {
         local.observe(new CallEvent.Parts(number, parts));
     }
 
+    /** Pins the call to a callee that has its request. A burst must not cost its own idempotent calls their retries. */
+    void yieldTo(@Nullable String otherService) {
+        boolean isLong = request != null && request.body().length() >= CallMessage.FRAGMENT_BYTES;
+        boolean spared = runs + 1 < runsMax && service.equals(otherService);
+        if (isLong && !spared && request != null && attempt != null && attempt.isDelivered) {
+            caller.context.hold(-Caller.bytes(request));
+            request = null;
+            attempt.request = Bytes.NONE;
+            untried.clear();
+            local.observe(new CallEvent.Pinned(number));
+        }
+    }
+
     /** Starts an attempt at the best callee that has not been tried. */
     void tryNext() {
         assert runs < runsMax : "repeats a call that may have run";
@@ -105,7 +118,7 @@ final class OpenCall {
     }
 
     void onAttemptEnded(Callee callee, CallOutcome outcome, Bytes body) {
-        CallRequest open = Objects.requireNonNull(request);
+        CallRequest open = request;
         runs += outcome.isNotStarted() ? 0 : 1;
         // "May have run" must never be hidden, and "busy" means that a retry may succeed.
         if (failure == null || !outcome.isNotStarted() || (runs == 0 && failure.outcome() != CallOutcome.BUSY)) {

@@ -40,13 +40,15 @@ final class Responder {
 
     private final CallContext context;
     private final AgentContext local;
+    private final Caller ownCalls;
 
     /** By caller, least recently opened first. */
     private final SequencedMap<Long, Session> sessions = new LinkedHashMap<>(2);
 
     private final Map<Long, IncomingCall> running = new HashMap<>(2);
 
-    Responder(CallContext context) {
+    Responder(CallContext context, Caller ownCalls) {
+        this.ownCalls = ownCalls;
         this.context = context;
         this.local = context.local;
     }
@@ -125,7 +127,7 @@ final class Responder {
             onKnownCall(call, message);
         } else if (fragment.total() == fragment.bytes().length()) {
             start(call, fragment.bytes());
-        } else if (context.hasRoom(fragment.total(), true)) {
+        } else if (session.peer.id() == local.id() || ownCalls.makeRoom(fragment.total(), null)) {
             call.request = new BodyReceiver(context, session.peer, fragment);
             onKnownCall(call, fragment);
         } else {
@@ -147,6 +149,9 @@ final class Responder {
             context.send(caller, new Close(message.id(), false));
         } else {
             Want want = message instanceof Want wanted ? wanted : new Want(message.id(), true, 0, BodyReceiver.UNASKED);
+            if (call.response != null && call.response.shedIfStalled(want)) {
+                abort(call, CallOutcome.UNKNOWN, CallContext.UNREAD);
+            }
             if (call.response == null || !call.response.send(want)) {
                 context.send(caller, new Poll(message.id(), false));
             }
@@ -209,7 +214,9 @@ final class Responder {
     }
 
     private void abort(IncomingCall call, CallOutcome outcome, String why) {
-        local.observe(new CallEvent.Cancelled(call.running));
+        if (call.running != 0) {
+            local.observe(new CallEvent.Cancelled(call.running));
+        }
         respond(call, outcome, Bytes.utf8(why));
     }
 

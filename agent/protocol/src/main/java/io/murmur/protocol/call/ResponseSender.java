@@ -92,6 +92,17 @@ final class ResponseSender {
         return true;
     }
 
+    /** An empty Want shows that the caller has the segment, and a stalled reader. Returns whether parts were lost. */
+    boolean shedIfStalled(Want want) {
+        if (want.bits() != 0 || !want.id().equals(id) || segment == null || segment.first() != PendingParts.MORE) {
+            return false;
+        }
+        segment = segment.part(0, 1);
+        advance();
+        parts = context.evicts(heldBytes) ? null : parts;
+        return context.evicts(heldBytes);
+    }
+
     private void advance() {
         if (segment == null) {
             if (id.streams() && parts != null) {

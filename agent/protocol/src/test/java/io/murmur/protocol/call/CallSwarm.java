@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.call.CallEvent.Completed;
 import io.murmur.protocol.call.CallEvent.Received;
+import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.testing.History.Observation;
 import io.murmur.protocol.testing.History.Transmission;
 import io.murmur.protocol.testing.Swarm;
@@ -54,6 +55,14 @@ final class CallSwarm {
 
     static CallSwarm of(int size, long seed) {
         return new CallSwarm(Swarm.of(size, Settings.lan(), seed));
+    }
+
+    /** Its agents have the least memory for calls, 8 MiB. */
+    static CallSwarm withLittleMemory(int size) {
+        Settings lan = Settings.lan();
+        Limits limits = new Limits(512, 1_024, 1_000, 1 << 20, 1 << 20);
+        return new CallSwarm(Swarm.of(
+                size, new Settings(lan.gossip(), lan.membership(), limits, lan.allowance(), lan.leaveNanos()), 1));
     }
 
     static Bytes body(int length) {

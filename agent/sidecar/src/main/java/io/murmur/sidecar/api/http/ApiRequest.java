@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -34,7 +35,7 @@ public final class ApiRequest {
     private final String path;
     private final Map<String, List<String>> parameters;
     private final HttpHeaders headers;
-    private final byte[] body;
+    private final AtomicReference<byte[]> body;
     private final @Nullable Route route;
     private boolean privileged;
 
@@ -49,7 +50,7 @@ public final class ApiRequest {
             String path,
             Map<String, List<String>> parameters,
             HttpHeaders headers,
-            byte[] body,
+            AtomicReference<byte[]> body,
             @Nullable Route route) {
         this.caller = caller;
         this.method = method;
@@ -61,7 +62,7 @@ public final class ApiRequest {
     }
 
     static ApiRequest of(Caller caller, FullHttpRequest request, Target target) throws ApiException {
-        byte[] body = ByteBufUtil.getBytes(request.content());
+        var body = new AtomicReference<>(ByteBufUtil.getBytes(request.content()));
         return new ApiRequest(
                 caller,
                 request.method().name(),
@@ -167,7 +168,12 @@ public final class ApiRequest {
     public byte[] body() {
         assert route == null || route.requestBody() != null
                 : route.path() + " must declare its body with reads or readsBytes";
-        return body;
+        return body.get();
+    }
+
+    /** Returns the body, and stops retaining it. */
+    public byte[] takeBody() {
+        return body.getAndSet(new byte[0]);
     }
 
     /** Returns a header, or null. Repeated headers are joined with commas (RFC 9110, section 5.3). */

@@ -59,6 +59,7 @@ final class CallProgress {
 
     private long waitUntilNanos;
     private int runsLeft;
+    private volatile boolean hasBody = true;
 
     CallProgress(
             Started agent, long number, CallSpec spec, CallSignals signals, @Nullable Consumer<StreamPart> reader) {
@@ -101,6 +102,12 @@ final class CallProgress {
         } else {
             fail(lastRefusal);
         }
+    }
+
+    /** Returns the bytes that this frees. The call is never sent again. */
+    int dropBody() {
+        hasBody = false;
+        return spec.body().getAndSet(Bytes.NONE).length();
     }
 
     void onParts(List<StreamPart> parts) {
@@ -157,6 +164,7 @@ final class CallProgress {
 
     private void send(Candidates candidates) {
         agent.commands().submit(calls -> {
+            Bytes body = spec.body().get(); // first, because a cancellation empties it
             if (spec.waits() && leftNanos() <= 0) {
                 giveUp(refusal);
             } else if (!result.isDone()) {
@@ -166,7 +174,7 @@ final class CallProgress {
                         new CallRequest(
                                 candidates.callees(),
                                 spec.service(),
-                                spec.body(),
+                                body,
                                 Math.clamp(leftNanos(), 1, CallRequest.TIMEOUT_NANOS_MAX),
                                 runsLeft,
                                 reader != null,
@@ -191,10 +199,10 @@ final class CallProgress {
             return;
         }
         Problem problem = problem(outcome, name, ended.body().text());
-        if (!outcome.isNotStarted()) {
-            lastRun = problem;
+        if (!outcome.isNotStarted() || !hasBody) {
+            lastRun = outcome.isNotStarted() ? lastRun : problem;
             runsLeft -= ended.runs();
-            if (outcome == CallOutcome.UNKNOWN && runsLeft > 0 && leftNanos() > 0) {
+            if (outcome == CallOutcome.UNKNOWN && hasBody && runsLeft > 0 && leftNanos() > 0) {
                 reset();
                 find(); // a successor may have started meanwhile
             } else {
@@ -234,7 +242,7 @@ final class CallProgress {
             case TIMED_OUT ->
                 Problem.of(ProblemKind.CALL_TIMEOUT, "no response from " + name + "; the call may have run");
             case UNKNOWN -> unknown(name, message.isEmpty() ? "it stopped responding, or has restarted" : message);
-            case CANCELLED -> unknown(name, "this agent is stopping");
+            case CANCELLED -> unknown(name, message.isEmpty() ? "this agent is stopping" : message);
         };
     }
 

@@ -177,7 +177,7 @@ public final class CallRoutes implements Feature {
     }
 
     private ApiResponse call(ApiRequest request, boolean streams) throws ApiException {
-        CallSpec spec = CallSpec.of(request, request.header("traceparent"), Bytes.of(request.body()));
+        CallSpec spec = CallSpec.of(request, request.header("traceparent"), Bytes.of(request.takeBody()));
         if (!connections.tryAcquire()) {
             throw new ApiException(CALLS, CONNECTIONS_MAX + " requests are waiting for their calls");
         }

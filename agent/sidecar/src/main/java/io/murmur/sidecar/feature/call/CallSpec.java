@@ -12,6 +12,7 @@ import io.murmur.sidecar.feature.service.TagRoutes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param service empty for the only one that the agent serves
  * @param agent a name or id; empty for any instance of the service
  * @param traceparent empty if the call has no trace context
+ * @param body emptied when the call is pinned or has ended
  */
 record CallSpec(
         String service,
@@ -30,7 +32,7 @@ record CallSpec(
         boolean idempotent,
         boolean waits,
         String traceparent,
-        Bytes body) {
+        AtomicReference<Bytes> body) {
     private static final Parameter SERVICE =
             Parameter.query("service", "The service to call. Optional with `agent`, if that serves only one.");
     private static final Parameter AGENT = Parameter.query("agent", "Calls only the agent with this name or id.");
@@ -73,7 +75,7 @@ record CallSpec(
                 request.choice(IDEMPOTENT).equals("true"),
                 request.choice(WAIT).equals("true"),
                 validOrEmpty(traceparent),
-                body);
+                new AtomicReference<>(body));
     }
 
     static String validOrEmpty(@Nullable String traceparent) {

@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +72,8 @@ public final class OpenCalls implements Observer {
     /** Calls a built-in service at the agent with a name or id. */
     public CompletableFuture<Response> call(
             String service, String agent, Bytes body, Duration timeout, FeatureSignals cause) throws ApiException {
-        return call(new CallSpec(service, agent, List.of(), timeout, false, false, "", body), cause, null).result;
+        CallSpec spec = new CallSpec(service, agent, List.of(), timeout, false, false, "", new AtomicReference<>(body));
+        return call(spec, cause, null).result;
     }
 
     private CallProgress open(CallSpec spec, CallSignals signals, @Nullable Consumer<StreamPart> reader)
@@ -88,8 +90,7 @@ public final class OpenCalls implements Observer {
         if (open.size() >= OPEN_MAX) {
             throw new ApiException(ProblemKind.CALLS, OPEN_MAX + " calls are running or waiting");
         }
-        int bytes = CALL_BYTES + spec.body().length();
-        if (!memory.tryAcquire(bytes)) {
+        if (!memory.tryAcquire(CALL_BYTES + spec.body().get().length())) {
             throw new ApiException(
                     ProblemKind.CALLS, "their bodies take an eighth of the heap; retry when some have ended");
         }
@@ -97,7 +98,7 @@ public final class OpenCalls implements Observer {
         open.put(call.number, call);
         var _ = call.result.whenComplete((response, failure) -> {
             open.remove(call.number);
-            memory.release(bytes);
+            memory.release(CALL_BYTES + call.dropBody());
             signals.ended(failure);
             if (call.result.isCancelled()) {
                 agent.commands.submit(calls -> calls.cancel(call.number));
@@ -134,6 +135,8 @@ public final class OpenCalls implements Observer {
             Optional.ofNullable(open.get(ended.number())).ifPresent(call -> call.onEnded(ended));
         } else if (event instanceof CallEvent.Parts next) {
             Optional.ofNullable(open.get(next.number())).ifPresent(call -> call.onParts(next.parts()));
+        } else if (event instanceof CallEvent.Pinned(long number)) {
+            Optional.ofNullable(open.get(number)).ifPresent(call -> memory.release(call.dropBody()));
         }
     }
 

@@ -24,8 +24,7 @@ final class ResponseGate {
         long endNanos = System.nanoTime() + WAIT_NANOS;
         turn.acquireUninterruptibly();
         try {
-            // Twice its length, because a caller at this agent needs room to receive it.
-            while (System.nanoTime() - endNanos < 0 && !commands.ask(calls -> calls.hasRoomFor(2 * bytes))) {
+            while (System.nanoTime() - endNanos < 0 && !commands.ask(calls -> calls.hasRoomFor(bytes))) {
                 LockSupport.parkNanos(POLL_NANOS);
             }
             return respond.getAsBoolean();

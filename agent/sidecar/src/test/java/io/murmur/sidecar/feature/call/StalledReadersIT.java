@@ -56,8 +56,9 @@ class StalledReadersIT {
             stallWatchers();
             for (int i = 0; i < 50; i++) {
                 stallCaller(worker, i % 2 == 0);
-                stallWorker(caller, "stalled" + i, i % 2 == 0);
-                caller.send(FrameClient.CALL, 100 + i, MEGABYTE, "service=render");
+                stallStream(worker, i % 4 == 0 ? MEGABYTE : "x".repeat(24_000));
+                stallWorker("stalled" + i, i % 2 == 0);
+                caller.send(FrameClient.CALL, 100 + i, MEGABYTE, "service=render&wait=true&timeout=20s");
                 worker.send(FrameClient.RESPONSE, nextCall(worker), MEGABYTE);
                 assertEquals(
                         MEGABYTE.length(),
@@ -80,9 +81,12 @@ class StalledReadersIT {
         }
     }
 
-    private void stallCaller(FrameClient worker, boolean framed) throws IOException {
+    private void stallStream(FrameClient worker, String part) throws IOException {
         frames("").send(FrameClient.STREAM, 1, "", "service=render&timeout=10m");
-        worker.send(FrameClient.PART, nextCall(worker), "x".repeat(24_000));
+        worker.send(FrameClient.PART, nextCall(worker), part);
+    }
+
+    private void stallCaller(FrameClient worker, boolean framed) throws IOException {
         if (framed) {
             FrameClient caller = frames("");
             caller.send(FrameClient.CALL, 2, "", "service=render");
@@ -92,13 +96,16 @@ class StalledReadersIT {
         worker.send(FrameClient.RESPONSE, nextCall(worker), MEGABYTE);
     }
 
-    /** Its caller gives up once the request has begun to arrive. */
-    private void stallWorker(FrameClient caller, String service, boolean framed) throws Exception {
+    /** Its caller keeps waiting. */
+    private void stallWorker(String service, boolean framed) throws Exception {
         FrameClient worker = framed ? frames("?serve=" + service) : request("GET /v1/calls/" + service);
-        long id = clients.size() + 1_000L;
-        caller.send(FrameClient.CALL, id, MEGABYTE, "wait=true&service=" + service);
+        String query = "wait=true&timeout=10m&service=" + service;
+        if (framed) {
+            frames("").send(FrameClient.CALL, 1, MEGABYTE, query);
+        } else {
+            request("POST /v1/calls?" + query, MEGABYTE);
+        }
         worker.skip(1_000);
-        caller.send(FrameClient.CANCEL, id, "");
     }
 
     private static long nextCall(FrameClient worker) throws IOException {
@@ -107,8 +114,12 @@ class StalledReadersIT {
     }
 
     private FrameClient request(String line) throws IOException {
+        return request(line, "");
+    }
+
+    private FrameClient request(String line, String body) throws IOException {
         FrameClient client = connect();
-        client.send(line + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: 0\r\n\r\n");
+        client.send(line + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + body.length() + "\r\n\r\n" + body);
         return client;
     }
 
