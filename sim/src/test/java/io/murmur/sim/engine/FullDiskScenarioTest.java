@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A member whose disk is full costs its group no more than one that has died, and keeps following the leader. */
@@ -87,6 +88,22 @@ class FullDiskScenarioTest {
             tree.afterEachRound(() -> assertEquals(leader, tree.acting()));
             tree.running().forEach(index -> tree.swarm.setDiskFull(index, true));
             tree.run(20);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 2", "2, 8", "3, 8", "4, 20", "5, 100"})
+    void aMemberThatLeftAFailingLeaderAloneCanReturn(int seed, int awaySeconds) {
+        try (SmallTree tree = grown(2, seed)) {
+            int full = tree.acting().getFirst();
+            tree.swarm.setDiskFull(full, true);
+            tree.run(13);
+            tree.leave(1 - full);
+            tree.run(5 + awaySeconds);
+
+            tree.restart(1 - full);
+
+            assertLeaderlessAtMost(tree, 16);
         }
     }
 

@@ -271,7 +271,7 @@ public final class GroupMoves {
         if (succession == null || !succession.isOf(membership)) {
             succession = new Succession(local, groups, membership);
         }
-        if (succession.tick()) {
+        if (succession.tick() && !membership.isDiskFailing()) {
             succession = null;
             orphaned = false;
             succeed(membership.group());
