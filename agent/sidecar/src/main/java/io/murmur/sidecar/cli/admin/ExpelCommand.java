@@ -109,7 +109,9 @@ public final class ExpelCommand extends RotatingCommand {
             if (coverage != null && coverage.partial()) {
                 throw new Failure(
                         Failure.NEGATIVE,
-                        "cannot tell which agents are live, so use `murmur revoke` for now: " + coverage.explanation());
+                        "cannot tell which agents are live: " + coverage.explanation()
+                                + ". Use `murmur revoke` and `murmur invite delete` for now, and repeat this command"
+                                + " once `murmur doctor` finds no lost group");
             }
         });
         String self = self();

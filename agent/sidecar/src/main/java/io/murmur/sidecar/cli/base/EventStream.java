@@ -58,8 +58,8 @@ public final class EventStream {
             String[] field = line.split(": ", 2);
             if (field.length == 2) {
                 fields.put(field[0], field[1]);
-            } else if (line.isEmpty() && fields.get("data") instanceof String data) {
-                return new Event(fields.getOrDefault("event", ""), fields.getOrDefault("id", ""), data);
+            } else if (line.isEmpty() && fields.containsKey("data")) {
+                return new Event(fields.getOrDefault("event", ""), fields.getOrDefault("id", ""), fields.get("data"));
             }
         }
         throw new EOFException();

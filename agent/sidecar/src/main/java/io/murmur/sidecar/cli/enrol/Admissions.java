@@ -109,7 +109,7 @@ public record Admissions(List<MemberDocument> members, IssuersDocument listed, E
 
     /** Returns what the issuers of the agent's principal know, its own knowledge first. Empty at release 0.5. */
     Stream<IssuerKnowledgeDocument> knowledge() {
-        return Stream.ofNullable(log.issuers()).flatMap(List::stream);
+        return log.issuers() == null ? Stream.empty() : log.issuers().stream();
     }
 
     /** Returns the issuers that can deliver keys, and have not confirmed a retirement. */

@@ -216,8 +216,11 @@ public final class KeyRotation implements Feature {
     private void requireKey(int number) throws OperationException {
         tick();
         if (!keys.ring().keyIds().contains(number)) {
+            String cause = node.troubles().reason(Trouble.KEYRING);
             throw new OperationException(
-                    Reason.UNKNOWN_KEY, "this agent has no key " + Keyring.formatId(number) + "; see `murmur keys`");
+                    Reason.UNKNOWN_KEY,
+                    "this agent has no key " + Keyring.formatId(number) + "; "
+                            + (cause.isEmpty() ? "see `murmur keys`" : cause));
         }
     }
 

@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -92,8 +93,9 @@ public final class IssuerDirectory {
     private static Stream<Delegation> copyIn(Entry entry) {
         String name = entry.isOwned() && entry.kind() == Kind.INLINE ? PublishedIndex.name(entry.keyBytes()) : "";
         return name.startsWith(IssuerEntries.KNOWN) || name.startsWith(IssuerEntries.RETIRED)
-                ? Stream.ofNullable(Delegation.read(Bytes.of(entry.value()))).filter(each -> name.equals(nameOf(each)))
-                : Stream.ofNullable(Listing.of(entry)).map(Listing::delegation);
+                ? Optional.ofNullable(Delegation.read(Bytes.of(entry.value()))).stream()
+                        .filter(each -> name.equals(nameOf(each)))
+                : Optional.ofNullable(Listing.of(entry)).stream().map(Listing::delegation);
     }
 
     static String nameOf(Delegation copy) {

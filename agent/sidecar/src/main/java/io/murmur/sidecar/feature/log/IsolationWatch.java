@@ -49,7 +49,8 @@ public final class IsolationWatch implements Observer {
             String prefix = "cannot decrypt datagrams from " + Addresses.text(Addresses.of(from)) + ": ";
             return prefix
                     + switch (opening) {
-                        case OTHER_KEY -> "its first key is not among this agent's security.keys";
+                        case OTHER_KEY ->
+                            "its first key is not among this agent's security.keys, as when a machine was expelled or missed a key rotation";
                         case OTHER_SWARM -> "it has a different swarm.id";
                         case OTHER_VERSION ->
                             "it uses an envelope version that security.envelopeMin rejects; upgrade it";
