@@ -177,10 +177,9 @@ record Home(Path config, Path data, Path authorityKey) {
         for (Path file : list(draft, "")) {
             if (!file.endsWith(STORE)) {
                 delete(data.resolve(file.getFileName()));
-                Files.move(file, data.resolve(file.getFileName()));
+                DurableFiles.rename(file, data.resolve(file.getFileName()));
             }
         }
-        DurableFiles.sync(data);
         DurableFiles.rename(draft.resolve(STORE), data.resolve(STORE));
         for (Path directory : List.of(data, DurableFiles.parent(data))) { // release 0.5 drafted in the parent
             for (Path left : list(directory, DRAFT)) {

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Documents are written as Jackson's data binding writes them. */
+/** Documents are written as Jackson's data binding writes them, except that text escapes line separators. */
 class JsonTest {
     private static final ObjectMapper BINDING = JsonMapper.builder()
             .defaultPropertyInclusion(
@@ -34,7 +34,7 @@ class JsonTest {
                 new Whole(null, Integer.MIN_VALUE, Long.MAX_VALUE, 0.1, parts, List.of("a", "b")),
                 new Whole("x", 0, null, Double.NaN, List.of(), List.of()),
                 new Whole("", 1, -1L, 1e300, List.of(), List.of("")))) {
-            assertEquals(BINDING.writeValueAsString(whole), Json.text(whole));
+            assertEquals(BINDING.writeValueAsString(whole).replace("\u2028", "\\u2028"), Json.text(whole));
             assertArrayEquals(BINDING.writeValueAsBytes(whole), Json.bytes(whole));
         }
     }
