@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Tells an operator how an agent gets a passport, which depends on whether {@code init} or {@code join} set it up.
+ * Explains how an agent gets a passport, which depends on whether {@code init} or {@code join} set it up.
  *
  * @param file the value of {@code security.passport}
  */
