@@ -116,11 +116,11 @@ final class Settlement implements KeyExpirer.Completeness {
         return Math.max(forgottenMillis(), Math.min(pressureMillis, local.wallMillis()));
     }
 
-    /** A tombstone below the watermark is never stored, so it supersedes no write. */
+    /** A tombstone up to the watermark is never stored, so it supersedes no write. */
     @Override
     public boolean hasWritesUpTo(long millis) {
         long stepNanos = retentionNanos() / Retention.STEPS;
-        return millis < Version.millis(local.state().watermark())
+        return millis <= Version.millis(local.replica().watermark())
                 || isIntactFor(stepNanos)
                 || (millis <= waitedMillis() - stepNanos / NANOS_PER_MILLI && mayStopWaitingAfter(stepNanos));
     }

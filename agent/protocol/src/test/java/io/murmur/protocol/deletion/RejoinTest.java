@@ -13,7 +13,9 @@ import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.expiry.ExpiryRecord;
 import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.host.CollectionEvent;
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.OwnedKey;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.testing.Datagram;
@@ -261,6 +263,41 @@ class RejoinTest {
         }
 
         assertEquals(held.trie(), swarm.agent(0).state().trie());
+    }
+
+    /** Peers remove such a key on receipt, so the replica matches none of theirs while it has the key. */
+    @ParameterizedTest
+    @ValueSource(longs = {5_000, 30_000})
+    void ownKeysThatExpiredDuringTheAbsenceDoNotBlockTheRejoin(long ttlMillis) {
+        for (boolean withOwner : List.of(false, true)) {
+            for (boolean offline : List.of(false, true)) {
+                rejoinWithExpiredKey(new Lifetime(ttlMillis, withOwner), offline);
+            }
+        }
+    }
+
+    /** A stale agent publishes its offline writes and its owned keys, so the key is one or the other. */
+    private static void rejoinWithExpiredKey(Lifetime lifetime, boolean offline) {
+        Swarm swarm = Swarm.of(3, BRIEF, 53);
+        swarm.put(0, "gone", "value");
+        swarm.run(10 * SECOND);
+        swarm.network().only((from, to) -> !offline || from == 2 == (to == 2));
+        byte[] name = Swarm.bytes("timed");
+        Bytes key =
+                Bytes.of(offline ? name : OwnedKey.of(Hash.of(Swarm.member(2).id(), 0, 0, 0), name));
+        EntryDraft draft = new EntryDraft(key, new EntryDraft.Value(key), Scope.SWARM, lifetime);
+        swarm.act(2, agent -> assertInstanceOf(Outcome.Written.class, agent.write(swarm.nowNanos(), draft)));
+        swarm.run(4 * SECOND);
+        swarm.crash(2);
+        swarm.network().heal();
+        swarm.run(60 * SECOND);
+        swarm.delete(0, "gone");
+        collect(swarm, 0);
+
+        swarm.reboot(2, true, 0);
+
+        assertOnlyTheDeletedIsGone(swarm);
+        assertEquals(0, swarm.agent(0).state().size() - swarm.agent(0).state().tombstones());
     }
 
     @Test
