@@ -1,6 +1,7 @@
 package io.murmur.ledger.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.murmur.ledger.node.DamageTrial.Fault;
 import io.murmur.ledger.node.DamageTrial.InFile;
@@ -62,6 +63,16 @@ class DamageCampaignIT {
         return faults.stream().filter(fault -> fault.toString().contains(kind)).toList();
     }
 
+    /** Repeats a case once if it found nothing to damage. Both runs must keep every write. */
+    private static Outcome runCase(Path folder, Fault fault, int seed) throws IOException {
+        Outcome outcome = new DamageTrial(folder, fault, seed).run();
+        if (outcome == Outcome.UNDAMAGED) {
+            outcome = new DamageTrial(folder, fault, seed).run();
+        }
+        assertNotEquals(Outcome.UNDAMAGED, outcome);
+        return outcome;
+    }
+
     private static void run(Path folder, int firstSeed, int cases) {
         Map<String, Map<Outcome, Integer>> counts = new ConcurrentSkipListMap<>();
         Queue<String> failures = new ConcurrentLinkedQueue<>();
@@ -74,7 +85,7 @@ class DamageCampaignIT {
                 Fault fault = FAULTS.get(seed % FAULTS.size());
                 together.execute(() -> {
                     try {
-                        Outcome outcome = new DamageTrial(folder.resolve("case" + seed), fault, seed).run();
+                        Outcome outcome = runCase(folder.resolve("case" + seed), fault, seed);
                         for (String row : List.of(fault.toString(), "total")) {
                             counts.computeIfAbsent(row, _ -> new ConcurrentSkipListMap<>())
                                     .merge(outcome, 1, Integer::sum);

@@ -36,7 +36,9 @@ final class DamageTrial {
         /** The replica only had to catch up. */
         HEALED_LOCALLY,
         /** The agent refused to start, and named its directory. */
-        REPORTED
+        REPORTED,
+        /** The replica lacked the file, as one that stops at the start of a term can lack an open segment. */
+        UNDAMAGED
     }
 
     /** The kinds of case. */
@@ -125,7 +127,8 @@ final class DamageTrial {
         // An old copy can only be caught while a peer that saw more is reachable.
         boolean intactStops = fault != Incident.OLD_COPY && (fault instanceof Incident || random.nextInt(5) > 0);
         cluster.stop(intactStops ? new String[] {intact, damaged} : new String[] {damaged});
-        inflict(lagging, intact, damaged);
+        boolean inflicted = inflict(lagging, intact, damaged);
+
         Optional<String> refusal = tryStart(damaged);
         cluster.start(lagging);
         if (intactStops) {
@@ -153,19 +156,24 @@ final class DamageTrial {
             return Outcome.REPORTED;
         }
         cluster.await("all replicas are whole", () -> names.stream().allMatch(this::isWhole));
+        if (!inflicted) {
+            return Outcome.UNDAMAGED;
+        }
         return cluster.seen(LedgerEvent.Healed.class).isEmpty() ? Outcome.HEALED_LOCALLY : Outcome.HEALED_BY_PEERS;
     }
 
-    private void inflict(String lagging, String intact, String damaged) throws IOException {
+    private boolean inflict(String lagging, String intact, String damaged) throws IOException {
         Path directory = folder.resolve(damaged);
         switch (fault) {
-            case InFile(ReplicaDamage damage, Target target) ->
-                assertTrue(damage.apply(directory, target, random), "there is no such file");
+            case InFile(ReplicaDamage damage, Target target) -> {
+                return damage.apply(directory, target, random);
+            }
             case Incident.TORN_WRITE -> ReplicaDamage.tearWrite(directory, random);
             case Incident.OLD_COPY -> ReplicaDamage.copy(folder.resolve("copy"), directory);
             case Incident.INTERRUPTED_INSTALL ->
                 ReplicaDamage.interruptInstall(folder.resolve(lagging), folder.resolve(intact), random);
         }
+        return true;
     }
 
     private Optional<String> tryStart(String name) {
