@@ -3,6 +3,7 @@ package io.murmur.sidecar.trouble;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.sidecar.feature.telemetry.Prometheus;
 import io.murmur.sidecar.testing.Program;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("campaign")
 class HealthyDayIT {
     private static final int MINUTES = Integer.getInteger("murmur.recorded", 5);
-    private static final int HOURS = Integer.getInteger("murmur.hours", 24);
+    private static final int HOURS = Integer.getInteger("murmur.hours", Campaign.runs(24));
     private static final int CROWD = Integer.getInteger("murmur.crowd", 300);
     /** Ensures that even the oldest recorded sample comes from a settled swarm. */
     private static final Duration WARM_UP = Duration.ofMinutes(1);
