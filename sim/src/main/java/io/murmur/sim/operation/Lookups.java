@@ -187,11 +187,11 @@ final class Lookups {
         }
     }
 
-    /** Checks the answer that each watch has now. */
+    /** Checks the answer that each watch has now. A paused agent gives none. */
     void check() {
         for (Subscription each : watches()) {
             Lookup answer = each.answer;
-            if (answer != null && !each.faulted && truth.isLive(each.key.agent)) {
+            if (answer != null && !each.faulted && truth.isLive(each.key.agent) && !swarm.paused(each.key.agent)) {
                 checkNoneOverdue(each, answer);
                 Judgement judgement = judge.judge(each.key.service, answer, truth.watchedRound(each.key.agent));
                 if (judgement.verdict() == Verdict.WRONG) {
