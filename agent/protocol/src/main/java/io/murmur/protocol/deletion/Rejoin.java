@@ -160,11 +160,15 @@ final class Rejoin implements Supplier<State> {
         gossip.refetch();
     }
 
-    /** Returns whether the swarm never had a value, because its writer was cut off, or the swarm was not running. */
+    /**
+     * Returns whether the swarm never had a value, because its writer was cut off, or the swarm was not running. Without
+     * a history, the agent cannot tell whether its peers are a new swarm, or have only joined its own later.
+     */
     private boolean isUnseen(Entry value) {
         long millis = Version.millis(value.version());
         return (value.owner() == local.id() && millis >= absence.cutOffMillis)
-                || millis > peers.endOfPeriodAt(Math.max(millis, absence.syncedMillis));
+                || (gossip.sync().sharedMillis() > 0
+                        && millis > peers.endOfPeriodAt(Math.max(millis, absence.syncedMillis)));
     }
 
     /** Returns whether only this agent may delete an entry, or the entry lasts as long as this agent. */
