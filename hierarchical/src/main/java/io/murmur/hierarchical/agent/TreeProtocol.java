@@ -27,6 +27,7 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
+import io.murmur.protocol.wire.Message;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -168,6 +169,9 @@ final class TreeProtocol {
                 && sender.status() != Status.LEFT
                 && (!hasExtension || (sender.status() == Status.DEAD && datagram.contains(DatagramLayout.PING)))) {
             reply.add(TreeCodec.wrap(new TreeMessage.Inquiry(local.group())));
+            if (sender.status() == Status.DEAD) {
+                reply.add(new Message.Update(sender, 0)); // for it to refute
+            }
         }
     }
 

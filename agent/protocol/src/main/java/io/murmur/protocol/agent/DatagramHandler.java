@@ -38,6 +38,8 @@ final class DatagramHandler {
         if (datagram.hasUpdates()) {
             if (isOfOwnGroup(agent, datagram)) {
                 agent.membership().applyClaims(datagram, from.address());
+            } else {
+                agent.membership().refuteForeignDeath(datagram);
             }
             agent.gossip().merger().mergeReceived(datagram, reply);
         }

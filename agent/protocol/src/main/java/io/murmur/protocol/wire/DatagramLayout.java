@@ -45,7 +45,7 @@ public final class DatagramLayout {
     static final int FETCH = 10;
     static final int CHUNK = 11;
     static final int JOIN = 16;
-    static final int UPDATE = 17;
+    public static final int UPDATE = 17;
     static final int ROSTERS = 18;
     public static final int PING = 19;
     public static final int ACK = 20;
