@@ -102,13 +102,20 @@ public final class MonotonicVersionChecker implements Checker {
                 findings.add(view.round(), "agent " + agent + " held " + entry + " and now holds " + held);
             }
         });
-        if (now.watermark() < before.watermark() && now.watermark() != Version.NEVER) { // it may be reset
+        if (now.watermark() < before.watermark() && !mayBeReset(before, now, view.wallMillis(agent))) {
             valid[0] = false;
             findings.add(view.round(), "agent " + agent + " lowered its watermark");
         }
         if (valid[0] && known.size() < TRANSITIONS_MAX) {
             known.add(transition);
         }
+    }
+
+    /** An agent drops a watermark that is too young for its clock, and may adopt a peer's in the same round. */
+    private boolean mayBeReset(State before, State now, long wallMillis) {
+        long ageNanosMin = settings.tombstoneNanosMin() - settings.driftNanosMax() + settings.intervalNanos();
+        return now.watermark() == Version.NEVER
+                || wallMillis - Version.millis(before.watermark()) < ageNanosMin / NANOS_PER_MILLI;
     }
 
     @Override
