@@ -126,7 +126,7 @@ public final class IsolationWatch implements Observer {
         if (timedOut) {
             troubles.raise(Trouble.SEEDS, seedsReason());
         } else if (joined || waiting) {
-            troubles.clear(Trouble.SEEDS, "a seed has responded, or none is left to wait for");
+            troubles.clear(Trouble.SEEDS, "the agent no longer waits for a seed");
         }
         if (rejection != null) {
             troubles.raise(Trouble.KEY, rejection.reason());

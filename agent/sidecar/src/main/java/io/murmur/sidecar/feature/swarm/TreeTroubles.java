@@ -38,7 +38,7 @@ public final class TreeTroubles implements Feature {
         Troubles troubles = node.troubles();
         losses.update(tree.lost()).forEach(line -> LOG.log(line.level(), line.template(), line.group()));
         if (tree.lost().isEmpty()) {
-            troubles.clear(Trouble.LOST, "no group is lost any more");
+            troubles.clear(Trouble.LOST, "every lost group was found or forgotten");
         } else {
             troubles.raise(Trouble.LOST, describe(tree.lost()));
         }
