@@ -64,6 +64,9 @@ final class Retention {
         if (isShortOfRoom(state) && settlement.isRunningFor(settings.tombstoneNanosMin())) {
             int count = settings.horizonNanos() == 0 ? state.tombstones() : state.tombstones() / STEPS + 1;
             collect(local.wallMillis() - age / NANOS_PER_MILLI, age, count);
+            if (local.state().watermark() > state.watermark()) {
+                local.observe(new CollectionEvent.CollectedForRoom());
+            }
             if (isShortOfRoom(local.state())) {
                 settlement.onPressure();
             }

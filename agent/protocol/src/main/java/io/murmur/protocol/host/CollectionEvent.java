@@ -13,6 +13,9 @@ public sealed interface CollectionEvent extends Event.Extended {
      */
     record Reconciled(int rescued, List<Entry> discarded) implements CollectionEvent {}
 
+    /** The agent itself raised the watermark, because its room is short. It thus sets the horizon for all. */
+    record CollectedForRoom() implements CollectionEvent {}
+
     /** The agent collected tombstones that an absent member or group may lack, because an agent is short of capacity. */
     record CollectedEarly() implements CollectionEvent {}
 

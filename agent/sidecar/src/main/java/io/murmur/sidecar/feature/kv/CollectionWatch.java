@@ -75,6 +75,7 @@ public final class CollectionWatch implements Observer, Feature {
                             rescued);
                 }
             }
+            case CollectionEvent.CollectedForRoom() -> {}
             case CollectionEvent.CollectedEarly() -> {
                 earlyNanos = System.nanoTime();
                 troubles.raise(
