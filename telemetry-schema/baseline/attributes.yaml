@@ -54,6 +54,9 @@ attributes:
         - {id: overload, value: overload, brief: "The agent repeatedly runs half a second or more late. Reported only while that lasts.", stability: development}
         - {id: renewal, value: renewal, brief: "A long-lived join token, or a long-lived passport that the authority signed, expires soon. Reported only while that lasts.", stability: development}
         - {id: isolated, value: isolated, brief: "All other members that the agent knows are dead. Reported only while that lasts.", stability: development}
+        - {id: buffers, value: buffers, brief: "The API has closed connections for lack of buffers. Reported only while that lasts.", stability: development}
+        - {id: discarded, value: discarded, brief: "The agent discarded values after a long absence, and can still restore them. Reported only while that lasts.", stability: development}
+        - {id: waiting, value: waiting, brief: "A busy swarm has deferred the join of the agent. Reported only while that lasts.", stability: development}
   - key: murmur.service.health
     stability: development
     brief: The result of a service's last health check.

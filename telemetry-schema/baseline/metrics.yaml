@@ -183,6 +183,14 @@ metrics:
     unit: "{entry}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
     entity_associations: [murmur.agent]
+  - name: murmur.state.horizon
+    stability: development
+    requirement_level: recommended
+    brief: How long an agent may now be away and still find the tombstones that it missed.
+    instrument: gauge
+    unit: "s"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
+    entity_associations: [murmur.agent]
   - name: murmur.state.size
     stability: development
     requirement_level: recommended
