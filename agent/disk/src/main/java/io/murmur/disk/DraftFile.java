@@ -32,7 +32,7 @@ public final class DraftFile implements Closeable {
     private static void deleteAbandoned(Path directory) {
         File[] drafts = directory.toFile().listFiles((_, name) -> name.startsWith(PREFIX) && name.endsWith(SUFFIX));
         for (File draft : drafts == null ? new File[0] : drafts) {
-            if (System.currentTimeMillis() - draft.lastModified() > ABANDONED_MILLIS) {
+            if (Math.abs(System.currentTimeMillis() - draft.lastModified()) > ABANDONED_MILLIS) {
                 var _ = draft.delete();
             }
         }

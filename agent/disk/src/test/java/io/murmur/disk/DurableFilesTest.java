@@ -92,6 +92,8 @@ class DurableFilesTest {
     @Test
     void aLaterWriteDeletesTheDraftOfACrash() throws IOException {
         Files.setLastModifiedTime(new DraftFile(file, Readers.ALL).path(), FileTime.fromMillis(1_000));
+        FileTime beforeACorrection = FileTime.fromMillis(System.currentTimeMillis() + 86_400_000);
+        Files.setLastModifiedTime(new DraftFile(file, Readers.ALL).path(), beforeACorrection);
         DurableFiles.replace(file, NEW, Readers.ALL);
         assertOnly(NEW);
     }

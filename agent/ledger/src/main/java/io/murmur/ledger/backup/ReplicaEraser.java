@@ -1,5 +1,6 @@
 package io.murmur.ledger.backup;
 
+import io.murmur.disk.Deadlines;
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.ledger.api.LedgerStep;
@@ -44,7 +45,7 @@ final class ReplicaEraser {
 
     private final AdminLinks links;
     private final Path directory;
-    private final long periodMillis;
+    private final Deadlines deadlines;
     private final Supplier<Optional<ShardReplica>> running;
     private final AtomicLong requestedIndex = new AtomicLong(-1);
     private volatile long erasedIndex = -1;
@@ -54,7 +55,7 @@ final class ReplicaEraser {
     ReplicaEraser(AdminLinks links, Path directory, Duration eraseAfter, Supplier<Optional<ShardReplica>> running) {
         this.links = links;
         this.directory = directory;
-        this.periodMillis = eraseAfter.toMillis() / 3;
+        this.deadlines = new Deadlines(eraseAfter.dividedBy(3));
         this.running = running;
     }
 
@@ -84,7 +85,7 @@ final class ReplicaEraser {
                 erase(replica, -1, 0);
             } else {
                 LastErasure last = last(replica);
-                if (Math.abs(System.currentTimeMillis() - last.epochMillis()) >= periodMillis) {
+                if (deadlines.isDue(last.epochMillis())) {
                     erase(replica, -1, last.position());
                 }
             }

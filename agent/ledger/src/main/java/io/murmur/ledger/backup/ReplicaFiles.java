@@ -42,7 +42,9 @@ final class ReplicaFiles {
     /** Deletes the leftovers of snapshot transfers that started before the given time. */
     static void deleteTransfers(Path directory, long epochMillis) throws IOException {
         for (Path transfer : FramedFiles.list(directory.resolve("tmp"), "")) {
-            if (transfer.toFile().lastModified() < epochMillis) {
+            long modifiedMillis = transfer.toFile().lastModified();
+            // A time in the future is from before the clock was set back.
+            if (modifiedMillis < epochMillis || modifiedMillis > System.currentTimeMillis()) {
                 FileUtils.deleteFully(transfer);
             }
         }

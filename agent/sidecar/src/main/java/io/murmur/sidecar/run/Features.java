@@ -144,7 +144,7 @@ final class Features {
         isolation = new IsolationWatch(config.agent().join(), troubles, System::nanoTime);
         memory = new MemoryTrouble(heap, troubles);
         collection = new CollectionWatch(config, troubles);
-        discarded = new DiscardedWatch(config, store.discarded(), troubles, InstantSource.system());
+        discarded = new DiscardedWatch(config, store.discarded(), troubles, InstantSource.system(), System::nanoTime);
         refusals = new Refusals(troubles, config.security().envelopeMin() == 3, System::nanoTime);
         ledgerGossip = config.ledger().enabled() ? new LedgerGossip() : null;
         remoteAgents = config.hierarchical() ? new RemoteAgents() : null;

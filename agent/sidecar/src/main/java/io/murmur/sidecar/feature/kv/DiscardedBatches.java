@@ -14,10 +14,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongPredicate;
 
 /**
  * Saves discarded entries in a directory, as files that {@code murmur batch} reads. Each file is one batch. Not
@@ -89,10 +89,10 @@ record DiscardedBatches(Path directory) {
         }
     }
 
-    /** Deletes the files of a certain age. A time in the future counts as age, because the clock may have been wrong. */
-    void erase(Duration age, long nowMillis) throws IOException {
+    /** Deletes the files whose time of writing, in Unix milliseconds, is due. */
+    void erase(LongPredicate isDue) throws IOException {
         for (Path file : files()) {
-            if (Math.abs(nowMillis - Files.getLastModifiedTime(file).toMillis()) >= age.toMillis()) {
+            if (isDue.test(Files.getLastModifiedTime(file).toMillis())) {
                 Files.deleteIfExists(file);
             }
         }

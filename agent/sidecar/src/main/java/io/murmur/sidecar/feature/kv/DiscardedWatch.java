@@ -2,6 +2,7 @@ package io.murmur.sidecar.feature.kv;
 
 import io.murmur.config.Config;
 import io.murmur.config.HeapShares;
+import io.murmur.disk.Deadlines;
 import io.murmur.protocol.expiry.ExpiryRecord;
 import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
@@ -26,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Saves the values of applications that the agent discards after an absence, reports them, and erases them in time. */
@@ -38,11 +41,13 @@ public final class DiscardedWatch implements Observer, Feature {
     private final InstantSource clock;
     private final @Nullable DiscardedBatches files;
     private final Duration keep;
+    private final Deadlines deadlines;
     private final long bytesMax;
     private final Queue<List<Entry>> unwritten = new ConcurrentLinkedQueue<>();
     private long ticks;
 
-    public DiscardedWatch(Config config, DiscardedStore store, Troubles troubles, InstantSource clock) {
+    public DiscardedWatch(
+            Config config, DiscardedStore store, Troubles troubles, InstantSource clock, LongSupplier nanoTime) {
         String dataDir = config.store().dataDir();
         this.store = store;
         this.troubles = troubles;
@@ -50,6 +55,7 @@ public final class DiscardedWatch implements Observer, Feature {
         this.files = dataDir.isEmpty() ? null : new DiscardedBatches(Path.of(dataDir, "discarded"));
         // The store needs the other half to rewrite its file.
         this.keep = Duration.ofNanos(config.store().eraseAfter().nanos() / 2);
+        this.deadlines = new Deadlines(keep, clock, nanoTime);
         this.bytesMax = HeapShares.of(config).entries().memoryBytesMax();
     }
 
@@ -84,8 +90,10 @@ public final class DiscardedWatch implements Observer, Feature {
         unwritten.add(entries);
     }
 
-    long untilMillis(DiscardedValue value) {
-        return value.sinceMillis() + keep.toMillis();
+    synchronized long untilMillis(DiscardedValue value) {
+        long planned = value.sinceMillis() + keep.toMillis();
+        long actual = clock.millis() + deadlines.leftMillis(value.sinceMillis());
+        return planned - actual > 1_000 ? actual : planned; // they differ once the clock is set back
     }
 
     @Override
@@ -99,15 +107,14 @@ public final class DiscardedWatch implements Observer, Feature {
             if (!due.isEmpty()) {
                 LOG.log(Level.INFO, "erased {0} discarded values whose deadline or TTL has passed", due.size());
             }
-            eraseFiles(keep);
+            eraseFiles(deadlines::isDue);
         }
         updateHealth();
     }
 
-    /** A time in the future counts as age, because the clock may have been wrong. */
     private boolean isDue(DiscardedValue value, long nowMillis) {
         Entry expiry = value.expiry();
-        return Math.abs(nowMillis - value.sinceMillis()) >= keep.toMillis()
+        return deadlines.isDue(value.sinceMillis())
                 || (expiry != null && ExpiryRecord.ends(expiry, value.entry(), nowMillis));
     }
 
@@ -115,7 +122,7 @@ public final class DiscardedWatch implements Observer, Feature {
         values.forEach(store::remove);
         if (store.all().isEmpty()) {
             unwritten.clear();
-            eraseFiles(Duration.ZERO);
+            eraseFiles(_ -> true);
         }
         updateHealth();
     }
@@ -137,10 +144,10 @@ public final class DiscardedWatch implements Observer, Feature {
                         + ", `murmur discarded` lists them. Add --restore to keep them, or run `murmur discarded --drop`");
     }
 
-    private void eraseFiles(Duration age) {
+    private void eraseFiles(LongPredicate isDue) {
         try {
             if (files != null) {
-                files.erase(age, clock.millis());
+                files.erase(isDue);
             }
         } catch (IOException e) {
             LOG.log(Level.WARNING, "cannot erase old files in {0}: {1}", files.directory(), StoreException.describe(e));

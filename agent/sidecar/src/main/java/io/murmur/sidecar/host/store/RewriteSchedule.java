@@ -1,5 +1,6 @@
 package io.murmur.sidecar.host.store;
 
+import io.murmur.disk.Deadlines;
 import java.time.Duration;
 
 /**
@@ -9,20 +10,18 @@ final class RewriteSchedule {
     private static final long RETRY_NANOS_MAX = 60_000_000_000L;
 
     private final Duration period;
+    private final Deadlines deadlines;
     private long nextAttemptNanos = System.nanoTime();
 
     /** Reserves half of {@code eraseAfter} for saving the deletion, sweeping large values, and retries. */
     RewriteSchedule(Duration eraseAfter) {
         period = eraseAfter.dividedBy(2);
+        deadlines = new Deadlines(period);
     }
 
-    /**
-     * Returns whether to attempt a rewrite now, and if so delays the next attempt. A creation time in the future also
-     * counts as age, because the clock may have been wrong.
-     */
+    /** Returns whether to attempt a rewrite now, and if so delays the next attempt. */
     boolean tryStart(long createdMillis) {
-        boolean due = Math.abs(System.currentTimeMillis() - createdMillis) >= period.toMillis()
-                && System.nanoTime() - nextAttemptNanos >= 0;
+        boolean due = deadlines.isDue(createdMillis) && System.nanoTime() - nextAttemptNanos >= 0;
         if (due) {
             nextAttemptNanos = System.nanoTime() + Math.min(period.toNanos(), RETRY_NANOS_MAX);
         }

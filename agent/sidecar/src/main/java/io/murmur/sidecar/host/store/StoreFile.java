@@ -78,7 +78,8 @@ final class StoreFile {
                 .autoCommitBufferSize(COMMIT_KILOBYTES)
                 .open();
         file.setVersionsToKeep(OrderedFileStore.VERSIONS_KEPT);
-        file.setRetentionTime(0); // versions protect freed space, whatever the clock says
+        // Versions protect freed space. With 0, H2 would keep every chunk whose time the clock has not reached.
+        file.setRetentionTime(-1);
         openedBytes = file.getFileStore().size();
         facts = file.openMap("facts");
         entries = file.openMap("entries");

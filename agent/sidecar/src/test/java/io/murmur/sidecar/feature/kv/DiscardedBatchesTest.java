@@ -11,7 +11,6 @@ import io.murmur.protocol.state.Scope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -46,9 +45,9 @@ class DiscardedBatchesTest {
         Path file = files().getFirst();
         assertEquals(List.of("{\"key\":\"k0\",\"value\":\"a\\nb\",\"scope\":\"swarm\"}"), Files.readAllLines(file));
         long saved = Files.getLastModifiedTime(file).toMillis();
-        discarded.erase(Duration.ofMinutes(1), saved + 59_000);
+        discarded.erase(millis -> millis < saved);
         assertEquals(1, files().size());
-        discarded.erase(Duration.ofMinutes(1), saved + 60_000);
+        discarded.erase(millis -> millis == saved);
         assertEquals(List.of(), files());
     }
 

@@ -14,8 +14,11 @@ import io.murmur.sidecar.host.store.DiscardedStore;
 import io.murmur.sidecar.host.store.EphemeralStore;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +27,8 @@ class DiscardedWatchTest {
     private final Troubles troubles = new Troubles();
 
     private DiscardedWatch startedAt(String time) {
-        return new DiscardedWatch(Config.DEFAULT, store, troubles, () -> Instant.parse("2030-01-01T" + time + "Z"));
+        return new DiscardedWatch(
+                Config.DEFAULT, store, troubles, () -> Instant.parse("2030-01-01T" + time + "Z"), () -> 0);
     }
 
     @Test
@@ -42,5 +46,29 @@ class DiscardedWatchTest {
         startedAt("12:00:00").tick();
         assertEquals(List.of(), store.all());
         assertEquals("", troubles.reason(Trouble.DISCARDED));
+    }
+
+    @Test
+    void aClockThatIsSetBackDelaysNoErasure() {
+        AtomicLong hours = new AtomicLong();
+        AtomicLong hoursBack = new AtomicLong();
+        DiscardedWatch watch = new DiscardedWatch(
+                Config.DEFAULT,
+                store,
+                troubles,
+                () -> Instant.parse("2030-01-01T00:00:00Z").plus(Duration.ofHours(hours.get() - hoursBack.get())),
+                () -> Duration.ofHours(hours.get()).toNanos());
+        byte[] key = {'k'};
+        watch.event(new CollectionEvent.Reconciled(
+                0, List.of(Entry.put(new Origin(1, 2, Scope.SWARM), key, key, new Hasher()))));
+        watch.tick();
+
+        hoursBack.set(5);
+        watch.tick();
+        assertTrue(troubles.reason(Trouble.DISCARDED).contains("2030-01-01T07:00:00Z"));
+
+        hours.set(12);
+        IntStream.range(0, 10).forEach(_ -> watch.tick());
+        assertEquals(List.of(), store.all());
     }
 }

@@ -323,6 +323,36 @@ class DiskStoreTest {
         }
     }
 
+    @Test
+    void reusesSpaceAfterTheClockIsSetBack() throws StoreException, IOException {
+        open().close();
+        moveClock(Duration.ofHours(1));
+        long before = peakBytesOfOverwrites();
+        moveClock(Duration.ofHours(-1));
+        long after = peakBytesOfOverwrites();
+        assertTrue(after < 2 * before, after + " bytes, and " + before + " before the correction");
+    }
+
+    /** H2 dates chunks from the file's creation, so moving that has the effect of a step of the clock. */
+    private void moveClock(Duration step) {
+        try (MVStore file = MVStore.open(file().toString())) {
+            long createdMillis = file.getFileStore().getCreationTime() - step.toMillis();
+            file.getStoreHeader().put("created", createdMillis);
+            file.openMap("steps").put(step.toString(), true);
+        }
+    }
+
+    private long peakBytesOfOverwrites() throws StoreException, IOException {
+        long peak = 0;
+        try (DiskStore store = open()) {
+            for (int version = 1; version <= 60; version++) {
+                save(store, SavedStates.state(1, version), version);
+                peak = Math.max(peak, Files.size(file()));
+            }
+        }
+        return peak;
+    }
+
     private Path file() {
         return directory.resolve("agent.mv");
     }
