@@ -381,6 +381,19 @@ tests:
           - {labels: 'ALERTS{alertname="MurmurValuesDiscarded", alertstate="firing", severity="warning", job="murmur", instance="a", murmur_swarm_name="prod"}', value: 1}
       - {expr: 'ALERTS{alertname="MurmurValuesDiscarded"}', eval_time: 8m, exp_samples: []}
 
+  - name: a short horizon fires for the agent that causes it, and not for one that is chosen
+    interval: 1m
+    input_series:
+      - {series: 'murmur_agent_troubles{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_trouble="horizon"}', values: "1x5 stale"}
+      - {series: 'murmur_state_horizon_seconds{job="murmur", instance="b", murmur_swarm_name="prod"}', values: "94x10"}
+      - {series: 'murmur_state_horizon_seconds{job="murmur", instance="c", murmur_swarm_name="chosen"}', values: "60x10"}
+    promql_expr_test:
+      - expr: ALERTS{alertname="MurmurHorizonShort", alertstate="firing"}
+        eval_time: 3m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="MurmurHorizonShort", alertstate="firing", severity="warning", job="murmur", instance="a", murmur_swarm_name="prod"}', value: 1}
+      - {expr: 'ALERTS{alertname="MurmurHorizonShort"}', eval_time: 8m, exp_samples: []}
+
   - name: closed readers fire until the problem ends
     interval: 1m
     input_series:

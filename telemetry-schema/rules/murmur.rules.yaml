@@ -253,6 +253,14 @@ groups:
         annotations:
           summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) discarded values after a long absence."
           description: "The swarm has probably deleted them. `./murmur discarded` lists them with their deadline, and takes `--restore` or `--drop`."
+      - alert: MurmurHorizonShort
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"horizon\"}) > 0"
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) shortens the swarm's horizon for lack of room."
+          description: "A partition that outlasts the horizon may undo deletions. Raise this agent's heap and `limits`, or delete fewer keys. To accept a short horizon, set `gossip.tombstone` on all agents."
       - alert: MurmurOutputUnread
         expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"buffers\"}) > 0"
         for: 1m

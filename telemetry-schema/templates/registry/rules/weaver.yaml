@@ -317,6 +317,15 @@ params:
       description: "The swarm has probably deleted them. `./murmur discarded` lists them with their deadline, and takes `--restore` or `--drop`."
       more: "See [discarded entries](storage.md#discarded-entries)."
 
+    # Not the gauge of the horizon, which is also low when an operator has chosen that, and does not name the cause.
+    - alert: MurmurHorizonShort
+      expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="horizon"}) > 0
+      for: 1m
+      severity: warning
+      summary: "Agent AGENT shortens the swarm's horizon for lack of room."
+      description: "A partition that outlasts the horizon may undo deletions. Raise this agent's heap and `limits`, or delete fewer keys. To accept a short horizon, set `gossip.tombstone` on all agents."
+      more: "See [the horizon](storage.md#the-horizon)."
+
     - alert: MurmurOutputUnread
       expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="buffers"}) > 0
       for: 1m

@@ -143,7 +143,7 @@ final class Features {
         feed = new Feed(new SecureRandom().nextLong(), config.api().watchHistory(), heap.historyBytes());
         isolation = new IsolationWatch(config.agent().join(), troubles, System::nanoTime);
         memory = new MemoryTrouble(heap, troubles);
-        collection = new CollectionWatch(config, troubles);
+        collection = new CollectionWatch(config, troubles, System::nanoTime);
         discarded = new DiscardedWatch(config, store.discarded(), troubles, InstantSource.system(), System::nanoTime);
         refusals = new Refusals(troubles, config.security().envelopeMin() == 3, System::nanoTime);
         ledgerGossip = config.ledger().enabled() ? new LedgerGossip() : null;

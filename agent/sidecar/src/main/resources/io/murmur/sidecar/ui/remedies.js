@@ -6,6 +6,7 @@ export const REMEDIES = {
   identity: ['A data directory was copied. Stop the copy, and give it a new identity as the reason says.', ['health']],
   memory: ['Delete unneeded entries, or give all agents more memory (-Xmx in MURMUR_JAVA_OPTS).', ['list']],
   retention: ['Forget the members and groups that are gone for good, or give all agents more memory.', ['members']],
+  horizon: ['Give this agent more memory, or delete fewer keys. To accept a short horizon, set gossip.tombstone.', ['doctor']],
   discarded: ['List the values before the deadline. Restore those that were not deleted, and drop the rest.', ['discarded']],
   waiting: ['Wait for the swarm to admit this agent. If that lasts, give the members more CPU.', ['doctor']],
   key: ['If the sender is one of your agents, give both the same security.keys and swarm.id.', ['doctor']],

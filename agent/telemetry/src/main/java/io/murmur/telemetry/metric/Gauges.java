@@ -134,6 +134,7 @@ public final class Gauges implements AutoCloseable {
                         OVERLOAD,
                         BUFFERS,
                         DISCARDED,
+                        HORIZON,
                         WAITING -> now.contains(trouble);
                 default -> true;
             };

@@ -129,7 +129,7 @@ public final class DoctorCommand extends ApiCommand {
         if (!problem.isEmpty() && !(swarm.isShutOut() && problem.startsWith("joining"))) {
             findings.add(problem);
         }
-        findings.addAll(swarm.failingStores(client));
+        findings.addAll(swarm.troubledMembers(client));
         findings.addAll(swarm.findings(problem.isEmpty()));
         return swarm;
     }

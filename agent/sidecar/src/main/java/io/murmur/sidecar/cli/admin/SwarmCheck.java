@@ -6,7 +6,8 @@ import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.feature.admin.HealthDocuments.HealthDocument;
 import io.murmur.sidecar.feature.admin.HealthDocuments.VersionDocument;
-import io.murmur.sidecar.feature.service.Registrations;
+import io.murmur.sidecar.feature.kv.CollectionWatch;
+import io.murmur.sidecar.feature.service.TroubleTag;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.LegacyDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
@@ -54,18 +55,36 @@ record SwarmCheck(
         }
     }
 
-    /** Names the first few other members that cannot save. */
-    List<String> failingStores(Client client) {
+    /** Names the first few other members that announce each trouble. */
+    List<String> troubledMembers(Client client) {
         if (swarm.coverage().agents() <= 1 || paths == null) {
             return List.of();
         }
-        String path = "/v1/members?status=live&where=" + Registrations.STORE_TAG + "%3Dfailing";
+        return Stream.of(TroubleTag.values())
+                .flatMap(tag ->
+                        holders(client, tag).map(member -> describe(tag, member.name() + " at " + member.address())))
+                .toList();
+    }
+
+    private Stream<MemberDocument> holders(Client client, TroubleTag tag) {
+        String path =
+                "/v1/members?status=live&limit=" + (TroubleTag.NAMED_MAX + 1) + "&where=" + tag.key + "%3D" + tag.value;
         return Json.read(client.getFresh(path, Duration.ZERO), MembersDocument.class).members().stream()
                 .filter(member -> !member.id().equals(agent.agent()))
-                .limit(NAMED_MAX)
-                .map(member -> "store: " + member.name() + " at " + member.address()
-                        + " cannot save to its disk, so it does not vote. Free or repair that disk")
-                .toList();
+                .limit(TroubleTag.NAMED_MAX);
+    }
+
+    private static String describe(TroubleTag tag, String member) {
+        return switch (tag) {
+            case STORE ->
+                "store: " + member + " cannot save to its disk, so it does not vote. Free or repair that disk";
+            case MEMORY ->
+                "memory: " + member + " is full or nearly full, so it may reject writes and miss those of others."
+                        + " Delete entries, or raise its heap and limits";
+            case HORIZON ->
+                "horizon: " + member + " shortens the swarm's horizon for lack of room, so a partition may undo"
+                        + " deletions. Raise its heap and limits, or delete fewer keys";
+        };
     }
 
     /** An agent of release 0.2 knows only its roster. */
@@ -165,21 +184,14 @@ record SwarmCheck(
                             + Instant.ofEpochSecond(swarm.leftMillis() / 1_000) + ". Nothing needs to be done");
         }
         if (swarm.horizonMillis() != null) {
-            notes.add(horizon(Duration.ofMillis(swarm.horizonMillis())));
+            notes.add("horizon: an agent may be away for "
+                    + CollectionWatch.describe(Duration.ofMillis(swarm.horizonMillis()))
+                    + " and still learn of every deletion");
         }
         if (Boolean.FALSE.equals(health.provenSenders())) {
             notes.add("senders are not proven: any member can send in another's name. Set security.envelopeMin: 3");
         }
         return notes;
-    }
-
-    private static String horizon(Duration away) {
-        String time = away.toDays() >= 2
-                ? away.toDays() + " days"
-                : away.toHours() >= 2
-                        ? away.toHours() + " hours"
-                        : away.toMinutes() >= 2 ? away.toMinutes() + " minutes" : away.toSeconds() + " seconds";
-        return "horizon: an agent may be away for " + time + " and still learn of every deletion";
     }
 
     /** Returns whether the agent is refused or a clone, so that its view of the swarm means nothing. */

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.feature.kv;
 
 import io.murmur.config.Config;
+import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.state.Version;
@@ -10,26 +11,43 @@ import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.LongSupplier;
 
 /** Reports the exceptions to the ordinary collection of tombstones. */
 public final class CollectionWatch implements Observer, Feature {
     private static final Logger LOG = System.getLogger("io.murmur.sidecar.kv.CollectionWatch");
 
+    /** By default, members retry an absent one for this long. */
+    private static final Duration SHORT_HORIZON = Duration.ofDays(1);
+
+    private static final Duration HOLD_MIN = Duration.ofHours(1);
+
     private final Troubles troubles;
+    private final LongSupplier nanoTime;
     private final long retentionNanos;
+    private final Duration shortHorizon;
     private final Queue<CollectionEvent> events = new ConcurrentLinkedQueue<>();
     private long earlyNanos;
+    private long shortUntilNanos;
+
+    /** The watermark of the last collection. */
+    private volatile long collected;
 
     /** The shortest horizon that was configured or logged. */
     private long loggedMillis;
 
-    public CollectionWatch(Config config, Troubles troubles) {
+    public CollectionWatch(Config config, Troubles troubles, LongSupplier nanoTime) {
+        GossipSettings settings = config.settings().gossip();
         this.troubles = troubles;
-        this.retentionNanos = config.settings().gossip().tombstoneNanos();
-        this.loggedMillis = config.settings().gossip().horizonNanos() / 1_000_000;
+        this.nanoTime = nanoTime;
+        this.retentionNanos = settings.tombstoneNanos();
+        // A retention that the operator has chosen is no problem, however short.
+        this.shortHorizon = settings.horizonNanos() == 0 ? Duration.ofNanos(retentionNanos / 2) : SHORT_HORIZON;
+        this.loggedMillis = settings.horizonNanos() / 1_000_000;
     }
 
     @Override
@@ -37,6 +55,7 @@ public final class CollectionWatch implements Observer, Feature {
         if (event instanceof CollectionEvent collection) {
             events.add(collection);
         } else if (event instanceof Event.TombstonesCollected(int _, long watermark)) {
+            collected = watermark;
             long ageMillis = System.currentTimeMillis() - Version.millis(watermark);
             if (ageMillis < loggedMillis / 2) {
                 loggedMillis = ageMillis;
@@ -52,7 +71,10 @@ public final class CollectionWatch implements Observer, Feature {
     @Override
     public synchronized void tick() {
         close();
-        if (System.nanoTime() - earlyNanos > retentionNanos) {
+        if (nanoTime.getAsLong() - shortUntilNanos > 0) {
+            troubles.clear(Trouble.HORIZON, "the agent no longer shortens the horizon");
+        }
+        if (nanoTime.getAsLong() - earlyNanos > retentionNanos) {
             troubles.clear(Trouble.RETENTION, "tombstones are no longer collected early");
         }
     }
@@ -65,6 +87,31 @@ public final class CollectionWatch implements Observer, Feature {
         }
     }
 
+    /** The trouble lasts until the horizon has doubled, because steady deletions cause the next collection sooner. */
+    private void onCollectedForRoom() {
+        Duration horizon = Duration.ofMillis(Math.max(0, System.currentTimeMillis() - Version.millis(collected)));
+        if (horizon.compareTo(shortHorizon) < 0) {
+            shortUntilNanos = nanoTime.getAsLong() + Math.max(horizon.toNanos(), HOLD_MIN.toNanos());
+            troubles.raise(
+                    Trouble.HORIZON,
+                    "the agent collects tombstones for lack of room, and has cut the swarm's horizon to "
+                            + describe(horizon)
+                            + ". A longer partition may undo deletions. Raise its heap and limits, or delete fewer"
+                            + " keys; to accept a short horizon, set gossip.tombstone");
+        }
+    }
+
+    /** Describes a horizon in the largest unit of which it has two. */
+    public static String describe(Duration horizon) {
+        return horizon.toDays() >= 2
+                ? horizon.toDays() + " days"
+                : horizon.toHours() >= 2
+                        ? horizon.toHours() + " hours"
+                        : horizon.toMinutes() >= 2
+                                ? horizon.toMinutes() + " minutes"
+                                : horizon.toSeconds() + " seconds";
+    }
+
     private void report(CollectionEvent event) {
         switch (event) {
             case CollectionEvent.Reconciled(int rescued, var _) -> {
@@ -75,9 +122,9 @@ public final class CollectionWatch implements Observer, Feature {
                             rescued);
                 }
             }
-            case CollectionEvent.CollectedForRoom() -> {}
+            case CollectionEvent.CollectedForRoom() -> onCollectedForRoom();
             case CollectionEvent.CollectedEarly() -> {
-                earlyNanos = System.nanoTime();
+                earlyNanos = nanoTime.getAsLong();
                 troubles.raise(
                         Trouble.RETENTION,
                         "an agent is short of capacity, so tombstones are collected although a member or group is"

@@ -10,6 +10,8 @@ import io.murmur.hierarchical.query.facts.EntryFields;
 import io.murmur.hierarchical.query.facts.FactNames;
 import io.murmur.hierarchical.query.facts.MemberFacts;
 import io.murmur.protocol.agent.Outcome;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Roster;
 import io.murmur.schema.MurmurAttributes.ServiceHealth;
 import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.api.http.ApiException;
@@ -18,13 +20,14 @@ import io.murmur.sidecar.feature.service.LocalServices.Origin;
 import io.murmur.sidecar.feature.service.RegistrationException.Reason;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.publish.FactPublisher;
-import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.telemetry.FeatureSignals;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
@@ -32,9 +35,6 @@ import org.jspecify.annotations.Nullable;
 
 /** This agent's own services and tags, from its configuration and from applications. Thread-safe. */
 public final class Registrations implements Feature {
-    /** The tag that has the value {@code failing} while an agent cannot save, so that any member can name it. */
-    public static final String STORE_TAG = "murmur.store";
-
     private static final Logger LOG = System.getLogger(Registrations.class.getName());
     private static final String TAG = "the tag ";
 
@@ -43,11 +43,12 @@ public final class Registrations implements Feature {
     private final FactPublisher publisher;
     private final LocalServices local;
     private final Applications applications;
+    private final Announcements announcements;
 
     private @Nullable Config applied;
     private MemberFacts checked = MemberFacts.NONE;
     private Tags tags = Tags.NONE;
-    private volatile boolean storeFails;
+    private volatile Set<TroubleTag> announced = Set.of();
 
     /**
      * Creates the feature for a started agent.
@@ -60,6 +61,8 @@ public final class Registrations implements Feature {
         this.applications = applications;
         this.publisher = new FactPublisher(node);
         this.local = new LocalServices(node, publisher, signals);
+        this.announcements = new Announcements(
+                node.troubles(), new SplittableRandom(node.self().id()));
 
         catalogue.start(node);
     }
@@ -170,7 +173,10 @@ public final class Registrations implements Feature {
     /** Changes this agent's tags, until it restarts or a reload changes {@code agent.tags}. */
     public synchronized CompletableFuture<@Nullable Outcome> updateTags(UnaryOperator<Tags> change) {
         tags = change.apply(tags);
-        Tags next = storeFails ? withIfRoom(tags, STORE_TAG, "failing") : tags;
+        Tags next = tags;
+        for (TroubleTag tag : TroubleTag.values()) {
+            next = announced.contains(tag) ? withIfRoom(next, tag.key, tag.value) : next;
+        }
         return next.isEmpty()
                 ? publisher.withdraw(FactNames.TAGS)
                 : publisher.publish(FactNames.TAGS, new EntryFields(Map.of(), next.values()).encode());
@@ -224,13 +230,23 @@ public final class Registrations implements Feature {
             applyConfig(applied, now);
             applied = now;
         }
-        if (storeFails == node.troubles().reason(Trouble.STORE).isEmpty()) {
-            storeFails = !storeFails;
+        Set<TroubleTag> due = announcements.tick(node.view().roster().live(), this::holders);
+        if (!due.equals(announced)) {
+            announced = due;
             var _ = updateTags(UnaryOperator.identity());
         }
         publisher.reconcile();
         catalogue.tick();
         discardLeftovers();
+    }
+
+    private long holders(TroubleTag tag) {
+        Roster roster = node.view().roster();
+        return catalogue.facts().members().stream()
+                .filter(facts -> tag.value.equals(facts.tags().get(tag.key)))
+                .filter(facts -> roster.find(facts.owner()) instanceof Member member
+                        && member.status().live())
+                .count();
     }
 
     /** Gossip may bring back what an earlier run wrote but did not save. */

@@ -191,6 +191,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
             case OVERLOAD -> AgentTrouble.OVERLOAD;
             case IDENTITY -> AgentTrouble.IDENTITY;
             case MEMORY, RETENTION -> AgentTrouble.MEMORY;
+            case HORIZON -> AgentTrouble.HORIZON;
             case DISCARDED -> AgentTrouble.DISCARDED;
             case BUFFERS -> AgentTrouble.BUFFERS;
             case KEY -> AgentTrouble.KEY;

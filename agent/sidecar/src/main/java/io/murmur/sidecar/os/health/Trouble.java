@@ -14,6 +14,8 @@ public enum Trouble {
     MEMORY(true),
     /** The swarm is short of capacity, and has collected tombstones that an absent member or group may lack. */
     RETENTION(true),
+    /** The agent collects tombstones for lack of room, and so keeps the swarm's horizon short. */
+    HORIZON(true),
     /** The agent discarded values after an absence beyond the horizon, and can still restore them. */
     DISCARDED(true),
     /** Datagrams arrive that none of the agent's keys decrypts. */

@@ -3,6 +3,7 @@ package io.murmur.sidecar.cli.admin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.state.State;
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.os.health.Trouble;
@@ -59,6 +60,29 @@ class DoctorIT {
 
             ben.node().troubles().clear(Trouble.STORE, "saving works again");
             Eventually.until(() -> doctor(ada).code() == 0);
+        }
+    }
+
+    @Test
+    void namesANearlyFullMemberOfAnotherGroup() {
+        try (TestSwarm swarm = new TestSwarm()) {
+            Sidecar small = swarm.startTree(5, i -> i == 0 ? "limits: {state: 128KiB}" : "{}")
+                    .getFirst();
+            Sidecar other = swarm.groups().stream()
+                    .filter(group -> !group.contains(small))
+                    .findAny()
+                    .orElseThrow()
+                    .getFirst();
+
+            Eventually.until(() -> {
+                State state = small.node().view().state();
+                CommandRun.at(small, "put", "key" + state.size(), "x".repeat(2_000));
+                return state.limits().fill(state.size(), state.bytes()) > 15 / 16.0;
+            });
+
+            String named = "memory: " + small.node().self().name() + " at " + TestSwarm.address(small);
+            Eventually.read(() -> doctor(other), run -> run.out().contains(named))
+                    .expect(1);
         }
     }
 
