@@ -3,6 +3,7 @@ package io.murmur.protocol.agent;
 import io.murmur.protocol.call.Calls;
 import io.murmur.protocol.event.QueryHeader;
 import io.murmur.protocol.gossip.History;
+import io.murmur.protocol.gossip.ReserveRepair;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.DatagramReader;
@@ -18,6 +19,9 @@ final class ContentDispatcher {
         CALL,
         /** A Fetch requests the agent's history, and a Chunk carries it. */
         HISTORY,
+
+        /** A Fetch requests the list of the entries that govern the swarm, and a Chunk carries a part of it. */
+        RESERVE,
         /** A Fetch requests a query's response again, or is a challenge. A Chunk is the response, or empty. */
         QUERY_RESPONSE,
         /** What the host stores: a large value under its hash, or a public key under its agent's id. */
@@ -33,6 +37,9 @@ final class ContentDispatcher {
         if (content.equals(History.CONTENT)) {
             return Kind.HISTORY;
         }
+        if (content.equals(ReserveRepair.CONTENT)) {
+            return Kind.RESERVE;
+        }
         return QueryHeader.isResponse(content) ? Kind.QUERY_RESPONSE : Kind.STORED;
     }
 
@@ -40,6 +47,7 @@ final class ContentDispatcher {
         switch (kind(fetch.content())) {
             case CALL -> agent.calls().receive(datagram.sender(), reply.to(), fetch);
             case HISTORY -> agent.gossip().onHistoryRequest(reply);
+            case RESERVE -> ReserveRepair.serve(agent.local(), fetch, reply);
             case QUERY_RESPONSE -> agent.gossip().contents().serveResponse(fetch, reply);
             case STORED -> agent.gossip().contents().serve(fetch, reply);
         }
@@ -49,6 +57,7 @@ final class ContentDispatcher {
         switch (kind(chunk.content())) {
             case CALL -> agent.calls().receive(datagram.sender(), reply.to(), chunk);
             case HISTORY -> agent.gossip().onHistory(chunk, reply, datagram);
+            case RESERVE -> ReserveRepair.onList(agent.gossip(), chunk, reply);
             case QUERY_RESPONSE -> agent.gossip().contents().responses().onResponse(chunk, datagram.sender(), reply);
             case STORED -> agent.gossip().onChunk(chunk, datagram.sender(), reply);
         }

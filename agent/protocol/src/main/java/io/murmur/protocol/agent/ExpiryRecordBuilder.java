@@ -64,8 +64,7 @@ final class ExpiryRecordBuilder {
                         .supersedes(entry);
         long deletion =
                 reusesVersion ? 0 : Version.of(expiry == 0 ? local.wallMillis() + retentionMillis / 2 : expiry, 0);
-        return expiryRecord(
-                entry, new Fields(entry.version(), lifetime.withOwner(), lifetime.withApplication(), expiry, deletion));
+        return expiryRecord(entry, Fields.of(entry, lifetime, expiry, deletion));
     }
 
     /** Returns the tombstone for an obsolete expiry record. */

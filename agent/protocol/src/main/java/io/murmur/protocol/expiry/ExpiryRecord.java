@@ -7,6 +7,7 @@ import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.Origin;
 import io.murmur.protocol.state.OwnedKey;
 import io.murmur.protocol.state.OwnedName;
+import io.murmur.protocol.state.Reserve;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.state.Writer;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *  0  format      1 byte   1
- *  1  flags       1 byte   1: the key expires with its owner; 2: its owner deletes it when an application ends
+ *  1  flags       1 byte   1: the key expires with its owner; 2: its owner deletes it when an application ends;
+ *                          4: it governs the swarm
  *  2  version     8 bytes  of the expiring entry
  * 10  expiry      8 bytes  Unix milliseconds; 0 if there is no TTL
  * 18  deletion    8 bytes  the version of both tombstones; 0 if each reuses the version of the entry it deletes
@@ -50,7 +52,23 @@ public final class ExpiryRecord {
     private ExpiryRecord() {}
 
     /** The fields of a record, without its seals. */
-    public record Fields(long version, boolean withOwner, boolean withApplication, long expiryMillis, long deletion) {}
+    public record Fields(long version, int flags, long expiryMillis, long deletion) {
+        /** Returns the fields for an entry. */
+        public static Fields of(Entry entry, Lifetime lifetime, long expiryMillis, long deletion) {
+            int flags = (lifetime.withOwner() ? WITH_OWNER : 0)
+                    | (lifetime.withApplication() ? WITH_APPLICATION : 0)
+                    | (Reserve.covers(entry) ? Reserve.EXPIRY_FLAG : 0);
+            return new Fields(entry.version(), flags, expiryMillis, deletion);
+        }
+
+        boolean withOwner() {
+            return (flags & WITH_OWNER) != 0;
+        }
+
+        boolean withApplication() {
+            return (flags & WITH_APPLICATION) != 0;
+        }
+    }
 
     /** Returns the key of an owner's record for the entry at a trie position. */
     public static byte[] key(Writer owner, Hash position) {
@@ -99,8 +117,7 @@ public final class ExpiryRecord {
             return null;
         }
         byte flags = in.get();
-        Fields fields = new Fields(
-                in.getLong(), (flags & WITH_OWNER) != 0, (flags & WITH_APPLICATION) != 0, in.getLong(), in.getLong());
+        Fields fields = new Fields(in.getLong(), flags, in.getLong(), in.getLong());
         return isValid(fields) && seals(entry) != null ? new KeyExpiry(entry, position(entry), fields) : null;
     }
 
@@ -121,7 +138,7 @@ public final class ExpiryRecord {
         boolean after = timed && fields.deletion == Version.of(fields.expiryMillis, 0);
         return timed
                 ? fields.deletion == 0 || after
-                : fields.expiryMillis == 0 && fields.withOwner && fields.deletion > fields.version;
+                : fields.expiryMillis == 0 && fields.withOwner() && fields.deletion > fields.version;
     }
 
     private static @Nullable Bytes seal(ByteBuffer in) {
@@ -155,7 +172,7 @@ public final class ExpiryRecord {
     private static byte[] value(Fields fields, byte[] ofKey, byte[] ofRecord) {
         return ByteBuffer.allocate(HEADER_BYTES + 2 + ofKey.length + ofRecord.length)
                 .put(FORMAT)
-                .put((byte) ((fields.withOwner ? WITH_OWNER : 0) | (fields.withApplication ? WITH_APPLICATION : 0)))
+                .put((byte) fields.flags)
                 .putLong(fields.version)
                 .putLong(fields.expiryMillis)
                 .putLong(fields.deletion)

@@ -24,11 +24,13 @@ final class Merge {
     private final State state;
     private int size;
     private long bytes;
+    private Reserve reserve;
 
     Merge(State state) {
         this.state = state;
         this.size = state.size();
         this.bytes = state.bytes();
+        this.reserve = state.reserve();
     }
 
     /** Returns the entries to apply, sorted by key. Of several for one key, only the winner is considered. */
@@ -47,6 +49,7 @@ final class Merge {
                     fresh.add(entry);
                     size += own == null ? 1 : 0;
                     bytes += growth(entry, own);
+                    reserve = entries.size() > 1 ? reserve.replace(own, entry) : reserve;
                 }
             }
             previous = entry;
@@ -76,15 +79,23 @@ final class Merge {
         return entry.accountedLength() - (own == null ? 0 : own.accountedLength());
     }
 
+    /** Seals differ in length, so they do not count for a replacement. A deletion therefore always fits. */
     private boolean fits(Entry entry, @Nullable Entry own) {
-        Limits limits = state.limits();
-        int growth = growth(entry, own);
-        if (growth <= 0) {
+        if (own != null && entry.valueLength() <= own.valueLength()) {
             return true;
         }
+        Limits limits = state.limits();
         int grown = size + (own == null ? 1 : 0);
-        return (own != null || grown <= limits.entriesMax())
-                && bytes + growth <= limits.stateBytesMax()
-                && Limits.memoryBytes(grown, bytes + growth) <= limits.memoryBytesMax();
+        long grownBytes = bytes + growth(entry, own);
+        if ((own != null || grown <= limits.entriesMax())
+                && grownBytes <= limits.stateBytesMax()
+                && Limits.memoryBytes(grown, grownBytes) <= limits.memoryBytesMax()) {
+            return true;
+        }
+        // The second case covers a state that was saved with higher limits.
+        return Reserve.covers(entry)
+                && (limits.fill(grown, grownBytes) <= 1 + Reserve.SHARE
+                        || limits.fill(reserve.trie().size() + 1, reserve.bytes() + entry.accountedLength())
+                                <= Reserve.SHARE);
     }
 }

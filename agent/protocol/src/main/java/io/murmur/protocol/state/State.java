@@ -31,17 +31,26 @@ public final class State {
     private final Root root;
     private final long bytes;
     private final int tombstones;
+    private final Reserve reserve;
     private final Lineage lineage;
     private final Limits limits;
 
     private State(
-            Trie<Entry> trie, long watermark, Root root, long bytes, int tombstones, Lineage lineage, Limits limits) {
+            Trie<Entry> trie,
+            long watermark,
+            Root root,
+            long bytes,
+            int tombstones,
+            Reserve reserve,
+            Lineage lineage,
+            Limits limits) {
         assert tombstones >= 0 && tombstones <= trie.size() && bytes >= 0 : "entries are miscounted";
         this.trie = trie;
         this.watermark = watermark;
         this.root = root;
         this.bytes = bytes;
         this.tombstones = tombstones;
+        this.reserve = reserve;
         this.lineage = lineage;
         this.limits = limits;
     }
@@ -49,7 +58,14 @@ public final class State {
     /** Returns an empty state. */
     public static State empty(Limits limits) {
         return new State(
-                Trie.empty(), Version.NEVER, new Root(Trie.empty(), Version.NEVER), 0, 0, Lineage.NONE, limits);
+                Trie.empty(),
+                Version.NEVER,
+                new Root(Trie.empty(), Version.NEVER),
+                0,
+                0,
+                Reserve.EMPTY,
+                Lineage.NONE,
+                limits);
     }
 
     /** Returns a state with these entries, and no limits but the hard ones. */
@@ -123,6 +139,11 @@ public final class State {
 
     public Limits limits() {
         return limits;
+    }
+
+    /** Returns the entries that govern the swarm. */
+    public Reserve reserve() {
+        return reserve;
     }
 
     /** Returns the entry for a key in a scope, which may be a tombstone, or null. */
@@ -227,6 +248,7 @@ public final class State {
                         after.root,
                         after.bytes,
                         after.tombstones,
+                        after.reserve,
                         lineage.followedBy(root, after.lineage),
                         after.limits);
     }
@@ -255,27 +277,31 @@ public final class State {
         }
         long total = bytes;
         int dead = tombstones;
+        Reserve reserved = reserve;
         for (Entry entry : fresh) {
             Entry own = trie.get(entry.key());
             total += Merge.growth(entry, own);
+            reserved = reserved.replace(own, entry);
             dead += (entry.isTombstone() ? 1 : 0) - (own != null && own.isTombstone() ? 1 : 0);
         }
         Trie<Entry> changed = trie.update(fresh, List.of());
         Root after = new Root(changed, watermark);
-        return new State(changed, watermark, after, total, dead, lineage.then(root, fresh), limits);
+        return new State(changed, watermark, after, total, dead, reserved, lineage.then(root, fresh), limits);
     }
 
     private State without(List<Hash> keys, long raised) {
         long total = bytes;
         int dead = tombstones;
+        Reserve reserved = reserve;
         for (Hash key : keys) {
             Entry own = trie.get(key);
             if (own != null) {
                 total -= own.accountedLength();
+                reserved = reserved.replace(own, null);
                 dead -= own.isTombstone() ? 1 : 0;
             }
         }
         Trie<Entry> changed = trie.update(List.of(), keys);
-        return new State(changed, raised, new Root(changed, raised), total, dead, Lineage.NONE, limits);
+        return new State(changed, raised, new Root(changed, raised), total, dead, reserved, Lineage.NONE, limits);
     }
 }

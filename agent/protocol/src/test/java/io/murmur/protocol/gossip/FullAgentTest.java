@@ -2,18 +2,26 @@ package io.murmur.protocol.gossip;
 
 import static io.murmur.protocol.testing.Swarm.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.agent.EntryDraft;
+import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Event.IgnoreReason;
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Limits;
+import io.murmur.protocol.state.OwnedKey;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.wire.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -65,6 +73,47 @@ class FullAgentTest {
                         .allMatch(agent -> "from the full one".equals(text(agent, "key0"))
                                 && "from another".equals(text(agent, "key1"))),
                 SECOND));
+    }
+
+    /** The agent misses the rumour, and a repair would bring it hundreds of other entries first. */
+    @Test
+    void aFullAgentGetsTheEntriesThatGovernTheSwarmWithTheirExpiry() {
+        swarm.network().only((from, to) -> from != FULL && to != FULL);
+        Entry token = write(0, "murmur/join-token/1", 2_000);
+        Entry other = write(0, "murmur/service/web", 2_000);
+        IntStream.range(0, 50).forEach(i -> swarm.put(0, "later" + i, "value"));
+        swarm.run(SECOND);
+        swarm.network().heal();
+
+        assertTrue(swarm.until(() -> swarm.agent(FULL).expiries().expiryMillis(token) > 0, 10 * SECOND));
+        swarm.run(SECOND);
+        assertEquals(token, swarm.agent(FULL).state().get(token.key()));
+        assertNull(swarm.agent(FULL).state().get(other.key()));
+    }
+
+    @Test
+    void aFullAgentWritesEntriesThatGovernTheSwarmUpToAnEighthOfItsCapacity() {
+        int written = 0;
+        while (swarm.agent(FULL).state().bytes() < 2 * BYTES_MAX
+                && tryWrite(FULL, "murmur/revocation/" + written, 500) instanceof Outcome.Written) {
+            written++;
+        }
+
+        assertEquals(BYTES_MAX * 9 / 8.0, (double) swarm.agent(FULL).state().bytes(), 1_000);
+    }
+
+    private Entry write(int index, String name, int bytes) {
+        return assertInstanceOf(Outcome.Written.class, tryWrite(index, name, bytes))
+                .entry();
+    }
+
+    private Outcome tryWrite(int index, String name, int bytes) {
+        Bytes key = Bytes.of(OwnedKey.of(Hash.of(Swarm.member(index).id(), 0, 0, 0), Swarm.bytes(name)));
+        EntryDraft draft = new EntryDraft(
+                key, new EntryDraft.Value(Bytes.of(new byte[bytes])), Scope.SWARM, new Lifetime(3_600_000, false));
+        Outcome[] outcome = new Outcome[1];
+        swarm.act(index, agent -> outcome[0] = agent.write(swarm.nowNanos(), draft));
+        return outcome[0];
     }
 
     @Test

@@ -8,10 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.merkle.Proof;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -76,6 +78,30 @@ class StateTest {
         assertEquals(24, narrow.bytes());
         assertEquals(Verdict.FULL, narrow.judge(Samples.entry(2, 0, "a", 2, hasher)));
         assertEquals(Verdict.FULL, narrow.judge(put(2, "b", hasher)));
+    }
+
+    @Test
+    void aFullStateAcceptsADeletionOrAReplacementWithALongerSeal() {
+        Entry stored = put(1, "a", hasher).sealed(new byte[96]);
+        State full = State.empty(new Limits(8, 4, 9, stored.accountedLength())).apply(List.of(stored));
+
+        assertEquals(Verdict.FRESH, full.judge(tombstone(2, "a", hasher).sealed(new byte[Entry.SEAL_BYTES_MAX])));
+        assertEquals(Verdict.FRESH, full.judge(put(2, "a", hasher).sealed(new byte[Entry.SEAL_BYTES_MAX])));
+    }
+
+    @Test
+    void aStateAboveLoweredLimitsStillAcceptsARevocation() {
+        List<Entry> saved =
+                IntStream.range(0, 40).mapToObj(i -> put(1, "key" + i, hasher)).toList();
+        State state = State.empty(new Limits(512, 4, 16, 10_000)).join(State.of(saved));
+        byte[] key = OwnedKey.of(Hash.of(7, 0, 0, 0), Samples.bytes("murmur/revocation/eve"));
+        Entry revocation = Entry.put(new Origin(2, 7, Scope.SWARM), key, new byte[1], hasher);
+
+        State revoked = state.apply(List.of(revocation, put(2, "other", hasher)));
+
+        assertEquals(41, revoked.size());
+        assertEquals(revocation, revoked.reserve().trie().get(revocation.key()));
+        assertEquals(0, revoked.without(List.of(revocation.key())).reserve().bytes());
     }
 
     @Test

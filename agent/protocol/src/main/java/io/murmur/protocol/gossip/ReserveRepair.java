@@ -1,0 +1,79 @@
+package io.murmur.protocol.gossip;
+
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Trie;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Reserve;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.Message;
+import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.RecordWriter;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Brings the entries of the {@link Reserve} to a full agent. It requests no new key that is offered, because an offer
+ * does not show what an entry is. It sends a digest of its reserve instead, and a peer with another one lists its own.
+ */
+public final class ReserveRepair {
+    /** The content id of the request and the list. */
+    public static final Hash CONTENT = Hash.of(0, 0, 0, 2);
+
+    /** The digest takes the place of a Fetch's offset. */
+    private static final int DIGEST_BITS = 25;
+
+    private static final int ROW_BYTES = 3 * Long.BYTES;
+    private static final int ROWS_MAX = 40;
+
+    private ReserveRepair() {}
+
+    static void request(AgentContext local, Reply reply) {
+        reply.add(new Message.Fetch(CONTENT, digest(local, reply.reach())));
+    }
+
+    private static int digest(AgentContext local, Scope reach) {
+        Hash hash = local.replica()
+                .reserve()
+                .trie()
+                .hashAt(depth(reach), 0, local.tools().hasher());
+        return (int) (hash.prefix() >>> (Long.SIZE - DIGEST_BITS));
+    }
+
+    /** Returns the depth of the first subtree, which covers the scope. */
+    private static int depth(Scope reach) {
+        return reach == Scope.SWARM ? 1 : 0;
+    }
+
+    /** Responds to a request with the key, version and owner of each entry. */
+    public static void serve(AgentContext local, Message.Fetch request, Reply reply) {
+        if (request.offset() == digest(local, reply.reach())) {
+            return;
+        }
+        Trie<Entry> trie = local.replica().reserve().trie();
+        List<Entry> entries = new ArrayList<>();
+        trie.forEachAt(depth(reply.reach()), 0, entries::add);
+        for (int from = 0; from < entries.size() && reply.acceptsEntries(); from += ROWS_MAX) {
+            RecordWriter rows = new RecordWriter();
+            entries.subList(from, Math.min(from + ROWS_MAX, entries.size()))
+                    .forEach(entry ->
+                            rows.u64(entry.key().prefix()).u64(entry.version()).u64(entry.owner()));
+            Bytes bytes = rows.toBytes();
+            reply.add(new Message.Chunk(CONTENT, bytes.length(), 0, bytes));
+        }
+    }
+
+    /** Requests the listed entries that are newer than this agent's. */
+    public static void onList(Gossip gossip, Message.Chunk list, Reply reply) {
+        RecordReader rows = new RecordReader(list.part());
+        while (rows.remaining() >= ROW_BYTES) {
+            long key = rows.u64();
+            long version = rows.u64();
+            if (Repair.isNewer(gossip.local().replica(), key, version, rows.u64())) {
+                gossip.repair().request(reply, key, version);
+            }
+        }
+    }
+}

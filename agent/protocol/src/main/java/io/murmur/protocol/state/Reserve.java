@@ -1,0 +1,67 @@
+package io.murmur.protocol.state;
+
+import io.murmur.protocol.merkle.Trie;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entries of a state that govern the swarm. They may exceed the state's limits, so that applications cannot block a
+ * revocation or a change of keys by filling it.
+ *
+ * @param bytes their total size
+ */
+public record Reserve(Trie<Entry> trie, long bytes) {
+    /** The flag of an expiry record whose entry governs the swarm. The record must fit wherever that entry does. */
+    public static final int EXPIRY_FLAG = 4;
+
+    /** The room beyond the limits, as a fraction of them. */
+    public static final double SHARE = 1 / 8.0;
+
+    static final Reserve EMPTY = new Reserve(Trie.empty(), 0);
+
+    private static final String EXPIRY_RECORD = OwnedName.RESERVED + "ends/";
+
+    /** The prefixes of their owned names. */
+    private static final List<String> NAMES = Stream.of(
+                    "revocation/",
+                    "keyring",
+                    "keys",
+                    "authority",
+                    "passport",
+                    "carried-passport/",
+                    "issuer",
+                    "known-issuer/",
+                    "retired/",
+                    "delegation/",
+                    "join-token/",
+                    "enrolled/",
+                    "tags")
+            .map(name -> OwnedName.RESERVED + name)
+            .toList();
+
+    /** Returns whether an entry governs the swarm. */
+    public static boolean covers(Entry entry) {
+        OwnedName owned = entry.isOwned() ? OwnedName.read(entry.keyBytes()) : null;
+        if (owned == null || entry.scope() == Scope.AGENT) {
+            return false;
+        }
+        String name = new String(owned.name(), StandardCharsets.ISO_8859_1);
+        if (name.startsWith(EXPIRY_RECORD)) {
+            byte[] value = entry.value();
+            return value.length > 1 && (value[1] & EXPIRY_FLAG) != 0;
+        }
+        return NAMES.stream().anyMatch(name::startsWith);
+    }
+
+    /** Returns the reserve of a state in which one entry replaces another. Null stands for no entry. */
+    Reserve replace(@Nullable Entry before, @Nullable Entry after) {
+        Reserve rest = before == null || trie.get(before.key()) == null
+                ? this
+                : new Reserve(trie.update(List.of(), List.of(before.key())), bytes - before.accountedLength());
+        return after != null && covers(after)
+                ? new Reserve(rest.trie.put(after), rest.bytes + after.accountedLength())
+                : rest;
+    }
+}
