@@ -128,13 +128,12 @@ class AbsenceIT {
         }
     }
 
-    /** All have the short retention, because the last release accepts no watermark that is younger than its own. */
     @Test
     void aSwarmOfTwoReleasesConvergesAfterAnAbsenceOfEither() throws Exception {
         String old = MixedAgents.oldClassPath();
-        start(collecting(ada));
+        start(ada);
         ShiftedAgent ben = collecting(join("ben"));
-        List<ShiftedAgent> away = List.of(collecting(join("cleo")), collecting(join("dan")));
+        List<ShiftedAgent> away = List.of(join("cleo"), join("dan"));
         ben.useRelease(old);
         away.getFirst().useRelease(old);
         start(ben);
