@@ -120,7 +120,7 @@ final class DatagramHandler {
             case Message.Want want -> agent.gossip().repair().onWant(want, reply, datagram);
             case Message.Fragment fragment -> agent.gossip().onFragment(fragment, reply, datagram);
             case Message.Nodes nodes -> agent.gossip().repair().nodes(nodes, reply, datagram);
-            case Message.Leaves leaves -> agent.gossip().repair().leaves(leaves, reply);
+            case Message.Leaves leaves -> agent.gossip().repair().leaves(leaves, reply, datagram);
             case Message.Fetch fetch -> ContentDispatcher.onFetch(agent, fetch, datagram, reply);
             case Message.Chunk chunk -> ContentDispatcher.onChunk(agent, chunk, datagram, reply);
             case Message.Join join -> {

@@ -18,9 +18,9 @@ import java.util.List;
 /**
  * Builds expiring entries and their expiry records.
  *
- * <p>The tombstone of a short-lived entry reuses the entry's version and wins on content hash alone, so it can never
- * supersede a newer write. The watermark may pass that version after one retention period. A longer-lived entry therefore
- * gets a tombstone versioned at its expiry time, which is applied only once all earlier writes are known.
+ * <p>The tombstone of an entry with a TTL reuses the entry's version and wins on content hash alone, so it can never
+ * supersede a newer write. The format requires a later version for an entry without a TTL. Only agents of 0.6 apply such
+ * tombstones.
  */
 final class ExpiryRecordBuilder {
     private final AgentContext local;
@@ -34,7 +34,7 @@ final class ExpiryRecordBuilder {
     }
 
     /**
-     * Returns the sealed entry for a draft. A short-lived entry gets a version at which its tombstone supersedes it.
+     * Returns the sealed entry for a draft. One with a TTL gets a version at which its tombstone supersedes it.
      */
     Entry entry(EntryDraft draft) {
         Hasher hasher = local.tools().hasher();
@@ -42,21 +42,17 @@ final class ExpiryRecordBuilder {
         while (true) { // succeeds for half of all versions
             Origin origin = origin(draft.scope());
             Entry entry = draft.at(origin, hasher);
-            if (!isShortLived(draft.lifetime())
+            if (draft.lifetime().millis() == 0
                     || Entry.tombstone(origin, key, hasher).supersedes(entry)) {
                 return signer.sealed(entry);
             }
         }
     }
 
-    private boolean isShortLived(Lifetime lifetime) {
-        return lifetime.millis() > 0 && lifetime.millis() <= retentionMillis / 2;
-    }
-
     /** Returns the expiry record for an entry that is being written now. */
     Entry expiryRecord(Entry entry, Lifetime lifetime) {
         long expiry = lifetime.millis() == 0 ? 0 : local.wallMillis() + lifetime.millis();
-        boolean reusesVersion = isShortLived(lifetime)
+        boolean reusesVersion = lifetime.millis() > 0
                 && Entry.tombstone(
                                 new Origin(entry.version(), entry.owner(), entry.scope()),
                                 entry.keyBytes(),

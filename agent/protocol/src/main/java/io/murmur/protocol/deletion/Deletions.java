@@ -1,48 +1,35 @@
 package io.murmur.protocol.deletion;
 
-import io.murmur.protocol.expiry.KeyExpirer;
 import io.murmur.protocol.gossip.DeletionPolicy;
 import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.host.AgentContext;
-import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Reply;
-import io.murmur.protocol.membership.Departure;
-import io.murmur.protocol.membership.Membership;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the watermarks of peers: at once, or through a {@link Rejoin} if the agent is stale. */
 public final class Deletions implements DeletionPolicy {
-    /** The time from the start of a partition until most members of the other side are listed as dead. */
+    /** How late a deletion may reach the peers that an agent is in sync with. */
     static final long DETECTION_MILLIS = 30_000;
 
     private final Gossip gossip;
     private final AgentContext local;
-    private final Membership membership;
     private final Settlement settlement;
     private final Retention retention;
-
-    /** Null unless the agent has restarted with a disk. */
-    private @Nullable Restart restart;
 
     /** Null unless the agent is stale. */
     private @Nullable Rejoin rejoin;
 
-    /** When the agent restarted, and when it had been cut off. A companion's history may later cover that time. */
-    private record Restart(long millis, long cutOffMillis) {}
-
-    public Deletions(Gossip gossip, Membership membership) {
+    public Deletions(Gossip gossip) {
         this.gossip = gossip;
         this.local = gossip.local();
-        this.membership = membership;
         this.settlement = new Settlement(gossip);
         this.retention = new Retention(gossip, settlement);
     }
@@ -54,6 +41,7 @@ public final class Deletions implements DeletionPolicy {
             rejoin.onHeard(header);
         }
         if (theirs <= Version.NEVER || theirs <= local.replica().watermark()) {
+            gossip.sync().onHeard();
             return;
         }
         if (!retention.isPlausible(theirs)) {
@@ -84,11 +72,11 @@ public final class Deletions implements DeletionPolicy {
         } else if (!local.clock().accepts(Version.of(syncedMillis, 0), local.wallNanos())) {
             syncedMillis = Version.millis(local.state().watermark()); // it stopped while the clocks were ahead
         }
-        long cutOffMillis = restart != null && syncedMillis <= restart.millis
-                ? Math.min(syncedMillis, restart.cutOffMillis)
-                : cutOffMillis(syncedMillis, membership.discovery().dead(), local.peers());
-        Rejoin.Absence absence = new Rejoin.Absence(syncedMillis, cutOffMillis, !away);
-        return watermark > absence.seen() && hasEntryUpTo(watermark) ? new Rejoin(gossip, retention, absence) : null;
+        Rejoin.Absence absence = new Rejoin.Absence(syncedMillis, gossip.sync().heardVersion(), !away);
+        boolean swept = gossip.sync().hasMajority() && millis <= gossip.sweptMillis() - DETECTION_MILLIS;
+        return watermark > absence.seen() && !swept && hasEntryUpTo(watermark)
+                ? new Rejoin(gossip, retention, absence)
+                : null;
     }
 
     private boolean hasEntryUpTo(long version) {
@@ -98,21 +86,6 @@ public final class Deletions implements DeletionPolicy {
             }
         }
         return false;
-    }
-
-    /** Returns when the agent was cut off. In the smaller side of a partition, it stayed in sync after that. */
-    private static long cutOffMillis(long syncedMillis, List<Departure> dead, int peers) {
-        if (dead.size() <= peers) {
-            return syncedMillis;
-        }
-        long median = dead.stream().mapToLong(Departure::sinceMillis).sorted().toArray()[(dead.size() - 1) / 2];
-        return peers == 0 && median > syncedMillis ? syncedMillis : Math.min(syncedMillis, median - DETECTION_MILLIS);
-    }
-
-    /** Handles the members that were dead when the agent stopped. */
-    public void onRestart(List<Departure> dead) {
-        int peers = AwaitedMembers.list(local).size();
-        restart = new Restart(local.wallMillis(), cutOffMillis(gossip.sync().sharedMillis(), dead, peers));
     }
 
     @Override
@@ -128,7 +101,7 @@ public final class Deletions implements DeletionPolicy {
     }
 
     @Override
-    public void onHistory(History history, DatagramReader header, Reply reply) {
+    public void onHistory(@Nullable History history, DatagramReader header, Reply reply) {
         if (rejoin != null && retention.isPlausible(header.watermark()) && !rejoin.onHistory(history, header, reply)) {
             rejoin = null;
         }
@@ -154,7 +127,9 @@ public final class Deletions implements DeletionPolicy {
     public void onRound() {
         checkWatermark();
         if (rejoin == null) { // a stale agent that raised its own watermark would merge
-            retention.collect();
+            retention.collect(retention::raise);
+        } else if (local.isRejoining()) {
+            retention.collect(rejoin::advance);
         }
     }
 
@@ -162,8 +137,10 @@ public final class Deletions implements DeletionPolicy {
     public void checkWatermark() {
         long own = local.replica().watermark();
         if (own != Version.NEVER && !retention.isPlausible(own)) {
+            if (rejoin != null) {
+                rejoin.abandon();
+            }
             rejoin = null;
-            local.replica(null);
             local.state(local.state().withoutWatermark());
             local.observe(new CollectionEvent.WatermarkReset(own));
         }
@@ -177,10 +154,5 @@ public final class Deletions implements DeletionPolicy {
     /** Returns how long an agent may now be away without becoming stale. */
     public long horizonMillis() {
         return retention.horizonMillis();
-    }
-
-    @Override
-    public KeyExpirer.Completeness completeness() {
-        return settlement;
     }
 }

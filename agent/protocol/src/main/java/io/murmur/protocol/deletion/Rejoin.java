@@ -18,8 +18,9 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>Until then the state keeps its values and a lower watermark, so readers miss nothing, and a crash or a timeout only
- * repeats the rejoin. One that ends too early loses nothing either: repairs bring the rest.
+ * repeats the rejoin. Only a match ends it, so a full agent discards nothing.
  */
 final class Rejoin implements Supplier<State> {
     /** How long the agent looks for a history that continues its own. Agents that began as a new swarm have none. */
@@ -42,6 +43,9 @@ final class Rejoin implements Supplier<State> {
     private static final long STALL_NANOS = 15_000_000_000L;
 
     private static final int DOUBLINGS_MAX = 3;
+
+    /** An agent that is full must wait until it may collect tombstones. */
+    private static final long FULL_STALL_NANOS = 8 * STALL_NANOS;
 
     private final Gossip gossip;
     private final AgentContext local;
@@ -52,6 +56,10 @@ final class Rejoin implements Supplier<State> {
 
     private History peers = History.NONE;
     private long watermark;
+
+    /** The highest watermark of the incomplete peers that have swept this agent beyond it. */
+    private long sweptWatermark;
+
     private long retryNanos = Long.MIN_VALUE;
 
     /** The requests before the first usable history. */
@@ -73,13 +81,13 @@ final class Rejoin implements Supplier<State> {
 
     /**
      * @param syncedMillis when the agent was last in sync
-     * @param cutOffMillis since when its writes may not have reached the swarm
+     * @param heardVersion the version above which no peer has its writes
      * @param ended whether it has stopped returning. It then missed nothing if the peers were stopped too
      */
-    record Absence(long syncedMillis, long cutOffMillis, boolean ended) {
+    record Absence(long syncedMillis, long heardVersion, boolean ended) {
         /** Returns the version up to which it has seen all tombstones. Its last peers may have lacked some too. */
         long seen() {
-            return Version.of(Math.max(0, cutOffMillis - Deletions.DETECTION_MILLIS), 0);
+            return Version.of(Math.max(0, syncedMillis - Deletions.DETECTION_MILLIS), 0);
         }
     }
 
@@ -106,7 +114,7 @@ final class Rejoin implements Supplier<State> {
     /** Handles a watermark above the replica's. */
     void onWatermark(long theirs, Reply reply) {
         if (local.isRejoining()) {
-            replica = get().collect(theirs);
+            advance(theirs);
         } else if (local.nowNanos() >= retryNanos) {
             // Once it has a history, the search ends in a decision, for which it should have asked many peers.
             int doublings = watermark == Version.NEVER ? Math.min(unanswered++, DOUBLINGS_MAX) : 0;
@@ -118,8 +126,14 @@ final class Rejoin implements Supplier<State> {
     }
 
     /** Handles a peer's history. Returns false if it shows that the agent is not stale. */
-    boolean onHistory(History theirs, DatagramReader header, Reply reply) {
+    boolean onHistory(@Nullable History theirs, DatagramReader header, Reply reply) {
         long millis = Version.millis(header.watermark());
+        if (theirs == null) {
+            if (millis <= gossip.sync().sweptByPeerMillis()) {
+                sweptWatermark = Math.max(sweptWatermark, header.watermark());
+            }
+            return true;
+        }
         boolean ahead = header.watermark() > Math.max(local.state().watermark(), absence.seen());
         if (local.isRejoining() || !ahead || theirs.periods().isEmpty()) {
             return true;
@@ -145,30 +159,54 @@ final class Rejoin implements Supplier<State> {
         // makes room, but keeps the deletions that the swarm may have missed
         retention.raise(absence.seen());
         followed = local.state();
-        List<Entry> kept = new ArrayList<>();
-        for (Entry entry : followed.trie()) {
-            boolean unseen = entry.version() <= watermark && !entry.isTombstone() && isUnseen(entry);
-            published += unseen ? 1 : 0;
-            if (unseen || entry.version() > watermark || isExclusive(entry)) {
-                kept.add(entry);
-                kept.add(Objects.requireNonNullElse(local.expiryRecord(entry), entry));
-            }
-        }
-        replica = State.empty(followed.limits()).collect(watermark).join(State.of(kept));
+        replica = followed.withoutWatermark();
         progressNanos = local.nowNanos();
         local.replica(this);
+        advance(watermark);
         gossip.refetch();
     }
 
+    /** Raises the replica's watermark, and withholds the values that it passes. */
+    void advance(long next) {
+        long from = get().watermark();
+        List<Entry> withheld = new ArrayList<>();
+        List<Hash> collected = new ArrayList<>();
+        Set<@Nullable Entry> records = new HashSet<>();
+        for (Entry entry : replica.trie()) {
+            boolean passed = entry.version() > from && entry.version() <= next;
+            if (entry.isTombstone()) {
+                if (passed && !isOwnAndUnseen(entry)) {
+                    collected.add(entry.key());
+                }
+            } else if (passed && !isUnseen(entry) && !isExclusive(entry)) {
+                withheld.add(entry);
+            } else {
+                published += passed && isUnseen(entry) ? 1 : 0;
+                records.add(local.expiryRecord(entry));
+            }
+        }
+        withheld.removeIf(records::contains); // a value that stays needs its expiry
+        watermark = next;
+        replica = replica.without(withheld.stream().map(Entry::key).toList()).collect(next);
+        local.state(local.state().without(collected));
+    }
+
     /**
-     * Returns whether the swarm never had a value, because its writer was cut off, or the swarm was not running. Without
-     * a history, the agent cannot tell whether its peers are a new swarm, or have only joined its own later.
+     * Returns whether the swarm never had a value, because its writer has heard from no peer since, or the swarm was not
+     * running. Without a history, the agent cannot tell whether its peers are a new swarm, or have only joined its own
+     * later. Nor can it tell whether they had stopped when it was out of sync itself.
      */
     private boolean isUnseen(Entry value) {
         long millis = Version.millis(value.version());
-        return (value.owner() == local.id() && millis >= absence.cutOffMillis)
+        long endMillis = peers.endOfPeriodAt(Math.max(millis, absence.syncedMillis));
+        return isOwnAndUnseen(value)
                 || (gossip.sync().sharedMillis() > 0
-                        && millis > peers.endOfPeriodAt(Math.max(millis, absence.syncedMillis)));
+                        && millis > endMillis
+                        && (endMillis == 0 || millis <= absence.syncedMillis));
+    }
+
+    private boolean isOwnAndUnseen(Entry entry) {
+        return entry.owner() == local.id() && entry.version() > absence.heardVersion;
     }
 
     /** Returns whether only this agent may delete an entry, or the entry lasts as long as this agent. */
@@ -188,7 +226,7 @@ final class Rejoin implements Supplier<State> {
             List<Entry> added = new ArrayList<>();
             state.trie().forEachMissing(followed.trie(), entry -> removed.add(entry.key()));
             followed.trie().forEachMissing(state.trie(), added::add);
-            replica = (removed.isEmpty() ? replica : replica.without(removed)).apply(added);
+            replica = (removed.isEmpty() ? replica : replica.without(removed)).join(State.of(added));
             followed = state;
         }
         return replica;
@@ -207,12 +245,10 @@ final class Rejoin implements Supplier<State> {
         if (held == null || entry.supersedes(held)) {
             return;
         }
-        if (!held.isTombstone()) {
-            replica = replica.apply(List.of(held));
-        } else if (held.owner() == local.id()) { // no agent accepts a tombstone below its watermark
+        if (held.isTombstone()) { // its own, and no agent accepts one below its watermark
             local.writeAcknowledged(Bytes.of(held.keyBytes()), null, held.scope());
         } else {
-            local.state(local.state().without(List.of(held.key())));
+            replica = replica.join(State.of(List.of(held)));
         }
     }
 
@@ -222,27 +258,43 @@ final class Rejoin implements Supplier<State> {
             return true;
         }
         long idleNanos = local.nowNanos() - progressNanos;
+        boolean refused = gossip.sync().hasRefused();
         if (!local.isRejoining()) {
             if (idleNanos >= SEARCH_NANOS && watermark == Version.NEVER) {
+                retention.raise(
+                        sweptWatermark); // no peer has a state to fetch, and the sweep has passed on the deletions
                 return false;
             } else if (idleNanos >= SEARCH_NANOS) {
                 withhold();
             }
-        } else if (gossip.full() // the deleted values take the room
-                || (remoteMatches && get().size(Scope.GROUP) == followed.size(Scope.GROUP))) {
-            finish(remote == null ? Scope.GROUP : Scope.SWARM);
+        } else if (remoteMatches && get().size(Scope.GROUP) == followed.size(Scope.GROUP)) {
+            finish(Scope.SWARM);
             return false;
-        } else if (idleNanos >= local.timeoutNanos(STALL_NANOS)) {
-            if (local.nowNanos() - heardNanos < SEARCH_NANOS && remote != null) {
+        } else if (idleNanos >= local.timeoutNanos(refused && !remoteMatches ? FULL_STALL_NANOS : STALL_NANOS)) {
+            if (local.nowNanos() - heardNanos < SEARCH_NANOS && remote != null && (remoteMatches || !refused)) {
                 finish(Scope.SWARM); // the whole group was away
             }
-            local.replica(null);
+            abandon();
             return false;
-        } else if (remote != null) {
-            local.openLink(remote.address(), remote.id());
+        } else {
+            if (gossip.full() && idleNanos >= SEARCH_NANOS) { // what no peer has sent must not take the room
+                int entries = local.state().size() - get().size();
+                long bytes = local.state().bytes() - replica.bytes();
+                local.state(local.state().withLimits(replica.limits().plus(entries, bytes)));
+            }
+            if (remote != null) {
+                local.openLink(remote.address(), remote.id());
+            }
         }
         local.schedule(gossip.settings().intervalNanos(), token);
         return true;
+    }
+
+    /** Gossips the whole state again. */
+    void abandon() {
+        local.replica(null);
+        local.state(local.state().withLimits(replica.limits()));
+        gossip.resetSweep();
     }
 
     /**
@@ -263,7 +315,7 @@ final class Rejoin implements Supplier<State> {
                 }
             }
         });
-        local.replica(null);
+        abandon();
         local.state(local.state().without(removed));
         retention.raise(replica.watermark());
         gossip.sync().inherit(peers);

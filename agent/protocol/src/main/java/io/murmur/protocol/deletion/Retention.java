@@ -1,13 +1,16 @@
 package io.murmur.protocol.deletion;
 
+import io.murmur.protocol.expiry.KeyExpirer;
 import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.gossip.GossipSettings;
+import io.murmur.protocol.gossip.Synchronisation;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
+import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 
 /** Raises the watermark over the tombstones that are old enough, and over younger ones if room is short. */
@@ -33,14 +36,21 @@ final class Retention {
         this.settlement = settlement;
     }
 
-    /** Returns whether tombstones take a quarter of the capacity, or the state is nearly full. */
-    static boolean isShortOfRoom(State state) {
-        int tombstones = state.tombstones();
-        return state.limits().fill(tombstones, (long) tombstones * TOMBSTONE_BYTES) >= 1 / 4.0 || isNearlyFull(state);
+    /** Returns whether tombstones and spent entries take a quarter of the capacity, or the replica is nearly full. */
+    static boolean isShortOfRoom(Gossip gossip) {
+        State replica = gossip.local().replica();
+        KeyExpirer expirer = gossip.expirer();
+        long bytes = (long) replica.tombstones() * TOMBSTONE_BYTES + (expirer == null ? 0 : expirer.spentBytes());
+        return replica.limits().fill(collectable(gossip), bytes) >= 1 / 4.0 || isNearlyFull(replica);
+    }
+
+    private static int collectable(Gossip gossip) {
+        KeyExpirer expirer = gossip.expirer();
+        return gossip.local().replica().tombstones() + (expirer == null ? 0 : expirer.spentCount());
     }
 
     private static boolean isNearlyFull(State state) {
-        return state.limits().fill(state.size(), state.bytes()) >= 7 / 8.0;
+        return state.fill() >= 7 / 8.0;
     }
 
     /** Returns whether a correct clock could have produced a watermark. */
@@ -50,8 +60,8 @@ final class Retention {
         return Version.millis(watermark) <= latestNanos / NANOS_PER_MILLI;
     }
 
-    /** Lets counters fold, and collects the tombstones that are due. */
-    void collect() {
+    /** Lets counters fold, and collects the tombstones that are due, by passing their watermark to {@code raise}. */
+    void collect(LongConsumer raise) {
         GossipSettings settings = gossip.settings();
         long retention = settings.tombstoneNanos();
         settlement.observe();
@@ -59,41 +69,66 @@ final class Retention {
         if (foldable > 0) {
             gossip.extension().onSettled(Version.millis(step(foldable, retention)), retention / NANOS_PER_MILLI);
         }
-        State state = local.state();
-        long age = isNearlyFull(state) ? settings.tombstoneNanosMin() : retention;
-        if (isShortOfRoom(state) && settlement.isRunningFor(settings.tombstoneNanosMin())) {
-            int count = settings.horizonNanos() == 0 ? state.tombstones() : state.tombstones() / STEPS + 1;
-            collect(local.wallMillis() - age / NANOS_PER_MILLI, age, count);
-            if (local.state().watermark() > state.watermark()) {
+        int collectable = collectable(gossip);
+        if (isShortOfRoom(gossip) && settlement.isRunningFor(settings.tombstoneNanosMin())) {
+            long age = isNearlyFull(local.replica()) ? settings.tombstoneNanosMin() : retention;
+            long dueMillis = local.wallMillis() - age / NANOS_PER_MILLI;
+            if (collectable > 0 && completeMillis() < dueMillis && gossip.sync().isStalled()) {
+                gossip.sweep();
+            }
+            if (collect(dueMillis, age, settings.horizonNanos() == 0 ? collectable : collectable / STEPS + 1, raise)) {
                 local.observe(new CollectionEvent.CollectedForRoom());
             }
-            if (isShortOfRoom(local.state())) {
+            if (isShortOfRoom(gossip)) {
                 settlement.onPressure();
             }
-        } else if (state.tombstones() > 0) {
+        } else if (collectable > 0) {
             long dueMillis = local.wallMillis() - settings.horizonNanos() / NANOS_PER_MILLI;
-            collect(Math.min(dueMillis, settlement.settledMillis()), retention, state.tombstones());
+            collect(Math.min(dueMillis, settlement.settledMillis()), retention, collectable, raise);
         }
     }
 
-    /** Collects the oldest tombstones up to a time. The watermark stays as low as it can, so that few agents are stale. */
-    private void collect(long limitMillis, long ageNanos, int count) {
-        long limit = step(limitMillis, ageNanos);
-        if (limit <= local.state().watermark() || limit == tried) {
-            return;
+    /**
+     * Returns the time up to which the agent has missed no deletion. Beyond that, its watermark would make peers accept
+     * the values that they have deleted. An agent without peers is a side of a partition, unless it knows better.
+     */
+    private long completeMillis() {
+        Synchronisation sync = gossip.sync();
+        if (local.peers() == 0 && !local.isRejoining() && !(sync.hasRefused() && gossip.isAbsenceKnown())) {
+            return Long.MAX_VALUE;
         }
+        return Math.max(gossip.sweptMillis(), sync.matchedMillis()) - Deletions.DETECTION_MILLIS;
+    }
+
+    /** Collects the oldest tombstones up to a time. The watermark stays as low as it can, so that few agents are stale. */
+    private boolean collect(long dueMillis, long ageNanos, int count, LongConsumer raise) {
+        State replica = local.replica();
+        long limit = step(Math.min(dueMillis, completeMillis()), ageNanos);
+        if (limit <= replica.watermark() || limit == tried || count == 0) {
+            return false;
+        }
+        KeyExpirer expirer = gossip.expirer();
         LongStream.Builder versions = LongStream.builder();
-        for (Entry entry : local.state().trie()) {
-            if (entry.isTombstone() && entry.version() <= limit) {
+        for (Entry entry : replica.trie()) {
+            if (entry.isTombstone()) {
                 versions.add(entry.version());
             }
         }
-        long last = versions.build().sorted().limit(count).max().orElse(Version.NEVER);
+        if (expirer != null) { // one below the watermark needs its next step
+            expirer.spent().forEach(entry -> versions.add(Math.max(entry.version(), replica.watermark() + 1)));
+        }
+        long last = versions.build()
+                .filter(version -> version <= limit)
+                .sorted()
+                .limit(count)
+                .max()
+                .orElse(Version.NEVER);
         if (last == Version.NEVER) {
             tried = limit;
-        } else {
-            raise(Math.min(limit, step(Version.millis(last) + ageNanos / STEPS / NANOS_PER_MILLI + 2, ageNanos)));
+            return false;
         }
+        raise.accept(Math.min(limit, step(Version.millis(last) + ageNanos / STEPS / NANOS_PER_MILLI + 2, ageNanos)));
+        return true;
     }
 
     /** Returns the latest step up to a time. Agents that collect independently thus compute the same watermark. */
@@ -105,13 +140,18 @@ final class Retention {
     /** Collects the tombstones up to a watermark, this agent's own or a peer's. */
     void raise(long watermark) {
         State before = local.state();
+        boolean wasShort = isShortOfRoom(gossip);
         local.state(before.collect(watermark));
+        KeyExpirer expirer = gossip.expirer();
+        if (expirer != null && watermark > before.watermark()) {
+            expirer.collect(watermark);
+        }
         int collected = before.tombstones() - local.state().tombstones();
         if (collected == 0) {
             return;
         }
         local.observe(new Event.TombstonesCollected(collected, watermark));
-        if (isShortOfRoom(before) && Version.millis(watermark) > settlement.forgottenMillis()) {
+        if (wasShort && Version.millis(watermark) > settlement.forgottenMillis()) {
             settlement.onPressure();
             if (settlement.isAbsentSince(Version.millis(watermark))) {
                 local.observe(new CollectionEvent.CollectedEarly());

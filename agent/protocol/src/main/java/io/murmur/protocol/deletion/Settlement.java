@@ -1,16 +1,14 @@
 package io.murmur.protocol.deletion;
 
-import io.murmur.protocol.expiry.KeyExpirer;
 import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.ClockSkew;
-import io.murmur.protocol.state.Version;
 
 /**
- * Tracks up to when all members have exchanged their writes. Collection by age, the folding of counters and late expiry
+ * Tracks up to when all members have exchanged their writes. Collection by age and the folding of counters
  * wait for that. An absence holds it back until it is forgotten, or room is short.
  */
-final class Settlement implements KeyExpirer.Completeness {
+final class Settlement {
     private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final long NOT_STARTED = Long.MIN_VALUE;
 
@@ -86,12 +84,12 @@ final class Settlement implements KeyExpirer.Completeness {
 
     /** Returns the time up to which writes are settled, or 0. It is at least a retention period ago. */
     long settledMillis() {
-        if (isIntactFor(retentionNanos())) {
+        if (isIntact()) {
             boolean awaitsLeaver =
                     LeaveMarker.millis(local.state()) > Math.max(0, forgottenMillis() - retentionMillis());
             return (awaitsLeaver ? waitedMillis() : local.wallMillis()) - retentionMillis();
         }
-        return mayStopWaitingAfter(retentionNanos()) ? forgottenMillis() - retentionMillis() : 0;
+        return mayStopWaiting() ? forgottenMillis() - retentionMillis() : 0;
     }
 
     /** Counters also wait out a gap in the history, because a share that a base has passed is lost. */
@@ -100,11 +98,11 @@ final class Settlement implements KeyExpirer.Completeness {
         return Math.min(settledMillis(), Math.max(forgottenMillis(), gapMillis) - retentionMillis());
     }
 
-    /** An agent that is full or alone matches no peer, so it suffices that its room is short. */
-    private boolean mayStopWaitingAfter(long runningNanos) {
-        return isRunningFor(runningNanos)
+    /** An agent that is alone matches no peer, so it suffices that its room is short. */
+    private boolean mayStopWaiting() {
+        return isRunningFor(retentionNanos())
                 && ((gossip.sync().isInSync() && !gossip.sync().isReturning())
-                        || Retention.isShortOfRoom(local.state()));
+                        || (local.peers() == 0 && !gossip.sync().hasRefused() && Retention.isShortOfRoom(gossip)));
     }
 
     /** Returns the time before which no remembered absence began. A series of absences thus does not add up. */
@@ -116,31 +114,18 @@ final class Settlement implements KeyExpirer.Completeness {
         return Math.max(forgottenMillis(), Math.min(pressureMillis, local.wallMillis()));
     }
 
-    /** A tombstone up to the watermark is never stored, so it supersedes no write. */
-    @Override
-    public boolean hasWritesUpTo(long millis) {
-        long stepNanos = retentionNanos() / Retention.STEPS;
-        return millis <= Version.millis(local.replica().watermark())
-                || isIntactFor(stepNanos)
-                || (millis <= waitedMillis() - stepNanos / NANOS_PER_MILLI && mayStopWaitingAfter(stepNanos));
-    }
-
-    @Override
-    public boolean isInSync() {
-        return gossip.sync().isSynchronised() && (gossip.sync().isInSync() || local.peers() == 0);
-    }
-
     boolean isRunningFor(long nanos) {
         ClockSkew skew = local.clockSkewOrNull();
         return runningSinceNanos != NOT_STARTED
                 && local.nowNanos() - Math.max(runningSinceNanos, skew == null ? 0 : skew.steppedNanos()) >= nanos;
     }
 
-    private boolean isIntactFor(long nanos) {
-        return isRunningFor(nanos)
+    private boolean isIntact() {
+        return isRunningFor(retentionNanos())
                 && !sawAbsence
                 && !gossip.isAbsenceKnown()
-                && local.nowNanos() - intactSinceNanos >= nanos
+                && local.nowNanos() - intactSinceNanos >= retentionNanos()
+                && !gossip.sync().hasRefused()
                 && gossip.sync().isInSync();
     }
 }

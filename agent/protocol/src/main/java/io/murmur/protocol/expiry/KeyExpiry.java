@@ -116,7 +116,7 @@ final class KeyExpiry implements Trie.Leaf {
         return expired;
     }
 
-    /** Returns whether the tombstones could supersede newer writes, which must therefore have arrived first. */
+    /** Returns whether the tombstones could supersede newer writes. This release never applies those. */
     boolean deletesLate() {
         return fields.deletion() != 0;
     }

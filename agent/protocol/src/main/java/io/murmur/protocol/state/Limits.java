@@ -56,6 +56,16 @@ public record Limits(int keyBytesMax, int valueBytesMax, int entriesMax, long st
                 Math.max((double) bytes / stateBytesMax, (double) memoryBytes(entries, bytes) / memoryBytesMax));
     }
 
+    /** Returns these limits with room for more entries. */
+    public Limits plus(int entries, long bytes) {
+        return new Limits(
+                keyBytesMax,
+                valueBytesMax,
+                Math.min(ENTRIES_CEILING, entriesMax + entries),
+                Math.max(stateBytesMax, stateBytesMax + bytes), // the sum overflows if there is no limit
+                Math.max(memoryBytesMax, memoryBytesMax + memoryBytes(entries, bytes)));
+    }
+
     /** Returns whether an entry's key and value are within the limits. */
     public boolean admit(Entry entry) {
         return entry.keyLength() <= keyBytesMax

@@ -141,6 +141,18 @@ public final class State {
         return limits;
     }
 
+    /** Returns the fraction of the tightest limit that the entries take. */
+    public double fill() {
+        return limits.fill(size(), bytes);
+    }
+
+    /** Returns the same entries with other limits, whether they fit or not. */
+    public State withLimits(Limits other) {
+        return other.equals(limits)
+                ? this
+                : new State(trie, watermark, root, bytes, tombstones, reserve, lineage, other);
+    }
+
     /** Returns the entries that govern the swarm. */
     public Reserve reserve() {
         return reserve;

@@ -206,7 +206,7 @@ class RejoinTest {
     }
 
     @Test
-    void aMinorityThatStoppedInAPartitionPublishesItsWrites() {
+    void aMinorityThatStoppedInAPartitionSavesTheWritesThatItShared() {
         Swarm swarm = Swarm.of(6, BRIEF, 49);
         swarm.run(10 * SECOND);
         swarm.network().only((from, to) -> from < 4 == to < 4);
@@ -219,7 +219,56 @@ class RejoinTest {
         IntStream.range(4, 6).forEach(index -> swarm.reboot(index, true, 0));
 
         assertTrue(swarm.until(swarm::agrees, 60 * SECOND));
-        assertEquals(2, swarm.agent(0).state().size());
+        assertEquals(0, swarm.agent(0).state().size());
+        assertEquals(2, discarded(swarm).stream().distinct().count());
+    }
+
+    @Test
+    void aWriteThatAPeerHadIsNotPublishedHoweverManyMembersWereOff() {
+        Swarm swarm = Swarm.of(5, TestSettings.withForget(BRIEF, 600 * SECOND), 54);
+        IntStream.range(2, 5).forEach(swarm::crash);
+        swarm.run(40 * SECOND);
+        swarm.put(1, "gone", "value");
+        swarm.run(SECOND);
+        swarm.crash(1);
+        IntStream.range(2, 5).forEach(index -> swarm.reboot(index, true, 0));
+        swarm.delete(0, "gone");
+        swarm.run(600 * SECOND);
+        collect(swarm, 0);
+
+        swarm.reboot(1, true, 0);
+
+        assertOnlyTheDeletedIsGone(swarm);
+    }
+
+    /** The first watermark that it meets is below the value, and the next one is above the value's deletion. */
+    @Test
+    void aWatermarkThatRisesDuringTheRejoinUndoesNoDeletion() {
+        Swarm swarm = Swarm.of(3, BRIEF, 55);
+        swarm.put(0, "kept", "value");
+        swarm.delete(0, "scratch");
+        swarm.run(10 * SECOND);
+        swarm.put(0, "gone", "value");
+        swarm.run(SECOND);
+        swarm.network().only((from, to) -> from != 2 && to != 2);
+        swarm.run(5 * SECOND);
+        swarm.delete(0, "gone");
+        assertTrue(swarm.until(() -> swarm.agent(0).state().watermark() > 0, 300 * SECOND));
+        swarm.rewriting((_, to, bytes) -> to == 2 && pushes(Datagram.decoded(bytes)) ? Bytes.NONE : bytes);
+        swarm.network().heal();
+        swarm.reboot(2, true, 0);
+        assertTrue(swarm.until(() -> swarm.agent(2).replica().watermark() > 0, 10 * SECOND));
+        swarm.rewriting(
+                (from, to, bytes) -> (to == 2 || from == 2) && pushes(Datagram.decoded(bytes)) ? Bytes.NONE : bytes);
+        assertTrue(swarm.until(() -> swarm.agent(0).state().tombstones() == 0, 300 * SECOND));
+
+        swarm.rewriting((_, _, bytes) -> bytes);
+
+        assertOnlyTheDeletedIsGone(swarm);
+    }
+
+    private static boolean pushes(Datagram datagram) {
+        return datagram.messages().stream().anyMatch(Message.Push.class::isInstance);
     }
 
     /** No agent has kept running, and the last one collects alone. */

@@ -40,21 +40,27 @@ public final class ProofSigner implements Workers.BuiltIn {
 
     @Override
     public void serve(Bytes key, BiConsumer<CallOutcome, Bytes> respond) {
-        String obstacle = obstacle(key);
+        long millis = node.wallMillis(node.nowNanos()); // first, so that the state is no older than its time
+        View view = node.view();
+        String obstacle = obstacle(key, view);
         if (obstacle != null) {
             respond.accept(CallOutcome.BUSY, Bytes.utf8(obstacle));
         } else {
             // hashing a root can take longer than the event loop may
-            TaskThreads.start(() -> respond.accept(CallOutcome.OK, sign(key).encode()));
+            TaskThreads.start(
+                    () -> respond.accept(CallOutcome.OK, sign(key, view, millis).encode()));
         }
     }
 
-    private @Nullable String obstacle(Bytes key) {
+    private @Nullable String obstacle(Bytes key, View view) {
         if (key.length() == 0 || key.length() > Limits.DEFAULT.keyBytesMax()) {
             return "the key is empty or too long";
         }
-        if (node.view().stage() != Lifecycle.READY) {
+        if (view.stage() != Lifecycle.READY) {
             return "it is joining or leaving, so it may lack entries";
+        }
+        if (!view.complete() && claim(node, view, key).entry() == null) {
+            return "it is full or has been out of sync, so it may lack the key";
         }
         if (!node.troubles().reason(Trouble.CLOCK).isEmpty()) {
             return "its clock is wrong";
@@ -64,8 +70,11 @@ public final class ProofSigner implements Workers.BuiltIn {
 
     /** Returns a proof that only this agent has signed. */
     public SignedProof sign(Bytes key) {
-        long millis = node.wallMillis(node.nowNanos()); // first, so that the state is no older than its time
-        View view = node.view();
+        long millis = node.wallMillis(node.nowNanos());
+        return sign(key, node.view(), millis);
+    }
+
+    private SignedProof sign(Bytes key, View view, long millis) {
         KeyClaim claim = claim(node, view, key);
         return new SignedProof(claim, List.of(Statement.sign(claim, view.state(), owner, passport.get(), millis)));
     }

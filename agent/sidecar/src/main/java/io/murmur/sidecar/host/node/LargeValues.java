@@ -4,12 +4,14 @@ import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.host.store.ContentStore;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,11 +74,13 @@ final class LargeValues {
                 .whenComplete((bytes, failure) -> contents.release(content));
     }
 
-    /** Removes the values that no entry refers to. */
+    /** Removes the values that no visible entry refers to. An owner that returns serves its own again. */
     void sweep() {
         contents.sweep(() -> {
             View now = view.get();
-            return List.of(now.state(), now.home());
+            return Stream.of(now.state(), now.home())
+                    .flatMap(state -> StreamSupport.stream(state.trie().spliterator(), false))
+                    .filter(entry -> entry.kind() == Kind.REFERENCE && now.isVisible(entry));
         });
     }
 }

@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param flatAgents the evidence that the swarm has both flat agents and a tree, or null
  * @param indexed null if the agent has never had a part of a value that merges
  * @param synchronised whether the agent has had its peers' state at least once since it started
+ * @param complete whether it has its peers' entries now, as far as it can know
  */
 public record View(
         State state,
@@ -58,6 +59,7 @@ public record View(
         @Nullable FlatEvidence flatAgents,
         @Nullable Parts indexed,
         boolean synchronised,
+        boolean complete,
         History history) {
     private static final int CONTACTS_MAX = 3;
 
@@ -76,6 +78,7 @@ public record View(
                 flatAgentsOf(agent),
                 agent.extension() instanceof MergingExtension merging ? merging.parts() : null,
                 agent.sync().isSynchronised(),
+                agent.sync().isComplete(),
                 agent.sync().history());
     }
 
@@ -200,6 +203,8 @@ public record View(
                 && savedTree.equals(savedTreeOf(agent))
                 && lifecycle == agent.lifecycle()
                 && synchronised == agent.sync().isSynchronised()
+                && complete == agent.sync().isComplete()
+                && history.heardVersion() == agent.sync().heardVersion()
                 && history.endMillis() == agent.sync().sharedMillis()
                 && Objects.equals(flatAgents, flatAgentsOf(agent));
     }

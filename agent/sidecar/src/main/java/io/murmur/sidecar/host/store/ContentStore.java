@@ -1,16 +1,15 @@
 package io.murmur.sidecar.host.store;
 
 import io.murmur.protocol.merkle.Hash;
-import io.murmur.protocol.state.Kind;
-import io.murmur.protocol.state.State;
+import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.Bytes;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,9 +84,9 @@ public final class ContentStore {
      * Removes the values that are neither claimed nor referenced by an entry. Callers that are waiting together share
      * one sweep.
      *
-     * @param states supplies the agent's current states
+     * @param entries supplies the agent's current entries that refer to large values
      */
-    public void sweep(Supplier<List<State>> states) {
+    public void sweep(Supplier<Stream<Entry>> entries) {
         long seen = sweeps.get();
         synchronized (sweeping) {
             if (sweeps.get() > seen) {
@@ -98,13 +97,7 @@ public final class ContentStore {
             if (unused.isEmpty()) {
                 return;
             }
-            for (State state : states.get()) {
-                state.trie().forEach(entry -> {
-                    if (entry.kind() == Kind.REFERENCE) {
-                        unused.remove(entry.reference());
-                    }
-                });
-            }
+            entries.get().forEach(entry -> unused.remove(entry.reference()));
             drop(unused);
         }
     }

@@ -42,6 +42,7 @@ public final class DiskStore implements Store, Saver.Source {
     private static final String LAST_VERSION = "lastVersion";
     private static final String WATERMARK = "watermark";
     private static final String HISTORY = "history";
+    private static final String HEARD = "heard";
 
     /** How long the event loop waits for a vote to be synced. A candidate retries after 50 ms. */
     private static final long VOTE_TIMEOUT_MILLIS = 25;
@@ -250,7 +251,7 @@ public final class DiskStore implements Store, Saver.Source {
                 file.members.awaited(),
                 file.members.dead(),
                 entries,
-                history);
+                history == null ? null : new History(history.periods(), fact(HEARD, Version.NEVER)));
     }
 
     private long fact(String name, long otherwise) throws CorruptException {
@@ -391,6 +392,7 @@ public final class DiskStore implements Store, Saver.Source {
         synchronized (this) {
             if (saved != null) {
                 facts.put(LAST_VERSION, bytes(saved.lastVersion()));
+                facts.put(HEARD, bytes(saved.history().heardVersion()));
                 if (membersDue && !saved.tree().equals(tree)) {
                     tree = saved.tree();
                     facts.put(StoredElections.TREE, SavedTreeCodec.write(tree));

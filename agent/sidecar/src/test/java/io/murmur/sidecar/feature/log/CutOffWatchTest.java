@@ -42,6 +42,7 @@ class CutOffWatchTest {
                 null,
                 null,
                 true,
+                true,
                 History.NONE);
     }
 

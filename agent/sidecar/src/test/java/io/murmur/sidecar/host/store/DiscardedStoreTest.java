@@ -17,6 +17,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,15 +46,15 @@ class DiscardedStoreTest {
         try (DiskStore store = FaultyDisk.store(directory, new Troubles())) {
             assertEquals(List.of(entry), store.restored().entries());
             store.discarded().add(values, 0);
-            store.contents().sweep(List::of);
+            store.contents().sweep(Stream::empty);
             save(store, List.of());
         }
         try (DiskStore store = FaultyDisk.store(directory, new Troubles())) {
-            store.contents().sweep(List::of);
+            store.contents().sweep(Stream::empty);
             assertEquals(values, store.discarded().all());
             assertEquals(content, store.contents().get(hash));
             store.discarded().remove(values.getFirst());
-            store.contents().sweep(List::of);
+            store.contents().sweep(Stream::empty);
             save(store, List.of());
         }
         try (DiskStore store = FaultyDisk.store(directory, new Troubles())) {

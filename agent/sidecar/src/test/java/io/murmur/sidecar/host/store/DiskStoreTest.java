@@ -166,7 +166,7 @@ class DiskStoreTest {
                     () -> store.elections().load(5, Configuration.NONE),
                     () -> store.decisions().persistAsync(Map.of("name", Bytes.of(new byte[1]))),
                     () -> store.contents().put(Hash.ZERO, Bytes.of(new byte[1])),
-                    () -> store.contents().sweep(List::of));
+                    () -> store.contents().sweep(Stream::empty));
             AtomicBoolean reported = new AtomicBoolean();
             store.onChange(() -> reported.set(true));
             for (int i = 0; i < changes.size(); i++) {
