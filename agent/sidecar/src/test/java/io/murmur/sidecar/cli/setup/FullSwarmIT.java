@@ -64,6 +64,7 @@ class FullSwarmIT {
         Sidecar small = join("small", "384KiB");
         Sidecar eve = join("eve", "512KiB");
         Eventually.until(() -> CommandRun.soon(ada, "invite", "enrolled").contains("eve"));
+        CommandRun.soon(ada, "voters", "appoint", "ada", "ben", "small", swarm.key());
         for (Sidecar agent : swarm.agents()) {
             fill(agent);
         }
