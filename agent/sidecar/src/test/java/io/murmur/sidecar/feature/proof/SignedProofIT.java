@@ -93,6 +93,26 @@ class SignedProofIT {
     }
 
     @Test
+    void aFullAgentSignsWhatItHasButNoAbsence(@TempDir Path folder) throws Exception {
+        try (InitSwarm swarm = new InitSwarm(folder)) {
+            swarm.start("ada", Map.of());
+            swarm.setUp("ben", "join", swarm.token()).expect(0);
+            Sidecar ben = swarm.start("ben", Map.of("MURMUR_LIMITS_STATE", "64KiB"));
+            swarm.at("ada", "put", "balance", "100").expect(0);
+            assertHas("present", CommandRun.soon(ben, "proof", "balance", "--signer=ben"));
+            for (int i = 0; i < 8; i++) {
+                swarm.at("ada", "put", "filler/" + i, "x".repeat(10_000)).expect(0);
+            }
+            Eventually.until(() -> !ben.node().view().complete());
+
+            assertHas(
+                    "may lack the key",
+                    swarm.at("ben", "proof", "debt", "--signer=ben", "--within=2s").expectError(1));
+            assertHas("present", CommandRun.soon(ben, "proof", "balance", "--signer=ben"));
+        }
+    }
+
+    @Test
     void aSavedUnsignedProofVerifiesAgainstARootOrItsWriter(@TempDir Path folder) throws Exception {
         try (TestSwarm swarm = new TestSwarm()) {
             Sidecar agent = swarm.start();

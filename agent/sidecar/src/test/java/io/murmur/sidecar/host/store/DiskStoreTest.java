@@ -415,6 +415,28 @@ class DiskStoreTest {
         }
     }
 
+    @Test
+    void theVersionAtTheLastContactSurvivesARestart() throws Exception {
+        History history = new History(List.of(new History.Period(1, 2)), 77);
+        try (DiskStore store = open()) {
+            store.track(() -> new SavedState(
+                    SavedStates.EMPTY,
+                    SavedStates.EMPTY,
+                    Roster.of(List.of()),
+                    List.of(),
+                    false,
+                    List.of(),
+                    List.of(),
+                    SavedTree.NONE,
+                    99,
+                    history));
+            store.saved().join();
+        }
+        try (DiskStore store = open()) {
+            assertEquals(history, store.restored().history());
+        }
+    }
+
     private static void save(DiskStore store, State state, long lastVersion) {
         store.track(() -> SavedStates.of(state, lastVersion));
         store.saved().join();
