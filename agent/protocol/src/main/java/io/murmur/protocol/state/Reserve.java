@@ -29,6 +29,7 @@ public record Reserve(Trie<Entry> trie, long bytes) {
                     "keyring",
                     "keys",
                     "authority",
+                    "epoch/",
                     "passport",
                     "carried-passport/",
                     "issuer",

@@ -47,9 +47,12 @@ class ReserveFormatTest {
 
     @Test
     void anAgentListsItsReserveUnlessTheDigestMatches() {
-        Message.Chunk list = (Message.Chunk) respond(new Message.Fetch(Hash.of(0, 0, 0, 2), 0)).getFirst();
+        Message.Chunk list = (Message.Chunk)
+                respond(new Message.Fetch(Hash.of(0, 0, 0, 2), 0)).getFirst();
 
-        assertEquals("7cce42f6488a359b00000000000000050000000000000007", HexFormat.of().formatHex(list.part().toArray()));
+        assertEquals(
+                "7cce42f6488a359b00000000000000050000000000000007",
+                HexFormat.of().formatHex(list.part().toArray()));
         assertEquals(List.of(), respond(new Message.Fetch(Hash.of(0, 0, 0, 2), 15488746)));
     }
 

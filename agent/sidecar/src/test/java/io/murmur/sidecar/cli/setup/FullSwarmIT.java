@@ -83,7 +83,7 @@ class FullSwarmIT {
         assertTrue(
                 Collections.disjoint(swarm.keys("ada").read(), swarm.keys("eve").read()));
 
-        CommandRun.at(ada, "ca", "rotate", swarm.key(), "--new=" + folder.resolve("next.key"))
+        CommandRun.at(ben, "ca", "rotate", swarm.key(), "--new=" + folder.resolve("next.key"))
                 .expect(0);
         CommandRun.at(ada, "invite").expect(0);
 

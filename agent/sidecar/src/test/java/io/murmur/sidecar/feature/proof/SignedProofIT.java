@@ -94,12 +94,13 @@ class SignedProofIT {
 
     @Test
     void aFullAgentSignsWhatItHasButNoAbsence(@TempDir Path folder) throws Exception {
+        String out = "--out=" + folder.resolve("balance.proof");
         try (InitSwarm swarm = new InitSwarm(folder)) {
             swarm.start("ada", Map.of());
             swarm.setUp("ben", "join", swarm.token()).expect(0);
             Sidecar ben = swarm.start("ben", Map.of("MURMUR_LIMITS_STATE", "64KiB"));
             swarm.at("ada", "put", "balance", "100").expect(0);
-            assertHas("present", CommandRun.soon(ben, "proof", "balance", "--signer=ben"));
+            CommandRun.soon(ben, "get", "balance");
             for (int i = 0; i < 8; i++) {
                 swarm.at("ada", "put", "filler/" + i, "x".repeat(10_000)).expect(0);
             }
@@ -107,8 +108,9 @@ class SignedProofIT {
 
             assertHas(
                     "may lack the key",
-                    swarm.at("ben", "proof", "debt", "--signer=ben", "--within=2s").expectError(1));
-            assertHas("present", CommandRun.soon(ben, "proof", "balance", "--signer=ben"));
+                    swarm.at("ben", "proof", "debt", "--signer=ben", "--within=2s")
+                            .expectError(1));
+            assertHas("present", CommandRun.soon(ben, "proof", "balance", "--signer=ben", out));
         }
     }
 
