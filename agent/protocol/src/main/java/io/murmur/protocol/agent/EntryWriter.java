@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Handles local writes. Each is versioned, sealed and applied, or rejected with a reason and without effect. */
@@ -89,8 +90,20 @@ final class EntryWriter {
     }
 
     Outcome delete(byte[] key, Scope scope) {
-        return write(
-                key, scope, origin -> Entry.tombstone(origin, key, local.tools().hasher()));
+        return deleting(() -> write(
+                key, scope, origin -> Entry.tombstone(origin, key, local.tools().hasher())));
+    }
+
+    /** Runs a write that only deletes. A full agent may lack the keys, so it may exceed the limits by a sixteenth. */
+    private <T> T deleting(Supplier<T> write) {
+        State state = local.state();
+        if (state.fill() < 7 / 8.0) {
+            return write.get();
+        }
+        local.state(state.withLimits(state.limits().plus(Math.ceilDiv(state.size(), 16), state.bytes() / 16)));
+        T outcome = write.get();
+        local.state(local.state().withLimits(state.limits()));
+        return outcome;
     }
 
     /** Returns why a draft must be rejected now, or null. Does not check capacity or key ownership. */
@@ -155,7 +168,9 @@ final class EntryWriter {
     }
 
     BatchOutcome write(List<EntryDraft> drafts) {
-        return batchWriter().write(drafts);
+        return drafts.stream().allMatch(draft -> draft.content() instanceof EntryDraft.Deletion)
+                ? deleting(() -> batchWriter().write(drafts))
+                : batchWriter().write(drafts);
     }
 
     private BatchWriter batchWriter() {

@@ -117,6 +117,22 @@ class FullAgentTest {
     }
 
     @Test
+    void aFullAgentDeletesKeysThatItLacksUpToAFifteenthOfItsCapacity() {
+        int deleted = 0;
+        for (int i = 0; i < WRITTEN; i++) {
+            if (text(swarm.agent(FULL), "key" + i).isEmpty()
+                    && swarm.delete(FULL, "key" + i) instanceof Outcome.Written) {
+                deleted++;
+            }
+        }
+        swarm.run(SECOND);
+
+        assertEquals(BYTES_MAX * 16 / 15.0, (double) swarm.agent(FULL).state().bytes(), 1_000);
+        assertEquals(deleted, swarm.agent(0).state().tombstones());
+        assertEquals(BYTES_MAX, swarm.agent(FULL).state().limits().stateBytesMax());
+    }
+
+    @Test
     void aFullAgentCatchesUpOnceItHasCapacity() {
         for (int i = 100; i < WRITTEN; i++) {
             swarm.delete(0, "key" + i);
