@@ -186,8 +186,9 @@ class SmallAgentTest {
     }
 
     /** The large agent restarts just as the small one collects, so each waits for the other to be complete. */
-    @Test
-    void aStaleAgentMergesWithAFullOneThatHasNoOtherPeer() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStaleAgentMergesWithAFullOneThatHasNoOtherPeer(boolean bothRestart) {
         Swarm swarm = swarm(1, 1);
         swarm.run(70 * SECOND);
         put(swarm, 0, "config/", 100);
@@ -200,6 +201,9 @@ class SmallAgentTest {
         assertTrue(swarm.until(() -> swarm.agent(1).state().watermark() > 0, 200 * SECOND));
 
         swarm.reboot(0, true, 1);
+        if (bothRestart) {
+            swarm.reboot(1, true, 0);
+        }
 
         await(swarm, swarm::agrees, () -> assertEquals(200, count(swarm, 0, "new/", 200)));
     }

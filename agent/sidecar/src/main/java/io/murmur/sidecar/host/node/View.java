@@ -205,6 +205,7 @@ public record View(
                 && synchronised == agent.sync().isSynchronised()
                 && complete == agent.sync().isComplete()
                 && history.heardVersion() == agent.sync().heardVersion()
+                && history.refused() == agent.sync().hasRefused()
                 && history.endMillis() == agent.sync().sharedMillis()
                 && Objects.equals(flatAgents, flatAgentsOf(agent));
     }

@@ -43,6 +43,7 @@ public final class DiskStore implements Store, Saver.Source {
     private static final String WATERMARK = "watermark";
     private static final String HISTORY = "history";
     private static final String HEARD = "heard";
+    private static final String REFUSED = "refused";
 
     /** How long the event loop waits for a vote to be synced. A candidate retries after 50 ms. */
     private static final long VOTE_TIMEOUT_MILLIS = 25;
@@ -251,7 +252,9 @@ public final class DiskStore implements Store, Saver.Source {
                 file.members.awaited(),
                 file.members.dead(),
                 entries,
-                history == null ? null : new History(history.periods(), fact(HEARD, Version.NEVER)));
+                history == null
+                        ? null
+                        : new History(history.periods(), fact(HEARD, Version.NEVER), fact(REFUSED, 0) != 0));
     }
 
     private long fact(String name, long otherwise) throws CorruptException {
@@ -408,6 +411,7 @@ public final class DiskStore implements Store, Saver.Source {
             file.write(saved, contents, restorable);
             synchronized (this) {
                 facts.put(WATERMARK, bytes(saved.state().watermark()));
+                facts.put(REFUSED, bytes(saved.history().refused() ? 1 : 0));
                 facts.put(HISTORY, saved.history().bytes().toArray());
                 snapshot = Map.copyOf(facts);
             }

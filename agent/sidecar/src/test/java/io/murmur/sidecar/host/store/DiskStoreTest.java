@@ -416,8 +416,8 @@ class DiskStoreTest {
     }
 
     @Test
-    void theVersionAtTheLastContactSurvivesARestart() throws Exception {
-        History history = new History(List.of(new History.Period(1, 2)), 77);
+    void theLastContactAndARefusalSurviveARestart() throws Exception {
+        History history = new History(List.of(new History.Period(1, 2)), 77, true);
         try (DiskStore store = open()) {
             store.track(() -> new SavedState(
                     SavedStates.EMPTY,
