@@ -1,145 +1,147 @@
 package io.murmur.sim.audit;
 
-import io.murmur.protocol.agent.Agent;
-import io.murmur.protocol.state.Entry;
-import io.murmur.protocol.state.Version;
 import io.murmur.sim.engine.Swarm;
+import io.murmur.sim.network.Cut;
+import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.scenario.Fault;
 import io.murmur.sim.scenario.Scenario;
+import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collection;
-import java.util.Objects;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
+import java.util.HashMap;
+import java.util.Map;
 
-/** Watches the agents that have missed a deletion, and notes when a stated limit allows them to undo it. */
+/**
+ * Records when the injected faults kept each agent away: it was stopped, paused, alone, or on a side of a partition
+ * with at most half of the running agents. Members that are off make no other agent absent. Times are true ones.
+ */
 final class Absences {
-    /** Longer than an agent counts as in sync after its last match, and than a tombstone takes to spread. */
-    private static final long MARGIN_MILLIS = 12_000;
+    /** An agent that is back for less may not have compared its entries with a peer. */
+    static final long MARGIN_MILLIS = 12_000;
 
-    /** Agents that return together wait at least this long for the swarm before they go on by themselves. */
-    private static final long PROBATION_MILLIS = 30_000;
+    /** A loss rate at which agents may be unable to compare their entries. */
+    private static final double HEAVY_LOSS = 0.5;
+
+    private static final long NEVER = Long.MIN_VALUE / 2;
 
     private final Scenario scenario;
     private final Swarm swarm;
 
-    /** When each agent was last in sync, and listed most of its members as alive. */
-    private final long[] connectedMillis;
+    /** When each agent's latest absence began, and when it last went on. */
+    private final long[] fromMillis;
 
-    /** When each agent last was not. */
-    private final long[] absentMillis;
+    private final long[] untilMillis;
+
+    /** When each agent last had company. */
+    private final long[] companyMillis;
 
     /** When each agent started on its present disk. */
     private final long[] diskMillis;
 
-    private final long[] watermarks;
     private final int[] diskLosses;
-    private final BitSet inSync = new BitSet();
-    private final BitSet collectsAlone = new BitSet();
-    private long highestWatermark;
+
+    /** Agents that can reach each other have the same number. */
+    private final long[] sides;
+
+    private final Map<Long, Integer> sizes = new HashMap<>();
+    private final BitSet awake = new BitSet();
+    private boolean lossy;
+
+    /** The time of the previous round. */
+    private long lastMillis;
 
     Absences(Scenario scenario, Swarm swarm) {
         this.scenario = scenario;
         this.swarm = swarm;
-        connectedMillis = new long[swarm.capacity()];
-        absentMillis = new long[swarm.capacity()];
+        fromMillis = new long[swarm.capacity()];
+        untilMillis = new long[swarm.capacity()];
+        companyMillis = new long[swarm.capacity()];
         diskMillis = new long[swarm.capacity()];
-        watermarks = new long[swarm.capacity()];
         diskLosses = new int[swarm.capacity()];
+        sides = new long[swarm.capacity()];
+        Arrays.fill(untilMillis, NEVER);
+        lastMillis = swarm.trueMillis();
     }
 
-    /** Examines the agents after a round. */
-    void update(Collection<Copies> entries) {
-        for (int index = 0; index < watermarks.length; index++) {
-            Agent agent = swarm.agent(index);
-            if (agent != null) {
-                observe(index, agent);
+    /** Records a round. */
+    void update() {
+        NetworkConditions network = swarm.conditions();
+        lossy = Math.max(network.loss(), network.regions().ways().lossMax()) >= HEAVY_LOSS;
+        sizes.clear();
+        for (int index = 0; index < sides.length; index++) {
+            sides[index] = 0;
+            for (Cut cut : network.cuts()) {
+                sides[index] = 3 * sides[index] + (cut.near(index) ? 1 : 0);
+            }
+            awake.set(index, swarm.running(index) && !swarm.paused(index));
+            sizes.merge(sides[index], awake.get(index) ? 1 : 0, Integer::sum);
+        }
+        for (int index = 0; index < sides.length; index++) {
+            if (swarm.agent(index) != null) {
+                observe(index, swarm.trueMillis());
             }
         }
-        for (Copies copies : entries) {
-            if (copies.excuse == null && copies.deletion != null && !copies.holders.isEmpty()) {
-                copies.excuse = excuse(copies, copies.deletion.entry.version());
-            } else if (copies.entry.isTombstone() && copies.disks.intersects(collectsAlone)) {
-                copies.excuse = Limit.LONG_PARTITION;
-            }
-        }
+        lastMillis = swarm.trueMillis();
     }
 
-    private void observe(int index, Agent agent) {
-        long nowMillis = swarm.nowNanos() / 1_000_000;
-        if (diskMillis[index] == 0) {
-            diskMillis[index] = nowMillis;
+    private void observe(int index, long nowMillis) {
+        int size = sizes.getOrDefault(sides[index], 0);
+        if (!awake.get(index) || lossy || size == 1 || 2 * size <= awake.cardinality()) {
+            boolean goesOn = untilMillis[index] >= Math.min(lastMillis, nowMillis - MARGIN_MILLIS);
+            fromMillis[index] = goesOn ? fromMillis[index] : lastMillis;
+            untilMillis[index] = nowMillis;
         }
         if (diskLosses[index] != swarm.diskLosses(index)) {
-            diskMillis[index] = nowMillis;
             diskLosses[index] = swarm.diskLosses(index);
-            connectedMillis[index] = agent.sync().history().endMillis(); // its absence began with the copy
+            diskMillis[index] = 0;
+            fromMillis[index] = Math.min(fromMillis[index], nowMillis - copyAgeMillis());
+            untilMillis[index] = nowMillis;
         }
-        inSync.set(
-                index,
-                swarm.running(index) && !swarm.paused(index) && agent.sync().isInSync());
-        boolean connected = inSync.get(index)
-                && !agent.sync().isReturning()
-                && agent.roster().live() > agent.roster().dead();
-        (connected ? connectedMillis : absentMillis)[index] = nowMillis;
-        long watermark = agent.state().watermark();
-        collectsAlone.set(index, watermark > watermarks[index] && agent.roster().live() == 1);
-        watermarks[index] = watermark;
-        highestWatermark = Math.max(highestWatermark, watermark);
+        diskMillis[index] = diskMillis[index] == 0 ? nowMillis : diskMillis[index];
+        companyMillis[index] = awake.get(index) && size > 1 && !lossy ? nowMillis : companyMillis[index];
     }
 
-    private @Nullable Limit excuse(Copies value, long deletion) {
-        if (value.holders.intersects(collectsAlone)) {
-            return Limit.LONG_PARTITION;
+    /** Returns how old the contents of a restored or full disk can be. The absence began when they were saved. */
+    private long copyAgeMillis() {
+        long rounds = scenario.faults().stream()
+                .mapToLong(fault -> switch (fault) {
+                    case Fault.Restart restart when restart.to() == swarm.rounds() -> restart.backupAge();
+                    case Fault.FullDisk disk -> swarm.rounds() - disk.from();
+                    default -> 0;
+                })
+                .max()
+                .orElse(0);
+        return rounds * swarm.plan().settings().gossip().intervalNanos() / 1_000_000;
+    }
+
+    /** Returns whether an agent is away, and has been since shortly after a time or longer. */
+    boolean isAwaySince(int index, long millis) {
+        return untilMillis[index] == swarm.trueMillis() && fromMillis[index] <= millis + MARGIN_MILLIS;
+    }
+
+    boolean wasAwayAfter(int index, long millis) {
+        return untilMillis[index] >= millis;
+    }
+
+    /** Returns for how long an agent has reached no other. */
+    long aloneMillis(int index) {
+        return swarm.trueMillis() - companyMillis[index];
+    }
+
+    boolean hasDiskFromAfter(int index, long millis) {
+        return diskMillis[index] > millis;
+    }
+
+    boolean isLossy() {
+        return lossy;
+    }
+
+    /** Returns whether an agent runs, and no partition separates it from another running one of a set. */
+    boolean meets(int index, BitSet agents) {
+        for (int other = agents.nextSetBit(0); awake.get(index) && other >= 0; other = agents.nextSetBit(other + 1)) {
+            if (other != index && awake.get(other) && sides[other] == sides[index]) {
+                return true;
+            }
         }
-        // any other holder has undone the deletion already
-        int[] behind = value.holders.stream()
-                .filter(index -> watermarks[index] < deletion)
-                .toArray();
-        if (IntStream.of(behind).anyMatch(inSync::get)) {
-            value.apartMillis += swarm.plan().settings().gossip().intervalNanos() / 1_000_000;
-        }
-        for (int index : behind) {
-            boolean returning =
-                    Objects.requireNonNull(swarm.agent(index)).sync().isReturning();
-            if (inSync.get(index) && value.apartMillis >= (returning ? PROBATION_MILLIS : MARGIN_MILLIS)) {
-                return Limit.LONG_PARTITION;
-            }
-            if (deletion <= highestWatermark
-                    && index == value.author
-                    && Version.millis(value.entry.version()) >= connectedMillis[index] - MARGIN_MILLIS) {
-                return Limit.OFFLINE_WRITE;
-            }
-            if (deletion <= highestWatermark && isDeletedByNewSwarm(value)) {
-                return Limit.LONG_PARTITION;
-            }
-            if (deletion <= highestWatermark && swarm.running(index) && isAnyLying()) {
-                return Limit.LIAR;
-            }
-        }
-        return null;
-    }
-
-    /** Returns whether the disks and the histories of all that had a value's tombstone began after that value. */
-    private boolean isDeletedByNewSwarm(Copies value) {
-        long millis = Version.millis(value.entry.version());
-        BitSet deleters = Objects.requireNonNull(value.deletion).disks;
-        return !deleters.isEmpty() && deleters.stream().allMatch(index -> isNewSince(index, millis));
-    }
-
-    private boolean isNewSince(int index, long millis) {
-        Agent agent = Objects.requireNonNull(swarm.agent(index));
-        return diskMillis[index] > millis && agent.sync().history().endOfPeriodAt(millis) == 0;
-    }
-
-    private boolean isAnyLying() {
-        return scenario.faults().stream()
-                .anyMatch(fault ->
-                        fault instanceof Fault.Lie && fault.from() <= swarm.rounds() && swarm.rounds() <= fault.to());
-    }
-
-    /** Returns whether an agent has been stopped or cut off since an entry was written. */
-    boolean wasAbsentSince(int index, Entry entry) {
-        return absentMillis[index] >= Version.millis(entry.version());
+        return false;
     }
 }

@@ -5,6 +5,7 @@ import io.murmur.protocol.deletion.LeaveMarker;
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
+import io.murmur.sim.check.Room;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.scenario.Scenario;
@@ -57,12 +58,19 @@ final class CollectionCheck {
             pending = false;
             due = null;
             judged.stream().forEach(this::examine);
-            if (due == null) {
+            if (due == null || isOverfull(judged)) {
                 nothingDueMillis = millisAt(swarm.rounds());
             } else if (millisAt(swarm.rounds()) - nothingDueMillis > SLACK_MILLIS) {
                 overdue = due;
             }
         }
+    }
+
+    /** An agent that cannot match its peers cannot know that it has every tombstone. */
+    private boolean isOverfull(BitSet judged) {
+        return Room.isOverfull(judged.stream()
+                .mapToObj(index -> Objects.requireNonNull(swarm.agent(index)).state())
+                .toList());
     }
 
     private boolean isHeldBack(int index) {
@@ -94,7 +102,7 @@ final class CollectionCheck {
     private long ageMillis(Agent agent) {
         State state = agent.state();
         long retention = settings.tombstoneNanos() / MILLI;
-        if (state.limits().fill(state.size(), state.bytes()) >= 7 / 8.0) {
+        if (Room.isShort(state)) {
             return settings.horizonNanos() == 0 ? retention : FULL_AGE_MILLIS;
         }
         if (state.limits().fill(state.tombstones(), 0) >= 1 / 4.0) {
@@ -108,7 +116,7 @@ final class CollectionCheck {
     }
 
     private long millisAt(long round) {
-        return (swarm.nowNanos() + (round - swarm.rounds()) * settings.intervalNanos()) / MILLI;
+        return swarm.trueMillis() + (round - swarm.rounds()) * settings.intervalNanos() / MILLI;
     }
 
     /** Returns whether no tombstone is left that falls due within the run. */

@@ -4,12 +4,18 @@ import io.murmur.protocol.state.Entry;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
-/** What has happened to one entry. Sets contain agents' indices. */
+/** What has happened to one write, under its first version or a later one. Sets contain agents' indices. */
 final class Copies {
     final Entry entry;
 
     /** The agent that wrote it, or -1. */
     final int author;
+
+    /** The true time at which it was written. */
+    final long millis;
+
+    /** What its client was told; null unless the workload wrote it. */
+    final ClientLog.@Nullable Write write;
 
     /** Whether its version was further from true time than clocks may drift. */
     final boolean skewed;
@@ -30,18 +36,23 @@ final class Copies {
     /** The agents that have replaced it with a newer entry, on their present disk. */
     final BitSet replacedBy = new BitSet();
 
-    /** The newest tombstone above this value. */
+    /** The newest tombstone or expiring value above this value. */
     @Nullable
     Copies deletion;
 
-    /** For how long agents have stayed in sync with each other without its deletion, in milliseconds. */
+    /** When it first reached an agent that had not been away since it was written, or never. */
+    long witnessedMillis = Long.MAX_VALUE;
+
+    /** For how long agents have run together with it and without its deletion, in milliseconds. */
     long apartMillis;
 
     /** Why this value may outlast its deletion, or this tombstone may be collected before it has spread. */
     @Nullable
     Limit excuse;
 
-    Copies(Entry entry, int author, boolean skewed) {
+    Copies(Entry entry, int author, long millis, ClientLog.@Nullable Write write, boolean skewed) {
+        this.millis = millis;
+        this.write = write;
         this.entry = entry;
         this.author = author;
         this.skewed = skewed;
@@ -55,7 +66,8 @@ final class Copies {
     /** Notes another entry of its key, which may delete it. */
     void meet(Copies other) {
         if (!entry.isTombstone()
-                && other.entry.isTombstone()
+                && (other.entry.isTombstone()
+                        || (other.write != null && other.write.lifetime().expires()))
                 && other.entry.supersedes(entry)
                 && (deletion == null || deletion.skewed || (!other.skewed && other.entry.supersedes(deletion.entry)))) {
             deletion = other;

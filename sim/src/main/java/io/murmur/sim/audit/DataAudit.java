@@ -3,30 +3,43 @@ package io.murmur.sim.audit;
 import io.murmur.crdt.part.Part;
 import io.murmur.crdt.part.ValueKind;
 import io.murmur.protocol.merkle.Hash;
-import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.State;
 import io.murmur.sim.check.DurabilityChecker;
 import io.murmur.sim.check.Removals;
+import io.murmur.sim.check.Room;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.Swarm;
+import io.murmur.sim.scenario.Fault;
 import io.murmur.sim.scenario.Scenario;
-import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the expectation {@code dataIsSafe}: each lost write and each undone deletion needs a {@link Limit}. */
+/**
+ * Checks the expectation {@code dataIsSafe}: each lost write, each key that vanishes for a while and each undone
+ * deletion needs a {@link Limit}. It judges by what clients were told, what agents store, and the injected faults, and
+ * never by what an agent believes about its peers.
+ */
 public final class DataAudit {
+    /** The time within which agents that a fault has separated are promised to meet again. */
+    private static final long REUNION_MILLIS = 120_000;
+
+    private final Scenario scenario;
     private final Swarm swarm;
+    private final ClientLog clients;
     private final Removals removals;
     private final EntryLog log;
     private final Absences absences;
+    private final Revivals revivals;
     private final CollectionCheck collection;
     private final BitSet judged = new BitSet();
 
@@ -40,11 +53,14 @@ public final class DataAudit {
 
     private final Map<String, Violation> violations = new TreeMap<>();
 
-    public DataAudit(Scenario scenario, Swarm swarm, Removals removals) {
+    public DataAudit(Scenario scenario, Swarm swarm, Removals removals, ClientLog clients) {
+        this.scenario = scenario;
         this.swarm = swarm;
+        this.clients = clients;
         this.removals = removals;
-        log = new EntryLog(swarm);
+        log = new EntryLog(swarm, clients);
         absences = new Absences(scenario, swarm);
+        revivals = new Revivals(scenario, swarm, absences);
         collection = new CollectionCheck(scenario, swarm);
     }
 
@@ -52,9 +68,51 @@ public final class DataAudit {
     public void check(IntStream agents) {
         judged.clear();
         agents.forEach(judged::set);
-        log.update(removals).forEach(this::noteFold);
-        absences.update(log.all());
+        absences.update();
+        log.update(removals);
+        log.fresh().forEach(this::noteFold);
+        log.all().forEach(this::noteWitness);
+        log.drops().forEach(drop -> checkDrop(drop.copies(), drop.agent()));
+        revivals.update(log.all());
         collection.check(judged);
+    }
+
+    private void noteWitness(Copies value) {
+        if (value.witnessedMillis == Long.MAX_VALUE
+                && !value.arrived.isEmpty()
+                && !witnesses(value).isEmpty()) {
+            value.witnessedMillis = swarm.trueMillis();
+        }
+    }
+
+    /** Returns the holders of a value that have not been away since it was written. */
+    private BitSet witnesses(Copies value) {
+        BitSet witnesses = new BitSet();
+        value.holders.stream()
+                .filter(index -> !absences.wasAwayAfter(index, value.millis))
+                .forEach(witnesses::set);
+        return witnesses;
+    }
+
+    /** A reader of this agent has just seen a value disappear. */
+    private void checkDrop(Copies value, int agent) {
+        boolean lasts = value.write != null
+                && !value.entry.isTombstone()
+                && !value.write.lifetime().withOwner();
+        if (lasts && swarm.honest(agent) && !isObsolete(value) && !hasHadWrongClocks() && !maySetAside(value, agent)) {
+            judge(value, null, "no live key vanishes", "has vanished at agent " + agent);
+        }
+    }
+
+    private boolean hasHadWrongClocks() {
+        return scenario.faults().stream()
+                .anyMatch(fault -> fault instanceof Fault.Clock && fault.from() < swarm.rounds());
+    }
+
+    /** Returns whether an agent has saved a value that the swarm lacks, or has only just received. */
+    private boolean maySetAside(Copies value, int agent) {
+        boolean known = value.witnessedMillis <= swarm.trueMillis() - Absences.MARGIN_MILLIS;
+        return value.savedBy.get(agent) && !(known && swarm.allHonest() && absences.meets(agent, witnesses(value)));
     }
 
     private void noteFold(Copies fresh) {
@@ -80,7 +138,7 @@ public final class DataAudit {
                 && log.versions(part)
                         .anyMatch(each -> each.disks.get(agent)
                                 && !each.arrived.get(agent)
-                                && isSameValue(each.entry, part.entry));
+                                && EntryLog.isSameValue(each.entry, part.entry));
     }
 
     /** Returns whether the run may end. */
@@ -92,13 +150,13 @@ public final class DataAudit {
     public List<Violation> finish() {
         for (Copies value : log.all()) {
             boolean held = value.holders.intersects(judged);
-            if (held && value.deletion != null && hasArrived(value.deletion, value)) {
+            if (held && value.deletion != null && hasEnded(value.deletion) && hasArrived(value.deletion, value)) {
                 judge(
                         value,
                         whyUndone(value, value.deletion),
                         "no deletion is undone",
                         "has outlasted " + value.deletion.entry);
-            } else if (!held && !value.entry.isTombstone() && !isObsolete(value)) {
+            } else if (!held && !hasEnded(value) && !isObsolete(value)) {
                 judge(
                         value,
                         whyLost(value),
@@ -106,8 +164,24 @@ public final class DataAudit {
                         value.savedBy.isEmpty() ? "is gone" : "was set aside by " + value.savedBy);
             }
         }
-        return Stream.concat(violations.values().stream(), collection.violations().stream())
+        return Stream.of(violations.values(), clients.violations(), collection.violations())
+                .flatMap(Collection::stream)
                 .toList();
+    }
+
+    /** Returns whether an entry is a tombstone, or has ended with its TTL or its owner. */
+    private boolean hasEnded(Copies each) {
+        return each.entry.isTombstone()
+                || (each.write != null
+                        && (log.hasExpired(each) || (each.write.lifetime().withOwner() && !hasOwner(each))));
+    }
+
+    /** An owner that has crashed publishes its keys again if it has kept its disk. One that has left need not. */
+    private boolean hasOwner(Copies value) {
+        return judged.get(value.author)
+                && value.disks.get(value.author)
+                && !(absences.wasAwayAfter(value.author, value.millis)
+                        && scenario.faults().stream().anyMatch(Fault.Leave.class::isInstance));
     }
 
     /** A deletion need not cross a partition that never ends. */
@@ -119,18 +193,11 @@ public final class DataAudit {
     private boolean isObsolete(Copies value) {
         return log.versions(value)
                         .anyMatch(other -> other.entry.supersedes(value.entry)
-                                || (other.holders.intersects(judged) && isSameValue(other.entry, value.entry)))
-                || log.hasExpired(value.entry)
+                                || (value.write == null
+                                        && other.holders.intersects(judged)
+                                        && EntryLog.isSameValue(other.entry, value.entry)))
+                || log.hasExpired(value)
                 || unfolded.values().stream().anyMatch(base -> DurabilityChecker.isFolded(value.entry, base.entry));
-    }
-
-    private static boolean isSameValue(Entry one, Entry other) {
-        return one.kind() == other.kind()
-                && switch (one.kind()) {
-                    case INLINE -> Arrays.equals(one.value(), other.value());
-                    case REFERENCE -> one.reference().equals(other.reference());
-                    case TOMBSTONE -> false;
-                };
     }
 
     private @Nullable Limit whyLost(Copies value) {
@@ -144,7 +211,8 @@ public final class DataAudit {
         boolean mayDoubt = !value.isUnshared() || !swarm.allHonest();
         boolean saved = value.disks.stream()
                 .filter(judged::get)
-                .allMatch(index -> value.savedBy.get(index) && absences.wasAbsentSince(index, value.entry));
+                .allMatch(index ->
+                        value.savedBy.get(index) && absences.wasAwayAfter(index, value.millis - REUNION_MILLIS));
         return mayDoubt && saved ? Limit.SET_ASIDE : null;
     }
 
@@ -155,6 +223,9 @@ public final class DataAudit {
         if (value.skewed || deletion.skewed) {
             return Limit.WRONG_CLOCK;
         }
+        if (isOnlyInFullAgents(value)) {
+            return Limit.FULL_AGENT;
+        }
         if (deletion.holders.intersects(judged)) {
             return null;
         }
@@ -162,7 +233,18 @@ public final class DataAudit {
             return Limit.OFFLINE_WRITE; // the side that deleted the key never had this value
         }
         // an agent publishes the deletions that it made while it was cut off
-        return deletion.isUnshared() ? deletion.excuse : value.excuse;
+        return deletion.entry.isTombstone() && deletion.isUnshared() ? deletion.excuse : value.excuse;
+    }
+
+    /** An agent catches up only once it has room for the swarm's values. */
+    private boolean isOnlyInFullAgents(Copies value) {
+        return value.holders.stream().filter(judged::get).mapToObj(this::state).allMatch(Room::isShort)
+                && !value.holders.intersects(Objects.requireNonNull(value.deletion).disks)
+                && Room.isOverfull(judged.stream().mapToObj(this::state).toList());
+    }
+
+    private State state(int index) {
+        return Objects.requireNonNull(swarm.agent(index)).state();
     }
 
     private void judge(Copies value, @Nullable Limit limit, String rule, String what) {

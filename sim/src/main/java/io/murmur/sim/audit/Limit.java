@@ -10,8 +10,11 @@ public enum Limit {
     SET_ASIDE,
     /** A key returned from a side of a partition that went on by itself beyond the horizon. */
     LONG_PARTITION,
-    /** A key returned that was written during an absence or just before it, and the tombstone was gone. */
+    /** A key returned that was written during an absence or just before it, or that ends with its absent owner, and the tombstone was gone. */
     OFFLINE_WRITE,
+    /** An agent without room for the swarm's values has yet to learn of a deletion. */
+    FULL_AGENT,
+
     /** A counter was folded without one of its parts. */
     LATE_SHARE,
     /** A version from a wrong clock was withdrawn or reordered. */

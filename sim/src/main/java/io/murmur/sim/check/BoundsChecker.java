@@ -43,9 +43,8 @@ public final class BoundsChecker implements Checker {
             State state = view.state(agent);
             Roster roster = view.roster(agent);
             if (state != null && roster != null) {
-                Limits limits = bounds.settings().limits();
-                checkLimit(view, agent, "entries", state.size(), limits.entriesMax());
-                checkLimit(view, agent, "bytes of state", state.bytes(), limits.stateBytesMax());
+                checkState(view, agent, state, bounds.settings().limits());
+                checkState(view, agent, state, state.limits());
                 checkLimit(
                         view,
                         agent,
@@ -54,6 +53,22 @@ public final class BoundsChecker implements Checker {
                         bounds.settings().membership().membersMax());
             }
         }
+    }
+
+    private void checkState(ObservedSwarm view, int agent, State state, Limits limits) {
+        checkLimit(view, agent, "entries", state.size(), withReserve(limits.entriesMax()));
+        checkLimit(view, agent, "bytes of state", state.bytes(), withReserve(limits.stateBytesMax()));
+        checkLimit(
+                view,
+                agent,
+                "bytes of memory",
+                Limits.memoryBytes(state.size(), state.bytes()),
+                withReserve(limits.memoryBytesMax()));
+    }
+
+    /** Deletions, and the entries that govern the swarm, may exceed a capacity by an eighth. */
+    private static long withReserve(long capacity) {
+        return capacity + Math.min(capacity / 8, Long.MAX_VALUE - capacity);
     }
 
     private void checkLimit(ObservedSwarm view, int agent, String what, long value, long max) {

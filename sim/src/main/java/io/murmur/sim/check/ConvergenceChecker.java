@@ -19,8 +19,12 @@ import java.util.stream.IntStream;
  * does a result that the leader of the swarm publishes for an aggregate.
  *
  * <p>After a fault, agents that are not peers get longer to find each other, and need a running seed for that.
+ * So do agents that are short of room, whose tombstones must age first. Nothing is required while the values do not fit.
  */
 public final class ConvergenceChecker implements Checker {
+
+    /** The minute for which a full agent keeps tombstones, the 64 s until it retries, and a minute for the repairs. */
+    private static final int CROWDED_ROUNDS = 920;
 
     private final ViolationLog findings = new ViolationLog("all agree when calm");
     private final int roundsMax;
@@ -29,6 +33,7 @@ public final class ConvergenceChecker implements Checker {
     private int slots;
     private long raisedRound = Integer.MIN_VALUE;
     private long apartRound = Integer.MIN_VALUE;
+    private long crowdedRound = Integer.MIN_VALUE;
     private long resultVersion = Version.NEVER;
     private long resultRound = Integer.MIN_VALUE;
 
@@ -59,7 +64,14 @@ public final class ConvergenceChecker implements Checker {
         if (calm <= roundsMax || view.round() - resultRound <= roundsMax) {
             return;
         }
+        if (calm <= CROWDED_ROUNDS && view.round() - crowdedRound <= CROWDED_ROUNDS) {
+            return;
+        }
         int disagreeing = disagreeing(view);
+        if (disagreeing > 0 && Room.isOverfull(view)) {
+            raisedRound = view.round();
+            return;
+        }
         if (disagreeing > 0 && reunionRounds > 0 && (calm <= reunionRounds || !view.seedsRun()) && peersAgree(view)) {
             apartRound = view.round();
         }
@@ -125,7 +137,7 @@ public final class ConvergenceChecker implements Checker {
         totals = now.plus(totals(view, known, slots));
     }
 
-    private static Totals totals(ObservedSwarm view, int from, int to) {
+    private Totals totals(ObservedSwarm view, int from, int to) {
         long raised = 0;
         long sum = 0;
         int most = 0;
@@ -137,6 +149,7 @@ public final class ConvergenceChecker implements Checker {
                 raised += state.watermark();
                 sum += view.group(agent) + (roster == null ? 0 : roster.size());
                 most = Math.max(most, state.tombstones());
+                crowdedRound = Room.isShort(state) ? view.round() : crowdedRound;
             }
         }
         return new Totals(raised, sum, most);

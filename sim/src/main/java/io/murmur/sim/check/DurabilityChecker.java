@@ -104,6 +104,7 @@ public final class DurabilityChecker implements Checker {
                         && removals.saved(agent).stream().anyMatch(covers))
                 || view.isAhead(agent, entry, settings)
                 || nowMillis < clockMillis[slot] // a version from the future may have replaced it since the last check
+                || removals.mayHaveExpired(entry, nowMillis)
                 || ExpiryRecord.isSpent(entry, nowMillis)
                 || has(before, other -> ExpiryRecord.ends(other, entry, nowMillis))
                 || has(now, other -> isFolded(entry, other));

@@ -109,9 +109,19 @@ public interface ObservedSwarm {
      * until the owner has corrected it.
      */
     default boolean isAhead(int agent, Entry entry, GossipSettings settings) {
-        long trueMillis = (Swarm.EPOCH_NANOS + (round() - 1) * settings.intervalNanos()) / 1_000_000;
+        long trueMillis = (Swarm.EPOCH_NANOS + skippedNanos() + (round() - 1) * settings.intervalNanos()) / 1_000_000;
         return Version.millis(entry.version()) - settings.driftNanosMax() / 1_000_000
                 > Math.min(trueMillis, wallMillis(agent) - settings.intervalNanos() / 1_000_000);
+    }
+
+    /** Returns the time that has passed without rounds. */
+    default long skippedNanos() {
+        return 0;
+    }
+
+    /** Returns whether no fault of the network or pause can now keep an agent from its running peers. */
+    default boolean isUnhindered(int agent) {
+        return false;
     }
 
     /** Returns an agent's level-0 group, or 0 in a flat swarm. */

@@ -8,6 +8,7 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Invariant 9: an agent that turns ready has every key that all its ready peers had when it started, and still have.
  *
- * <p>Exempt are an agent that is alone, one that may have matched another starting agent, and one that stopped waiting.
- * So is an entry whose version is too far ahead to be accepted.
+ * <p>Exempt are an agent that is alone, one that may have matched another starting agent, and one that stopped waiting
+ * because a fault kept it from its peers. So is an entry whose version is too far ahead to be accepted.
  */
 public final class ReadinessChecker implements Checker {
     /** Less than an agent waits for entries that do not arrive. */
@@ -26,6 +27,10 @@ public final class ReadinessChecker implements Checker {
     private final GossipSettings settings;
     private final long waitRounds;
     private final List<Starting> starting = new ArrayList<>();
+
+    /** The starting agents that a fault has kept from a peer. */
+    private final BitSet hindered = new BitSet();
+
     private @Nullable Object[] processes = new Object[0];
     private @Nullable State[] readyStates = new State[0];
 
@@ -59,6 +64,7 @@ public final class ReadinessChecker implements Checker {
             if (process != null && process != processes[agent]) {
                 processes[agent] = process;
                 if (!isFirst && view.isChecked(agent) && !view.isReady(agent)) {
+                    hindered.clear(agent);
                     starting.add(new Starting(agent, process, view.round(), before));
                 }
             }
@@ -66,7 +72,8 @@ public final class ReadinessChecker implements Checker {
     }
 
     private boolean isOver(ObservedSwarm view, Starting each) {
-        if (!Objects.equals(view.process(each.agent), each.process) || view.round() - each.round > waitRounds) {
+        if (!Objects.equals(view.process(each.agent), each.process)
+                || (hindered.get(each.agent) && view.round() - each.round > waitRounds)) {
             return true;
         }
         State state = view.state(each.agent);
@@ -75,6 +82,10 @@ public final class ReadinessChecker implements Checker {
             return false;
         }
         if (!view.isReady(each.agent)) {
+            if (!view.isUnhindered(each.agent)
+                    || roster.any(member -> member.status().live() && !view.isUnhindered(view.indexOf(member)))) {
+                hindered.set(each.agent);
+            }
             // it may turn ready in one group, and leave that in the same round
             return view.isSynchronised(each.agent) || roster.any(member -> isStarting(view, each, member));
         }

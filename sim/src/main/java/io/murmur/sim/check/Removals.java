@@ -2,6 +2,7 @@ package io.murmur.sim.check;
 
 import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,6 +14,21 @@ public final class Removals {
     // guarded by this
     private final Map<Integer, List<Entry>> tombstones = new HashMap<>();
     private final Map<Integer, List<Entry>> saved = new HashMap<>();
+
+    /** The values that clients wrote with a lifetime, by key. */
+    private final Map<Hash, List<Expiring>> expiring = new HashMap<>();
+
+    private record Expiring(Entry entry, long fromMillis) {}
+
+    public synchronized void expiresFrom(Entry entry, long millis) {
+        expiring.computeIfAbsent(entry.key(), _ -> new ArrayList<>()).add(new Expiring(entry, millis));
+    }
+
+    /** A later value that has expired can replace an entry, and be removed in the same round. */
+    synchronized boolean mayHaveExpired(Entry entry, long nowMillis) {
+        return expiring.getOrDefault(entry.key(), List.of()).stream()
+                .anyMatch(each -> each.fromMillis <= nowMillis && !entry.supersedes(each.entry));
+    }
 
     /** Handles an agent's event, on any thread. */
     public void observe(int agent, Event event) {

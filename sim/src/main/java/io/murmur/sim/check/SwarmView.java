@@ -192,6 +192,19 @@ public class SwarmView implements ObservedSwarm {
     }
 
     @Override
+    public long skippedNanos() {
+        return swarm.skippedNanos();
+    }
+
+    @Override
+    public boolean isUnhindered(int agent) {
+        return running(agent)
+                && !swarm.paused(agent)
+                && swarm.conditions().isReliable()
+                && !swarm.conditions().obstacles().isSet();
+    }
+
+    @Override
     public long group(int agent) {
         Agent seen = swarm.agent(agent);
         return seen != null && seen.extension() instanceof Hierarchy hierarchy ? hierarchy.persistedGroup() : 0;

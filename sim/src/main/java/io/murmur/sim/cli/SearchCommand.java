@@ -89,6 +89,11 @@ final class SearchCommand implements Callable<Integer> {
     boolean late;
 
     @Option(
+            names = "--data",
+            description = "Draws only small swarms with full agents, expiring keys and long absences.")
+    boolean data;
+
+    @Option(
             names = "--config",
             paramLabel = "FILE",
             description =
@@ -191,8 +196,11 @@ final class SearchCommand implements Callable<Integer> {
     private Space space() {
         Map<String, String> overrides = new LinkedHashMap<>();
         with.forEach((key, value) -> overrides.put(KeyOverrides.path(key.strip()), value.strip()));
+        require(!data || (!late && config == null), "--data excludes --late and --config");
         if (config == null) {
-            return new Space(agentsMin, agentsMax, null, late, null, overrides);
+            // a program may need more room than those agents have
+            Boolean drawsData = data || program.type != null ? Boolean.valueOf(data) : null;
+            return new Space(agentsMin, agentsMax, null, late, drawsData, null, overrides);
         }
         try {
             Config read = ConfigReader.read(config, Map.of(), Map.of());
@@ -207,7 +215,7 @@ final class SearchCommand implements Callable<Integer> {
                 settings.put("groupMax", read.hierarchy().formation().groupMax());
             }
             require(!late || read.hierarchical(), "--late draws only trees, but --config has a flat swarm");
-            return new Space(agentsMin, agentsMax, read.hierarchical(), late, settings, overrides);
+            return new Space(agentsMin, agentsMax, read.hierarchical(), late, false, settings, overrides);
         } catch (ConfigException e) {
             throw new ParameterException(command(), "--config: " + e.getMessage(), e);
         }

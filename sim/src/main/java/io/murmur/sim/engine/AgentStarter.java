@@ -7,6 +7,7 @@ import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Identity;
+import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.SeedList;
@@ -273,7 +274,11 @@ final class AgentStarter {
                 shard.signer(),
                 population.randomSeed(index, incarnation),
                 lastVersion);
-        return new Agent(identity, factory.settings(), shard, shard.tools(), roster, state, empty, extension);
+        Settings own = plan.limitsByAgent().isEmpty() ? factory.settings() : plan.settings(index);
+        State limited = state.limits().equals(own.limits())
+                ? state
+                : State.empty(own.limits()).join(state);
+        return new Agent(identity, own, shard, shard.tools(), roster, limited, empty, extension);
     }
 
     /** Returns a store with an agent's persisted group and election state. */

@@ -6,6 +6,9 @@ final class Clocks {
 
     private final long[] aheadNanos;
 
+    /** The time that has passed without rounds. All clocks include it. */
+    private long skippedNanos;
+
     Clocks(int capacity) {
         aheadNanos = new long[capacity];
     }
@@ -14,12 +17,20 @@ final class Clocks {
         aheadNanos[agent] = ahead;
     }
 
+    void skip(long nanos) {
+        skippedNanos += nanos;
+    }
+
+    long skippedNanos() {
+        return skippedNanos;
+    }
+
     long ahead(int agent) {
-        return aheadNanos[agent];
+        return skippedNanos + aheadNanos[agent];
     }
 
     /** Returns an agent's wall-clock time. */
     long millis(int agent, long nowNanos) {
-        return (nowNanos + aheadNanos[agent]) / NANOS_PER_MILLI;
+        return (nowNanos + ahead(agent)) / NANOS_PER_MILLI;
     }
 }

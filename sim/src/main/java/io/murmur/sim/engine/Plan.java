@@ -3,11 +3,13 @@ package io.murmur.sim.engine;
 import io.murmur.hierarchical.agent.AgentFactory;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.state.Limits;
 import io.murmur.sim.facts.FactPlan;
 import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.network.PairKeys;
 import io.murmur.sim.program.SwarmPrograms;
 import io.murmur.sim.program.Voters;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param facts the facts that are in place if they start at rest in a tree
  * @param pairsMax the number of pair keys that an agent retains; 0 if agents use none
  * @param machines the machines on which the agents run
+ * @param limitsByAgent the limits of each agent in turn; empty if all have those of {@code settings}
  * @param programs the programs that the agents run, or null
  */
 public record Plan(
@@ -42,6 +45,7 @@ public record Plan(
         FactPlan facts,
         int pairsMax,
         MachinePlan machines,
+        List<Limits> limitsByAgent,
         @Nullable SwarmPrograms programs) {
     /** The size of the largest preformed tree whose top unit can elect a leader: 128 units of 10,000 agents. */
     public static final int ELECTED_AGENTS_MAX = 1_280_000;
@@ -117,6 +121,7 @@ public record Plan(
                 FactPlan.NONE,
                 0,
                 MachinePlan.NONE,
+                List.of(),
                 null);
     }
 
@@ -144,6 +149,7 @@ public record Plan(
                 facts,
                 max,
                 machines,
+                limitsByAgent,
                 programs);
     }
 
@@ -170,6 +176,18 @@ public record Plan(
     @Nullable
     Voters voters() {
         return programs == null ? null : programs.voters();
+    }
+
+    /** Returns an agent's own settings. */
+    Settings settings(int agent) {
+        return limitsByAgent.isEmpty()
+                ? settings
+                : new Settings(
+                        settings.gossip(),
+                        settings.membership(),
+                        limitsByAgent.get(agent % limitsByAgent.size()),
+                        settings.allowance(),
+                        settings.leaveNanos());
     }
 
     AgentFactory factory() {

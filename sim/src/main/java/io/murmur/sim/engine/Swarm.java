@@ -173,6 +173,7 @@ public final class Swarm implements AutoCloseable {
     /** Timestamps all datagrams with their sender's wall clock from now on. */
     public void enableTimestamps() {
         Clocks all = new Clocks(capacity());
+        all.skip(skippedNanos());
         clocks = all;
         for (Shard shard : shards) {
             shard.setClocks(all);
@@ -186,8 +187,27 @@ public final class Swarm implements AutoCloseable {
 
     /** Sets the offset of an agent's wall clock from true time. Call {@link #enableTimestamps} first. */
     public void setClockOffset(int index, long aheadNanos) {
-        Objects.requireNonNull(clocks, "timestamps are not enabled").set(index, aheadNanos);
-        command(index, agent -> agent.clock(nowNanos(), 0, aheadNanos));
+        Clocks all = Objects.requireNonNull(clocks, "timestamps are not enabled");
+        all.set(index, aheadNanos);
+        command(index, agent -> agent.clock(nowNanos(), 0, all.ahead(index)));
+    }
+
+    /** Moves true time and all wall clocks ahead, but no timer. Call {@link #enableTimestamps} first. */
+    public void skip(long nanos) {
+        Clocks all = Objects.requireNonNull(clocks, "timestamps are not enabled");
+        all.skip(nanos);
+        IntStream.range(0, capacity())
+                .forEach(index -> command(index, agent -> agent.clock(nowNanos(), 0, all.ahead(index))));
+    }
+
+    /** Returns how far {@link #skip} has moved true time ahead of {@link #nowNanos}. */
+    public long skippedNanos() {
+        return clocks == null ? 0 : clocks.skippedNanos();
+    }
+
+    /** Returns the true Unix time, which a correct wall clock shows. */
+    public long trueMillis() {
+        return (nowNanos() + skippedNanos()) / 1_000_000;
     }
 
     /**
@@ -361,6 +381,9 @@ public final class Swarm implements AutoCloseable {
                 seeds.stream().map(this::seedAddress).toList(), false, disk == null ? List.of() : disk.addresses());
         List<Departure> dead = disk == null ? List.of() : disk.dead();
         command(index, agent -> {
+            if (skippedNanos() > 0) {
+                agent.clock(nowNanos(), 0, skippedNanos());
+            }
             shard.checkAddress(addresses);
             agent.start(nowNanos(), addresses);
             agent.restoreDead(nowNanos(), dead);
@@ -394,6 +417,10 @@ public final class Swarm implements AutoCloseable {
     /** Advances simulated time by one gossip interval. */
     public void advance() {
         timing.advance();
+    }
+
+    public NetworkConditions conditions() {
+        return conditions;
     }
 
     public void conditions(NetworkConditions next) {

@@ -10,6 +10,7 @@ import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.State;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +25,8 @@ final class SharedTransitions implements Transitions {
 
     private final Cache<Key, Transition> cache;
 
-    /** The cache key: the previous root, and a digest of the new entries. */
-    private record Key(Hash before, Hash fresh) {}
+    /** The cache key: the previous root and limits, and a digest of the new entries. */
+    private record Key(Hash before, Limits limits, Hash fresh) {}
 
     private record Transition(State before, State after) {}
 
@@ -66,7 +67,7 @@ final class SharedTransitions implements Transitions {
 
     @SuppressWarnings("ReferenceEquality") // equal states may have different histories
     private State find(State before, List<Entry> fresh, Hasher hasher) {
-        Key key = new Key(before.root(hasher), digest(fresh));
+        Key key = new Key(before.root(hasher), before.limits(), digest(fresh));
         Transition cached = cache.getIfPresent(key);
         if (cached == null) {
             State computed = before.apply(fresh);

@@ -29,6 +29,7 @@ final class FaultDescriptions {
             case Fault.Restart restart ->
                 plural(hit, "agent") + " started again" + (restart.moved() ? " at another address" : "")
                         + (restart.kept() ? " with what they held" : "");
+            case Fault.Skip skip -> skip.seconds() + " s passed at once";
             case Fault.Forget _ -> plural(hit, "crashed agent") + " were forgotten";
             case Fault.Join _ -> plural(hit, "agent") + " joined";
             case Fault.Leave _ -> plural(hit, "agent") + where + " left";

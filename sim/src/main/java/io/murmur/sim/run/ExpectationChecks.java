@@ -56,7 +56,6 @@ final class ExpectationChecks {
     private final boolean writes;
     private long crashSeen = -1;
 
-    /** Takes a null {@code expiries} if the workload has no expiring keys. */
     ExpectationChecks(
             Scenario scenario,
             ObservedSwarm view,
@@ -64,9 +63,10 @@ final class ExpectationChecks {
             UpdateTracker tracker,
             WorkloadDriver writers,
             FaultInjector injector,
-            @Nullable ExpiryChecker expiries,
             Removals removals) {
-        this.audit = scenario.expectations().dataIsSafe() ? new DataAudit(scenario, swarm, removals) : null;
+        this.audit = scenario.expectations().dataIsSafe()
+                ? new DataAudit(scenario, swarm, removals, writers.clients())
+                : null;
         this.scenario = scenario;
         this.injector = injector;
         this.expectations = scenario.expectations();
@@ -87,7 +87,7 @@ final class ExpectationChecks {
         this.writes = scenario.workload().perRound() > 0;
         this.faultsOver = scenario.faultsEnd();
         follow(expectations.deletionsSurvive() ? new DeletionChecker(swarm, writers) : null);
-        follow(expiries);
+        follow(scenario.workload().expires() ? new ExpiryChecker(scenario, swarm, writers.clients()) : null);
         follow(health);
         follow(audit == null ? null : new Audited(audit, swarm));
         follow(new GroupChecker(swarm, expectations.noGroupDivided(), expectations.leaderlessRoundsMax()));
@@ -170,10 +170,11 @@ final class ExpectationChecks {
      * decided.
      */
     boolean settled() {
-        return tracker.settled()
+        boolean overfull = health != null && health.isOverfull();
+        return (overfull || tracker.settled())
                 && writers.waiting() == 0
                 && followed.stream().allMatch(Expectation::isOver)
-                && (single || agreed())
+                && (single || overfull || agreed())
                 && writers.largeValues().isOver()
                 && writers.merging().isOver(UpdateTracker.judged(swarm));
     }

@@ -1,148 +1,181 @@
 package io.murmur.sim.run;
 
 import io.murmur.protocol.agent.Agent;
-import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Version;
+import io.murmur.sim.audit.ClientLog;
+import io.murmur.sim.audit.ClientLog.Write;
 import io.murmur.sim.check.Expectation;
+import io.murmur.sim.check.Room;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.scenario.Fault;
 import io.murmur.sim.scenario.Scenario;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /**
- * Checks expiring keys: no live agent exposes a key long after it has expired, and an expiry never deletes a later
- * write that has no TTL.
+ * Checks what readers see of the workload's values: none long after its TTL has ended, and each that an agent stores
+ * until then. No expiry may replace a permanent value.
  */
 final class ExpiryChecker implements Expectation {
     private static final String HIDDEN = "ended keys are hidden";
+    private static final String SHOWN = "keys are shown until they end";
     private static final String KEPT = "an end deletes no later write";
+
     /** An agent may receive a key shortly before its expiry record. */
     private static final int ROUNDS_MAX = 3;
+
     /** An agent that is slow, has just resumed or has a skewed clock may be late by the maximum clock drift. */
     private static final int SKEWED_ROUNDS_MAX = 60;
 
+    private static final long LONG_AGO_MILLIS = 60_000;
+
+    /** How often the values whose TTL has not ended are read. */
+    private static final int EVERY_ROUNDS = 10;
+
     private final Swarm swarm;
+    private final ClientLog clients;
     private final int roundsMax;
-    private final long ttlRounds;
-    private final long ttlMillis;
-    private final List<Expiring> open = new ArrayList<>();
-    private final Set<Entry> written = new HashSet<>();
-    private final Map<Hash, Entry> newest = new HashMap<>();
-    private final Set<Entry> permanent = new HashSet<>();
-    private @Nullable Violation shown;
+    private final boolean clocksAreRight;
 
-    /** An expiring entry, and for how many consecutive rounds each agent has exposed it since it expired. */
-    private record Expiring(Entry entry, long expiryRound, List<Integer> shownFor) {}
+    /** The true time at which the run ends at the latest. */
+    private final long lastMillis;
 
-    ExpiryChecker(Scenario scenario, Swarm swarm) {
+    /** The values that a live agent stores, or whose TTL is yet to end in this run. */
+    private final List<Value> open = new ArrayList<>();
+
+    /** The agents that have been short of room, and so may have refused an expiry record. */
+    private final BitSet crowded = new BitSet();
+
+    private final Map<String, Violation> violations = new TreeMap<>();
+    private int known;
+
+    /** A value, and for how many consecutive rounds each agent has shown it since it ended. */
+    private record Value(Write write, List<Integer> shownFor) {}
+
+    ExpiryChecker(Scenario scenario, Swarm swarm, ClientLog clients) {
         this.swarm = swarm;
-        boolean skewed = scenario.faults().stream()
-                .anyMatch(fault -> fault instanceof Fault.Clock
-                        || fault instanceof Fault.Sleep
+        this.clients = clients;
+        this.clocksAreRight = scenario.faults().stream().noneMatch(Fault.Clock.class::isInstance);
+        boolean late = scenario.faults().stream()
+                .anyMatch(fault -> fault instanceof Fault.Sleep
                         || fault instanceof Fault.Slow
-                        || fault instanceof Fault.Pause);
-        this.roundsMax = skewed ? SKEWED_ROUNDS_MAX : ROUNDS_MAX;
-        long intervalMillis = swarm.plan().settings().gossip().intervalNanos() / 1_000_000;
-        this.ttlMillis = scenario.workload().ttlMillis();
-        this.ttlRounds = (ttlMillis + intervalMillis - 1) / intervalMillis;
+                        || fault instanceof Fault.Pause
+                        || fault instanceof Fault.Skip);
+        this.roundsMax = late || !clocksAreRight ? SKEWED_ROUNDS_MAX : ROUNDS_MAX;
+        this.lastMillis = swarm.trueMillis() + scenario.millisMax();
     }
 
-    /** Records a write by the workload. */
-    void wrote(Entry entry, boolean ends) {
-        written.add(entry);
-        newest.merge(entry.key(), entry, (before, now) -> now.supersedes(before) ? now : before);
-        if (ends) {
-            open.add(new Expiring(
-                    entry, swarm.rounds() + ttlRounds, new ArrayList<>(Collections.nCopies(swarm.capacity(), 0))));
-        } else if (!entry.isTombstone()) {
-            permanent.add(entry);
-        }
-    }
-
-    /** Checks the expired keys after a round. */
     @Override
     public void check() {
-        open.removeIf(ending -> swarm.rounds() > ending.expiryRound && !isHeld(ending));
-        newest.values().removeIf(this::isRepaired);
+        while (known < clients.all().size()) {
+            Write write = clients.all().get(known++);
+            if (!write.entry().isTombstone()) {
+                open.add(new Value(write, new ArrayList<>(Collections.nCopies(swarm.capacity(), 0))));
+            }
+        }
+        int[] judged = UpdateTracker.judged(swarm).toArray();
+        for (int index : judged) {
+            crowded.set(index, crowded.get(index) || Room.isShort(agent(index).state()));
+        }
+        long nowMillis = swarm.trueMillis();
+        open.removeIf(value -> {
+            boolean ended = nowMillis >= value.write.endMillis();
+            return (ended || swarm.rounds() % EVERY_ROUNDS == 0) && !read(value, judged) && (ended || !ends(value));
+        });
     }
 
-    /** Returns whether the writer has taken back a version from the future, which then orders nothing. */
-    private boolean isRepaired(Entry entry) {
-        return Version.millis(entry.version()) > swarm.nowNanos() / 1_000_000
-                && IntStream.range(0, swarm.capacity())
-                        .mapToObj(swarm::agent)
-                        .anyMatch(agent ->
-                                agent != null && agent.id() == entry.owner() && agent.lastVersion() < entry.version());
+    private Agent agent(int index) {
+        return Objects.requireNonNull(swarm.agent(index));
     }
 
-    /**
-     * Returns whether any live agent still stores an expired entry, and counts the rounds for which each exposes it.
-     */
-    private boolean isHeld(Expiring ending) {
+    private boolean ends(Value value) {
+        return value.write.endMillis() <= lastMillis;
+    }
+
+    /** Reads a value at these agents, and returns whether any of them stores it. */
+    private boolean read(Value value, int[] agents) {
+        Entry entry = value.write.entry();
         boolean held = false;
-        for (int index = 0; index < swarm.capacity(); index++) {
-            Agent agent = UpdateTracker.judged(swarm, index) ? swarm.agent(index) : null;
-            boolean holds = agent != null && ending.entry.equals(agent.state().get(ending.entry.key()));
+        for (int index : agents) {
+            Entry stored = agent(index).state().get(entry.key());
+            boolean holds = entry.equals(stored);
             held |= holds;
-            boolean shows = holds
-                    && agent != null
-                    && !swarm.paused(index)
-                    // a clock that was ahead has set a later expiry
-                    && agent.wallMillis() >= Version.millis(ending.entry.version()) + ttlMillis
-                    && !agent.expiries().isExpired(ending.entry);
-            ending.shownFor.set(index, shows ? ending.shownFor.get(index) + 1 : 0);
-            if (ending.shownFor.get(index) > roundsMax && shown == null) {
-                shown = new Violation(
-                        HIDDEN,
-                        swarm.rounds(),
-                        "agent " + index + " shows " + ending.entry + ", which ended at round " + ending.expiryRound);
+            boolean overdue = holds && !swarm.paused(index) && isOverdue(value.write, index);
+            value.shownFor.set(index, overdue ? value.shownFor.get(index) + 1 : 0);
+            if (value.shownFor.get(index) > roundsMax) {
+                reportShown(index, entry);
+            } else if (holds
+                    && isRunning(value.write)
+                    && agent(index).expiries().isExpired(entry)) {
+                report(SHOWN, "agent " + index + " hides " + entry);
+            } else if (stored != null && isRunning(value.write) && isExpiryOfAnother(stored, value.write)) {
+                report(KEPT, stored + " won over " + entry);
             }
         }
         return held;
     }
 
-    /** Returns whether every expiring key has been deleted everywhere. */
+    private boolean isOverdue(Write write, int index) {
+        Agent agent = agent(index);
+        // a version that was ahead may have set a later expiry
+        return write.lifetime().millis() > 0
+                && agent.wallMillis()
+                        >= Version.millis(write.entry().version())
+                                + write.lifetime().millis()
+                && !agent.expiries().isExpired(write.entry())
+                && !crowded.get(index);
+    }
+
+    /** Returns whether nothing can have ended a value yet. */
+    private boolean isRunning(Write write) {
+        return clocksAreRight && !write.lifetime().withOwner() && swarm.trueMillis() < write.endMillis();
+    }
+
+    /** Returns whether a tombstone has replaced a key's newest write, although no client has deleted that key. */
+    private boolean isExpiryOfAnother(Entry stored, Write write) {
+        return stored.isTombstone()
+                && stored.supersedes(write.entry())
+                && clients.of(stored.key()).stream()
+                        .map(Write::entry)
+                        .noneMatch(other -> other.supersedes(write.entry())
+                                || (other.isTombstone() && other.owner() == stored.owner()));
+    }
+
+    private void reportShown(int index, Entry entry) {
+        report(HIDDEN, "agent " + index + " shows " + entry + ", which has ended");
+    }
+
+    private void report(String rule, String what) {
+        violations.putIfAbsent(rule, new Violation(rule, swarm.rounds(), what));
+    }
+
+    /** Returns whether every key that ends in this run has been deleted everywhere. */
     @Override
     public boolean isOver() {
-        return open.isEmpty();
+        return open.stream().noneMatch(this::ends);
     }
 
-    /** Returns the violations. Call when the run has finished. */
     @Override
     public List<Violation> violations() {
-        List<Violation> all = new ArrayList<>();
-        if (shown != null) {
-            all.add(shown);
-        }
-        for (Entry entry : newest.values()) {
-            Entry tombstone = permanent.contains(entry) ? winner(entry) : null;
-            if (tombstone != null) {
-                all.add(new Violation(KEPT, swarm.rounds(), tombstone + " won over " + entry));
-                return all;
+        // an agent that was away may have brought a value back
+        for (Write write : clients.all()) {
+            if (write.endMillis() < swarm.trueMillis() - LONG_AGO_MILLIS) {
+                UpdateTracker.judged(swarm)
+                        .filter(index -> write.entry()
+                                        .equals(agent(index)
+                                                .state()
+                                                .get(write.entry().key()))
+                                && isOverdue(write, index))
+                        .forEach(index -> reportShown(index, write.entry()));
             }
         }
-        return all;
-    }
-
-    /** Returns an expiry tombstone that has superseded the entry at a live agent, or null. */
-    private @Nullable Entry winner(Entry entry) {
-        for (int index = 0; index < swarm.capacity(); index++) {
-            Agent agent = UpdateTracker.judged(swarm, index) ? swarm.agent(index) : null;
-            Entry held = agent == null ? null : agent.state().get(entry.key());
-            if (held != null && held.isTombstone() && held.supersedes(entry) && !written.contains(held)) {
-                return held;
-            }
-        }
-        return null;
+        return List.copyOf(violations.values());
     }
 }

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +88,7 @@ final class FaultInjector {
                 falseDeaths.expect(index);
             }
         }
-        if (scenario.faults().stream().anyMatch(Fault.Clock.class::isInstance)) {
+        if (scenario.faults().stream().anyMatch(fault -> fault instanceof Fault.Clock || fault instanceof Fault.Skip)) {
             swarm.enableTimestamps();
         }
     }
@@ -179,6 +180,7 @@ final class FaultInjector {
             case Fault.Crash crash -> crash(targets.crashing(crash, number, round), number, round);
             case Fault.Restart restart -> restart(restart, number, backups.remove(number), randomBits);
             case Fault.Forget _ -> forget();
+            case Fault.Skip skip -> skip(skip);
             case Fault.Join join -> join(join, number, randomBits);
             case Fault.Leave leave -> leave(leave, number, randomBits);
             case Fault.Hostile hostile -> sendHostile(hostile, number, randomBits);
@@ -244,7 +246,7 @@ final class FaultInjector {
     }
 
     private int restart(Fault.Restart restart, int number, @Nullable Backup backup, long randomBits) {
-        Stream<Integer> stopped = Stream.concat(crashed.stream(), gone.stream());
+        Stream<Integer> stopped = Stream.concat(crashed.stream(), gone.stream()).filter(choice.area(restart)::contains);
         List<Integer> chosen = restart.count() == 0
                 ? stopped.toList()
                 : stopped.sorted(Comparator.comparingLong(index -> mix(randomBits, index, 1)))
@@ -288,6 +290,11 @@ final class FaultInjector {
             });
         }
         return crashed.size();
+    }
+
+    private int skip(Fault.Skip skip) {
+        swarm.skip(TimeUnit.SECONDS.toNanos(skip.seconds()));
+        return running();
     }
 
     private boolean isRunning(Member member) {

@@ -9,6 +9,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.sim.check.ConvergenceChecker;
 import io.murmur.sim.check.Expectation;
 import io.murmur.sim.check.ObservedSwarm;
+import io.murmur.sim.check.Room;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.engine.SwarmCounters;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a swarm ends as good as new. Its rosters and tree must be in order throughout a window in which it sends no
- * more than an idle swarm. It must then agree, and spread a write as fast as a new swarm.
+ * more than an idle swarm. It must then agree, and spread a write as fast as a new swarm. None of this is
+ * expected if its values do not fit in every agent.
  */
 final class HealthCheck implements Expectation {
     static final String HEALTHY = "healthyWithinRounds";
@@ -33,6 +35,9 @@ final class HealthCheck implements Expectation {
     private static final long PURPOSE = 0x4EA17;
     private static final int WINDOW_ROUNDS = 50;
     private static final int FANOUT = 3;
+
+    /** By then the agents have met again, and know which values are live. */
+    private static final int OVERFULL_ROUNDS = 450;
 
     /** Even in a new swarm, a write now and then misses an agent, which then needs a repair. */
     private static final int PROBES_MAX = 2;
@@ -58,6 +63,7 @@ final class HealthCheck implements Expectation {
     private int probes;
     private @Nullable Entry probe;
     private boolean healthy;
+    private boolean overfull;
     private boolean over;
 
     HealthCheck(Scenario scenario, Swarm swarm, ObservedSwarm view, TreeChecks tree, FaultInjector injector) {
@@ -81,6 +87,13 @@ final class HealthCheck implements Expectation {
                         .isEmpty()
                 && injector.running() == 1) {
             healthy = true; // its seeds are all gone, so it waits
+            over = true;
+            return;
+        }
+        long calm = swarm.rounds() - scenario.quiescentFrom();
+        if (calm >= OVERFULL_ROUNDS && calm % WINDOW_ROUNDS == 0 && Room.isOverfull(view)) {
+            overfull = true;
+            healthy = true;
             over = true;
             return;
         }
@@ -115,6 +128,8 @@ final class HealthCheck implements Expectation {
                     Symptom.of("agents whose state differs from the first", () -> ConvergenceChecker.differing(view));
             if (differing.isPresent()) {
                 trouble = differing.describe(); // they do briefly whenever tombstones are collected
+            } else if (failing(agent -> Room.hasSpare(agent.state())).findAny().isPresent()) {
+                trouble = "an agent has no room for a write";
             } else {
                 window = null;
                 endWindow(since);
@@ -157,7 +172,10 @@ final class HealthCheck implements Expectation {
                 IntStream.range(0, swarm.capacity()).filter(swarm::running).count();
         double rate = (swarm.counters().sent() - since.sent()) / seconds / Math.max(1, senders);
         int hops = scenario.network().obstacles().isSet() ? RELAYED_HOPS : 1;
-        if (rate > hops * IDLE_DATAGRAMS_PER_SECOND && !scenario.program().isSet()) {
+        // with a short retention, owners renew their keys every few seconds
+        boolean renews =
+                scenario.workload().ephemeral() > 0 && scenario.tuning().tombstoneMillis() > 0;
+        if (rate > hops * IDLE_DATAGRAMS_PER_SECOND && !scenario.program().isSet() && !renews) {
             trouble = String.format(Locale.ROOT, "idle agents send %.1f datagrams a second", rate);
             return;
         }
@@ -190,6 +208,11 @@ final class HealthCheck implements Expectation {
 
     private IntStream failing(Predicate<Agent> condition) {
         return UpdateTracker.judged(swarm).filter(index -> !condition.test(Objects.requireNonNull(swarm.agent(index))));
+    }
+
+    /** Returns whether the check has ended because the swarm's values do not fit in every agent. */
+    boolean isOverfull() {
+        return overfull;
     }
 
     /** Returns whether this check has just written, which ends a calm period. */

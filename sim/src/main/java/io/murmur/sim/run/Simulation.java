@@ -93,8 +93,7 @@ public final class Simulation {
         before = swarm.counters();
         quiet = new QuietDetector(swarm);
         load = new LoadRecorder(swarm);
-        ExpiryChecker expiries = scenario.workload().ending() > 0 ? new ExpiryChecker(scenario, swarm) : null;
-        writers = new WorkloadDriver(scenario.workload(), swarm, tracker, expiries);
+        writers = new WorkloadDriver(scenario, swarm, tracker, watchers.removals());
         operations = scenario.hasOperations() ? new Operations(scenario, swarm, watchers.operations()) : null;
         SwarmPrograms loaded = swarm.plan().programs();
         programs = loaded == null ? null : new ProgramRun(scenario, loaded, swarm);
@@ -105,11 +104,10 @@ public final class Simulation {
                                 & Serializable)
                         () -> injector.seedsRun());
         view = sampled.complete();
-        checks =
-                new ExpectationChecks(scenario, view, swarm, tracker, writers, injector, expiries, watchers.removals());
+        checks = new ExpectationChecks(scenario, view, swarm, tracker, writers, injector, watchers.removals());
         Settings settings = swarm.plan().settings();
         // each agent collects in a round of its own, and those of a quiet swarm are seconds apart
-        boolean collects = scenario.workload().deletes() + scenario.workload().ending() > 0
+        boolean collects = scenario.workload().leavesTombstones()
                 && roundsMax * settings.gossip().intervalNanos()
                         > settings.gossip().tombstoneNanos();
         boolean faults = collects || !scenario.faults().isEmpty() || scenario.bootstrap() == Bootstrap.SEEDS;
@@ -290,6 +288,7 @@ public final class Simulation {
                 scenario.facts(),
                 scenario.tuning().pairsMax(),
                 scenario.machines(),
+                scenario.tuning().limitsByAgent(),
                 programs);
     }
 
@@ -365,7 +364,7 @@ public final class Simulation {
         checkSends(); // the commands above count towards the previous interval
         swarm.advance();
         boolean programsWrote = programs != null && programs.onRound();
-        if (writers.merging().agentsWrote() || programsWrote) {
+        if (writers.merging().agentsWrote() || programsWrote || writers.ownersRenewed()) {
             disturbed = swarm.rounds();
         }
         wallNanos += System.nanoTime() - wall;

@@ -2,29 +2,35 @@ package io.murmur.sim.run;
 
 import static io.murmur.protocol.random.SplitMix64.mix;
 
+import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.expiry.Lifetime;
+import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sim.audit.ClientLog;
+import io.murmur.sim.check.Removals;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.merging.MergingWorkload;
 import io.murmur.sim.scenario.Opinions;
+import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.scenario.Workload;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the workload, acting as the agents' applications. A rejected write is retried before every round until it is
- * accepted.
+ * accepted. One that lacks room is given up, unless the scenario expects {@code noWriteLost}.
  */
 final class WorkloadDriver {
     private static final long PURPOSE = 0x3217;
@@ -32,6 +38,9 @@ final class WorkloadDriver {
     private static final long DELETE = 2;
     private static final long VALUE = 3;
     private static final long ENDING = 4;
+    private static final long TTL = 5;
+    private static final long EPHEMERAL = 6;
+    private static final long CHURN = 7;
 
     private final Workload workload;
     private final Swarm swarm;
@@ -40,19 +49,24 @@ final class WorkloadDriver {
     private final OpinionWorkload opinions;
     private final MergingWorkload merging;
     private final LargeValueReader largeValues;
-    private final @Nullable ExpiryChecker expiries;
+    private final Removals removals;
+    private final boolean waitsForRoom;
+    private final ClientLog clients = new ClientLog();
     private final List<String> keys = new ArrayList<>();
     private final Map<Hash, Entry> newest = new LinkedHashMap<>();
     private final List<Write> waiting = new ArrayList<>();
     private long rejections;
+    private int lasting;
+    private int churned;
+    private long lastVersions;
 
     /** A requested write; a null value is a deletion. */
-    private record Write(int writer, Bytes key, @Nullable Bytes value, boolean expires) {}
+    private record Write(int writer, Bytes key, @Nullable Bytes value, Lifetime lifetime) {}
 
-    /** Takes a null {@code expiries} if the workload has no expiring keys. */
-    WorkloadDriver(Workload workload, Swarm swarm, UpdateTracker tracker, @Nullable ExpiryChecker expiries) {
-        this.expiries = expiries;
-        this.workload = workload;
+    WorkloadDriver(Scenario scenario, Swarm swarm, UpdateTracker tracker, Removals removals) {
+        this.removals = removals;
+        this.workload = scenario.workload();
+        this.waitsForRoom = scenario.expectations().noWriteLost();
         this.swarm = swarm;
         this.tracker = tracker;
         this.choice = new SeededChoice(swarm, PURPOSE);
@@ -69,17 +83,14 @@ final class WorkloadDriver {
         if (round > workload.to()) {
             largeValues.read();
         }
-        if (round < workload.from() || round > workload.to()) {
+        if (!workload.writesBefore(round)) {
             return retried;
         }
         for (int i = 0; i < workload.perRound(); i++) {
             long randomBits = choice.randomBits(round, i);
             int writer = choice.member(randomBits);
             if (writer >= 0) {
-                Write write = nextWrite(writer, randomBits);
-                if (!tryWrite(write)) {
-                    waiting.add(write);
-                }
+                nextWrites(writer, randomBits).forEach(this::request);
             }
         }
         for (int i = 0; i < workload.merging().perRound(); i++) {
@@ -99,39 +110,66 @@ final class WorkloadDriver {
                 || workload.merging().perRound() > 0;
     }
 
-    private Write nextWrite(int writer, long randomBits) {
-        if (!keys.isEmpty() && SplitMix64.unit(mix(randomBits, DELETE)) < workload.deletes()) {
-            return new Write(
-                    writer, Bytes.utf8(keys.get(SeededChoice.below(mix(randomBits, KEY), keys.size()))), null, false);
+    private List<Write> nextWrites(int writer, long randomBits) {
+        Bytes value = Bytes.of(value(randomBits));
+        if (lasting < workload.lasting()) {
+            return List.of(new Write(writer, Bytes.utf8("lasting-" + lasting++), value, Lifetime.FOREVER));
         }
-        boolean expires = SplitMix64.unit(mix(randomBits, ENDING)) < workload.ending();
-        return new Write(writer, Bytes.utf8(key(randomBits)), Bytes.of(value(randomBits)), expires);
+        boolean deletes = swarm.rounds() >= workload.deletesFrom();
+        if (deletes && SplitMix64.unit(mix(randomBits, CHURN)) < workload.churn()) {
+            Bytes key = Bytes.utf8("churn-" + churned++);
+            return List.of(
+                    new Write(writer, key, value, Lifetime.FOREVER), new Write(writer, key, null, Lifetime.FOREVER));
+        }
+        if (deletes && !keys.isEmpty() && SplitMix64.unit(mix(randomBits, DELETE)) < workload.deletes()) {
+            Bytes key = Bytes.utf8(keys.get(SeededChoice.below(mix(randomBits, KEY), keys.size())));
+            return List.of(new Write(writer, key, null, Lifetime.FOREVER));
+        }
+        return List.of(new Write(writer, Bytes.utf8(key(randomBits)), value, lifetime(randomBits)));
+    }
+
+    private Lifetime lifetime(long randomBits) {
+        double range = Math.max(1, (double) workload.ttlMillisMax() / workload.ttlMillis());
+        long millis = (long) (workload.ttlMillis() * StrictMath.pow(range, SplitMix64.unit(mix(randomBits, TTL))));
+        return new Lifetime(
+                SplitMix64.unit(mix(randomBits, ENDING)) < workload.ending() ? millis : 0,
+                SplitMix64.unit(mix(randomBits, EPHEMERAL)) < workload.ephemeral());
+    }
+
+    private void request(Write write) {
+        if (!tryWrite(write)) {
+            waiting.add(write);
+        }
     }
 
     private void writeOpinions(long round) {
         for (int agent = 0; agent < swarm.capacity(); agent++) {
             if (swarm.running(agent) && !swarm.paused(agent) && opinions.writes(agent, round)) {
-                Write write = new Write(agent, opinions.key(agent), opinions.opinion(agent, round), false);
-                if (!tryWrite(write)) {
-                    waiting.add(write);
-                }
+                request(new Write(agent, opinions.key(agent), opinions.opinion(agent, round), Lifetime.FOREVER));
             }
         }
     }
 
+    /** Returns false if the write is to be retried. */
     private boolean tryWrite(Write write) {
+        Agent agent = Objects.requireNonNull(swarm.agent(write.writer));
         switch (Objects.requireNonNull(outcome(write), "the writer is not running")) {
             case Outcome.Written(Entry entry) -> {
-                if (expiries != null) {
-                    expiries.wrote(entry, write.expires);
+                clients.acknowledged(entry, write.writer, write.lifetime, agent.wallMillis());
+                if (write.lifetime.expires()) {
+                    removals.expiresFrom(
+                            entry, agent.wallMillis() + (write.lifetime.withOwner() ? 0 : write.lifetime.millis()));
                 }
                 tracker.wrote(entry, write.writer, swarm.rounds(), swarm.nowNanos());
                 newest.merge(entry.key(), entry, (before, now) -> now.supersedes(before) ? now : before);
                 return true;
             }
-            case Outcome.Rejected _ -> {
+            case Outcome.Rejected(WriteRejection reason) -> {
                 rejections++;
-                return false;
+                if (reason == WriteRejection.FULL && write.value == null) {
+                    clients.refusedDeletion(agent, write.key, write.writer, swarm.rounds());
+                }
+                return reason == WriteRejection.FULL && !waitsForRoom;
             }
         }
     }
@@ -142,12 +180,30 @@ final class WorkloadDriver {
             return swarm.delete(write.writer, key);
         }
         boolean large = write.value.length() > Limits.VALUE_BYTES_CEILING;
-        if (!write.expires && !large) {
+        if (!write.lifetime.expires() && !large) {
             return swarm.put(write.writer, key, write.value.toArray());
         }
         EntryDraft.Content value = large ? swarm.store(write.writer, write.value) : new EntryDraft.Value(write.value);
-        Lifetime lifetime = write.expires ? new Lifetime(workload.ttlMillis(), false) : Lifetime.FOREVER;
-        return swarm.write(write.writer, new EntryDraft(write.key, value, Scope.SWARM, lifetime));
+
+        return swarm.write(write.writer, new EntryDraft(write.key, value, Scope.SWARM, write.lifetime));
+    }
+
+    /** Returns whether an owner may have renewed a key that ends with it, since the last call. */
+    boolean ownersRenewed() {
+        if (workload.ephemeral() == 0) {
+            return false;
+        }
+        long before = lastVersions;
+        lastVersions = IntStream.range(0, swarm.capacity())
+                .mapToObj(swarm::agent)
+                .filter(Objects::nonNull)
+                .mapToLong(Agent::lastVersion)
+                .sum();
+        return lastVersions != before;
+    }
+
+    ClientLog clients() {
+        return clients;
     }
 
     LargeValueReader largeValues() {

@@ -23,7 +23,7 @@ public sealed interface Fault {
      */
     default int recoveryStart() {
         return switch (this) {
-            case Crash _, Restart _, Join _, Leave _, Forget _ -> to() - 1;
+            case Crash _, Restart _, Join _, Leave _, Forget _, Skip _ -> to() - 1;
             default -> to();
         };
     }
@@ -52,7 +52,8 @@ public sealed interface Fault {
                     Load _,
                     FullDisk _,
                     Lie _,
-                    Forget _ -> false;
+                    Forget _,
+                    Skip _ -> false;
         };
     }
 
@@ -60,7 +61,7 @@ public sealed interface Fault {
     default boolean disruptsDelivery() {
         return switch (this) {
             case Partition _, CutOff _, Loss _, Sleep _, Slow _, Pause _, Load _ -> true;
-            case Crash _, Restart _, Join _, Leave _, Hostile _, Clock _, FullDisk _, Lie _, Forget _ -> false;
+            case Crash _, Restart _, Join _, Leave _, Hostile _, Clock _, FullDisk _, Lie _, Forget _, Skip _ -> false;
         };
     }
 
@@ -89,8 +90,10 @@ public sealed interface Fault {
                         restart.backupAge,
                         restart.moved,
                         restart.renewed,
-                        restart.staleSeeds);
+                        restart.staleSeeds,
+                        restart.regions);
             case Forget _ -> new Forget(start);
+            case Skip skip -> new Skip(start, skip.seconds);
             case Partition cut -> new Partition(start, end, cut.share, cut.oneWay, cut.regions);
             case Loss loss -> new Loss(start, end, loss.share, loss.regions);
             case Join join -> new Join(start, end, join.perRound, join.share, join.first);
@@ -173,7 +176,15 @@ public sealed interface Fault {
      * @param renewed whether they get new identities, as real agents do on empty disks
      * @param staleSeeds whether their seeds are the first agents, running or not
      */
-    record Restart(int at, boolean kept, int count, int backupAge, boolean moved, boolean renewed, boolean staleSeeds)
+    record Restart(
+            int at,
+            boolean kept,
+            int count,
+            int backupAge,
+            boolean moved,
+            boolean renewed,
+            boolean staleSeeds,
+            List<String> regions)
             implements Fault {
         public Restart {
             if (renewed && kept) {
@@ -186,9 +197,22 @@ public sealed interface Fault {
 
         /** Restarts all stopped agents. */
         public Restart(int at, boolean kept) {
-            this(at, kept, 0, 0, false, false, false);
+            this(at, kept, 0, 0, false, false, false, List.of());
         }
 
+        @Override
+        public int from() {
+            return at;
+        }
+
+        @Override
+        public int to() {
+            return at + 1;
+        }
+    }
+
+    /** Time passes without rounds: true time and all wall clocks jump ahead, and no timer does. */
+    record Skip(int at, int seconds) implements Fault {
         @Override
         public int from() {
             return at;

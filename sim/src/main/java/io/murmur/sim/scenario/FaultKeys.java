@@ -89,7 +89,15 @@ final class FaultKeys {
                     Key.flag(
                             "staleSeeds",
                             false,
-                            "whether their seeds are the first three agents, instead of running ones")),
+                            "whether their seeds are the first three agents, instead of running ones"),
+                    REGION),
+            kind(
+                    "skip",
+                    Fault.Skip.class,
+                    "time passes without rounds: all wall clocks jump ahead together and stay right, and no timer moves",
+                    "at: 60, seconds: 172800",
+                    AT,
+                    Key.integer("seconds", 3_600, 1, Integer.MAX_VALUE, "the time that passes, in s")),
             kind(
                     "forget",
                     Fault.Forget.class,

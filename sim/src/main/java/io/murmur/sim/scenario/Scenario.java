@@ -440,6 +440,14 @@ public record Scenario(
         return copy.build();
     }
 
+    /** Returns the longest simulated time that the run can take, with the time that it skips. */
+    public long millisMax() {
+        long skipped = faults.stream()
+                .mapToLong(fault -> fault instanceof Fault.Skip skip ? skip.seconds() : 0)
+                .sum();
+        return skipped * 1_000 + roundsMax * (settings().gossip().intervalNanos() / 1_000_000);
+    }
+
     /** Returns the round at which all writes and faults have finished. */
     public int quiescentFrom() {
         return Math.max(faultsEnd(), workload.writesAny() ? workload.to() : 0);

@@ -116,7 +116,17 @@ final class ScenarioKeys {
                     0,
                     0,
                     Limits.ENTRIES_CEILING,
-                    "the maximum number of entries, including tombstones; 0 for the agent's default"));
+                    "the maximum number of entries, including tombstones; 0 for the agent's default"),
+            byAgent(
+                    "entriesByAgent",
+                    Limits.ENTRIES_CEILING,
+                    "[0, 0, 120]",
+                    "a list with the `entriesMax` of each agent, which repeats if it is too short; 0 for `entriesMax`"),
+            byAgent(
+                    "memoryByAgent",
+                    Integer.MAX_VALUE,
+                    "[0, 0, 50000]",
+                    "such a list with the memory for each agent's entries, in bytes, of which an entry takes its length and 256; 0 for no limit"));
 
     private static final Key<Integer> WRITES_FROM =
             Key.integer("from", 0, "the first round that is preceded by writes");
@@ -180,6 +190,23 @@ final class ScenarioKeys {
             Key.share("deletes", "the fraction of writes that delete an earlier key"),
             ENDING,
             TTL.readBy(ScenarioKeys::ttlMillis).omittedIf(Workload.class, workload -> workload.ending() == 0),
+            Key.longInteger(
+                    "ttlMillisMax",
+                    0,
+                    0,
+                    Lifetime.MILLIS_MAX,
+                    "if above `ttlMillis`, each TTL is drawn between the two, with a uniform logarithm"),
+            Key.share("ephemeral", "the fraction of values that end with their owner"),
+            Key.integer(
+                    "lasting",
+                    0,
+                    "the number of keys that are written first, and never changed; they are not among `keys`"),
+            Key.share(
+                    "churn",
+                    "the fraction of writes that create a further key and delete it at once, which leaves only a tombstone"),
+            Key.integer("deletesFrom", 0, "the first round to which `deletes` and `churn` apply"),
+            Key.integer("burstRounds", 1, 1, ROUNDS_MAX, "the rounds with writes before each pause"),
+            Key.integer("pauseRounds", 0, 0, ROUNDS_MAX, "the rounds without writes after each burst"),
             Key.constant(
                     "opinions",
                     Opinions.NONE,
@@ -208,6 +235,11 @@ final class ScenarioKeys {
             Stream.concat(SWARM.stream(), SECTIONS.stream()).toList());
 
     private ScenarioKeys() {}
+
+    private static Key<List<Integer>> byAgent(String name, int max, String example, String meaning) {
+        return Key.of(name, KeyHelp.of("0", "numbers", meaning, example), settings -> settings.wholes(name, 0, 0, max))
+                .omitting(List.of(0));
+    }
 
     /** Reads {@code places}, which defaults to the initial agents plus those that join later. */
     private static int places(Section root) {

@@ -70,6 +70,7 @@ final class ScenarioValidator {
             case Fault.CutOff _,
                     Fault.Restart _,
                     Fault.Forget _,
+                    Fault.Skip _,
                     Fault.Loss _,
                     Fault.Join _,
                     Fault.Hostile _,

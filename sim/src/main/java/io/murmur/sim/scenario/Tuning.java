@@ -8,6 +8,8 @@ import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.membership.MembershipSettings;
 import io.murmur.protocol.state.Limits;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Overrides of the agents' LAN defaults. A value of 0 keeps the default.
@@ -22,6 +24,8 @@ import io.murmur.protocol.state.Limits;
  * @param slowdown the factor on the intervals of probes, reports and heartbeats, and on the timeouts that depend on them
  * @param forgetMillis how long dead members and lost groups are remembered
  * @param entriesMax the maximum number of entries
+ * @param entriesByAgent the same for each agent in turn
+ * @param memoryByAgent the maximum memory of each agent's entries in turn, in bytes
  */
 public record Tuning(
         long tombstoneMillis,
@@ -33,7 +37,9 @@ public record Tuning(
         boolean pairKeys,
         int slowdown,
         long forgetMillis,
-        int entriesMax) {
+        int entriesMax,
+        List<Integer> entriesByAgent,
+        List<Integer> memoryByAgent) {
     /** No overrides. */
     public static final Tuning NONE = new Tuning(0, 0, 0, 0, 0);
 
@@ -47,7 +53,7 @@ public record Tuning(
 
     /** Creates overrides that keep the default bandwidth. */
     public Tuning(long tombstoneMillis, int newsMax, int payloadsMax, int datagramsMax, int groupMax) {
-        this(tombstoneMillis, newsMax, payloadsMax, datagramsMax, groupMax, 0, false, 1, 0, 0);
+        this(tombstoneMillis, newsMax, payloadsMax, datagramsMax, groupMax, 0, false, 1, 0, 0, List.of(0), List.of(0));
     }
 
     Tuning withPairKeys(boolean used) {
@@ -61,7 +67,30 @@ public record Tuning(
                 used,
                 slowdown,
                 forgetMillis,
-                entriesMax);
+                entriesMax,
+                entriesByAgent,
+                memoryByAgent);
+    }
+
+    /** Returns the limits of each agent in turn, or none if all have those of {@link #settings}. */
+    public List<Limits> limitsByAgent() {
+        Limits all = settings(0).limits();
+        List<Limits> each = IntStream.range(0, entriesByAgent.size() * memoryByAgent.size())
+                .mapToObj(index -> limited(
+                        all,
+                        entriesByAgent.get(index % entriesByAgent.size()),
+                        memoryByAgent.get(index % memoryByAgent.size())))
+                .toList();
+        return each.stream().allMatch(all::equals) ? List.of() : each;
+    }
+
+    private static Limits limited(Limits all, int entries, long memoryBytes) {
+        return new Limits(
+                all.keyBytesMax(),
+                all.valueBytesMax(),
+                entries == 0 ? all.entriesMax() : entries,
+                all.stateBytesMax(),
+                memoryBytes == 0 ? all.memoryBytesMax() : memoryBytes);
     }
 
     /** Returns the number of pair keys that an agent retains; 0 if it uses none. */
@@ -73,13 +102,11 @@ public record Tuning(
     public Settings settings(int fanout) {
         Settings lan = Settings.lan();
         GossipSettings gossip = lan.gossip().withFanout(fanout).withConvergenceSamples(0);
-        Limits limits = lan.limits();
+
         return new Settings(
                 tuned(gossip),
                 slowed(lan.membership()),
-                entriesMax == 0
-                        ? limits
-                        : new Limits(limits.keyBytesMax(), limits.valueBytesMax(), entriesMax, limits.stateBytesMax()),
+                limited(lan.limits(), entriesMax, 0),
                 lan.allowance(),
                 lan.leaveNanos());
     }

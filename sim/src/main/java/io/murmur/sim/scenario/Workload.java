@@ -3,6 +3,7 @@ package io.murmur.sim.scenario;
 import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.state.Limits;
 import io.murmur.sim.merging.MergingPlan;
+import java.util.stream.LongStream;
 
 /**
  * The writes of applications. Each write goes to a random agent.
@@ -15,6 +16,13 @@ import io.murmur.sim.merging.MergingPlan;
  * @param deletes the fraction of writes that delete an earlier key, 0 to 1
  * @param ending the fraction of values that expire, 0 to 1
  * @param ttlMillis the TTL of expiring values
+ * @param ttlMillisMax if above {@code ttlMillis}, the longest of random TTLs
+ * @param ephemeral the fraction of values that end with their owner, 0 to 1
+ * @param lasting the number of further keys that are written first, and never changed
+ * @param churn the fraction of writes that create a further key and delete it at once, 0 to 1
+ * @param deletesFrom the first round to which {@code deletes} and {@code churn} apply
+ * @param burstRounds the rounds with writes before each pause
+ * @param pauseRounds the rounds without writes after each burst
  * @param opinions what each agent also writes to its own key
  * @param merging the changes to values that merge, in the same rounds
  */
@@ -27,6 +35,13 @@ public record Workload(
         double deletes,
         double ending,
         int ttlMillis,
+        long ttlMillisMax,
+        double ephemeral,
+        int lasting,
+        double churn,
+        int deletesFrom,
+        int burstRounds,
+        int pauseRounds,
         Opinions opinions,
         MergingPlan merging) {
     /** The customary size of an update in gossip benchmarks. */
@@ -42,7 +57,24 @@ public record Workload(
 
     /** Creates a workload without expiring values or opinions. */
     public Workload(int from, int to, int perRound, int valueBytes, int keys, double deletes) {
-        this(from, to, perRound, valueBytes, keys, deletes, 0, TTL_MILLIS, Opinions.NONE, MergingPlan.NONE);
+        this(
+                from,
+                to,
+                perRound,
+                valueBytes,
+                keys,
+                deletes,
+                0,
+                TTL_MILLIS,
+                0,
+                0,
+                0,
+                0,
+                0,
+                1,
+                0,
+                Opinions.NONE,
+                MergingPlan.NONE);
     }
 
     public Workload {
@@ -59,12 +91,44 @@ public record Workload(
     /** Returns a copy that is delayed by a number of rounds. */
     Workload delayedBy(int rounds) {
         return new Workload(
-                from + rounds, to + rounds, perRound, valueBytes, keys, deletes, ending, ttlMillis, opinions, merging);
+                from + rounds,
+                to + rounds,
+                perRound,
+                valueBytes,
+                keys,
+                deletes,
+                ending,
+                ttlMillis,
+                ttlMillisMax,
+                ephemeral,
+                lasting,
+                churn,
+                deletesFrom == 0 ? 0 : deletesFrom + rounds,
+                burstRounds,
+                pauseRounds,
+                opinions,
+                merging);
     }
 
-    /** Returns the total number of writes. */
+    /** Returns whether writes precede a round. */
+    public boolean writesBefore(long round) {
+        return round >= from && round <= to && (round - from) % (burstRounds + pauseRounds) < burstRounds;
+    }
+
+    /** Returns the total number of writes, without the deletions of {@code churn}. */
     public long writes() {
-        return (long) perRound * (to - from + 1);
+        return perRound
+                * LongStream.rangeClosed(from, to).filter(this::writesBefore).count();
+    }
+
+    /** Returns whether some values have a TTL, or end with their owner. */
+    public boolean expires() {
+        return ending > 0 || ephemeral > 0;
+    }
+
+    /** Returns whether the workload leaves tombstones. */
+    public boolean leavesTombstones() {
+        return deletes > 0 || churn > 0 || expires();
     }
 
     /** Returns whether the workload has any writes, opinions or changes to values that merge. */
@@ -84,6 +148,6 @@ public record Workload(
 
     /** Returns whether each update has its own key, which is never overwritten, deleted or expired. */
     public boolean distinct() {
-        return keys == 0 && deletes == 0 && ending == 0 && opinions == Opinions.NONE && merging.perRound() == 0;
+        return keys == 0 && !leavesTombstones() && opinions == Opinions.NONE && merging.perRound() == 0;
     }
 }

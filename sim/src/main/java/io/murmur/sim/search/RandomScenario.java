@@ -76,7 +76,18 @@ public final class RandomScenario {
 
     /** Returns the scenario of a seed. */
     public static Scenario of(long seed, Space space) {
-        return ScenarioReader.of("seed-" + seed, new RandomScenario(seed, space).draw(space), space.overrides());
+        Map<String, Object> keys =
+                isData(seed, space) ? DataScenario.draw(seed, space) : new RandomScenario(seed, space).draw(space);
+        return ScenarioReader.of("seed-" + seed, keys, space.overrides());
+    }
+
+    /** Options may contradict what such a scenario needs. */
+    private static boolean isData(long seed, Space space) {
+        boolean free = !space.late()
+                && space.settings() == null
+                && space.overrides().isEmpty()
+                && space.agentsMin() <= DataScenario.AGENTS_MAX;
+        return Objects.requireNonNullElse(space.data(), free && new Draws(seed ^ Long.MIN_VALUE).chance(0.2));
     }
 
     private Map<String, Object> draw(Space space) {

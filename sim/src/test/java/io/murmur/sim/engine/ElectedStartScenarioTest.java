@@ -49,6 +49,7 @@ class ElectedStartScenarioTest {
                 FactPlan.NONE,
                 0,
                 MachinePlan.NONE,
+                List.of(),
                 null);
         return new Swarm(plan, (first, count) -> (agent, now, event) -> {
             if (event instanceof TreeEvent change) {

@@ -79,6 +79,7 @@ final class SmallTree implements AutoCloseable {
                 FactPlan.NONE,
                 0,
                 MachinePlan.NONE,
+                List.of(),
                 null));
     }
 

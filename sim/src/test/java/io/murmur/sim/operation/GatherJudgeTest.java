@@ -66,6 +66,7 @@ class GatherJudgeTest {
                 facts,
                 0,
                 MachinePlan.NONE,
+                List.of(),
                 null);
         return new Swarm(plan, sinks);
     }

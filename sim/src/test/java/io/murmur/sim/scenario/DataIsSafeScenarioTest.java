@@ -3,6 +3,7 @@ package io.murmur.sim.scenario;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.protocol.state.Entry;
+import io.murmur.sim.audit.ClientLog;
 import io.murmur.sim.audit.DataAudit;
 import io.murmur.sim.audit.Limit;
 import io.murmur.sim.check.Removals;
@@ -72,7 +73,7 @@ class DataIsSafeScenarioTest {
         List<DataAudit> audits = new ArrayList<>();
         run(actual, swarm -> {
             if (audits.isEmpty()) {
-                audits.add(new DataAudit(scenario(assumed), swarm, new Removals()));
+                audits.add(new DataAudit(scenario(assumed), swarm, new Removals(), new ClientLog()));
             }
             audits.getFirst()
                     .check(IntStream.range(0, swarm.capacity())
