@@ -13,6 +13,7 @@ import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.expiry.ExpiryRecord;
 import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.host.CollectionEvent;
+import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedKey;
@@ -223,20 +224,26 @@ class RejoinTest {
         assertEquals(2, discarded(swarm).stream().distinct().count());
     }
 
-    @Test
-    void aWriteThatAPeerHadIsNotPublishedHoweverManyMembersWereOff() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWriteThatAPeerHadIsNotPublishedHoweverManyMembersWereOff(boolean restarts) {
         Swarm swarm = Swarm.of(5, TestSettings.withForget(BRIEF, 600 * SECOND), 54);
         IntStream.range(2, 5).forEach(swarm::crash);
         swarm.run(40 * SECOND);
         swarm.put(1, "gone", "value");
         swarm.run(SECOND);
-        swarm.crash(1);
+        swarm.network().only((from, to) -> from != 1 && to != 1);
         IntStream.range(2, 5).forEach(index -> swarm.reboot(index, true, 0));
         swarm.delete(0, "gone");
         swarm.run(600 * SECOND);
         collect(swarm, 0);
 
-        swarm.reboot(1, true, 0);
+        swarm.network().heal();
+        if (restarts) {
+            swarm.reboot(1, true, 0);
+        } else {
+            swarm.act(1, agent -> agent.seeds(swarm.nowNanos(), SeedList.of(List.of(Swarm.address(0)))));
+        }
 
         assertOnlyTheDeletedIsGone(swarm);
     }

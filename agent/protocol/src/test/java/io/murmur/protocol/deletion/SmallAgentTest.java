@@ -12,7 +12,10 @@ import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.State;
+import io.murmur.protocol.testing.Datagram;
 import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.Message;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -90,6 +93,30 @@ class SmallAgentTest {
             IntStream.range(0, swarm.size()).forEach(each -> assertEquals(100, count(swarm, each, "config/", 100)));
         });
         assertEquals(100, count(swarm, large, "new/", 100));
+    }
+
+    @Test
+    void aFullAgentCollectsNothingWhileItLacksAnOlderDeletion() {
+        Swarm swarm = swarm(2, 1);
+        put(swarm, 0, "access/", 1);
+        swarm.run(70 * SECOND);
+        swarm.network().only((from, to) -> from != 2 && to != 2);
+        delete(swarm, 0, "access/", 1);
+        delete(swarm, 0, "job/", 5 * CAPACITY);
+        swarm.run(70 * SECOND);
+        swarm.rewriting((_, to, bytes) -> to == 2 && pushes(bytes, "access/0") ? Bytes.NONE : bytes);
+
+        swarm.network().heal();
+
+        assertFalse(swarm.until(() -> swarm.agent(0).state().watermark() > 0, 120 * SECOND));
+        swarm.rewriting((_, _, bytes) -> bytes);
+        await(swarm, swarm::agrees, () -> assertEquals(0, count(swarm, 0, "access/", 1)));
+    }
+
+    private static boolean pushes(Bytes datagram, String key) {
+        return Datagram.decoded(datagram).messages().stream()
+                .anyMatch(message -> message instanceof Message.Push push
+                        && push.entry().keyText().equals(key));
     }
 
     /** They stay in sync with each other, so only the tombstones that arrive show what they have missed. */
