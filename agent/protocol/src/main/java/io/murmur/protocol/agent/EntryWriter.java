@@ -94,13 +94,13 @@ final class EntryWriter {
                 key, scope, origin -> Entry.tombstone(origin, key, local.tools().hasher())));
     }
 
-    /** Runs a write that only deletes. A full agent may lack the keys, so it may exceed the limits by a sixteenth. */
+    /** Runs a write that only deletes. A full agent may lack the keys, so it uses its slack. */
     private <T> T deleting(Supplier<T> write) {
         State state = local.state();
         if (state.fill() < 7 / 8.0) {
             return write.get();
         }
-        local.state(state.withLimits(state.limits().plus(Math.ceilDiv(state.size(), 16), state.bytes() / 16)));
+        local.state(state.withSlack());
         T outcome = write.get();
         local.state(local.state().withLimits(state.limits()));
         return outcome;

@@ -18,7 +18,8 @@ import java.util.Set;
 
 /**
  * Compares the keys that an agent has with its peers', when roots cannot match because one side is full. It thus learns
- * up to when it has missed no deletion, which it must know before it collects tombstones.
+ * up to when it has missed no deletion, which it must know before it collects tombstones. An agent with room
+ * compares all keys, and so gets the entries of full peers, which take part in no repair.
  *
  * <p>Unlike a {@link Repair}, a sweep leaves nothing out. It sends hashes that no subtree has, so that the peer responds
  * for every child, and retries until it has each response.
@@ -194,7 +195,7 @@ final class Sweep {
         return false;
     }
 
-    /** Handles the hashes that the current peer has sent, and descends where they differ and the agent has a key. */
+    /** Handles the hashes that the current peer has sent, and descends where they differ. */
     void onNodes(Message.Nodes message, DatagramReader header) {
         if (message.depth() >= DatagramLayout.DEPTH_MAX || !receive(message.depth(), message.path(), header)) {
             return;
@@ -203,7 +204,7 @@ final class Sweep {
         int depth = subtree.depth + Children.BITS;
         for (int child = 0; child < Children.COUNT; child++) {
             long path = Repair.childPath(subtree.depth, subtree.path, child);
-            if (local.state().trie().sizeAt(depth, path) > 0
+            if ((!gossip.full() || local.state().trie().sizeAt(depth, path) > 0)
                     && message.children().at(child) != gossip.repair().hashAt(depth, path)) {
                 subtree.children |= 1 << child;
             }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The entries of a state that govern the swarm. They may exceed the state's limits, so that applications cannot block a
- * revocation or a change of keys by filling it.
+ * revocation, a change of keys or the notice of a departure by filling it.
  *
  * @param bytes their total size
  */
@@ -38,7 +38,9 @@ public record Reserve(Trie<Entry> trie, long bytes) {
                     "delegation/",
                     "join-token/",
                     "enrolled/",
-                    "tags")
+                    "tags",
+                    "presence",
+                    "gone/")
             .map(name -> OwnedName.RESERVED + name)
             .toList();
 

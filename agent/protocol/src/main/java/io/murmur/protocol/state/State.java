@@ -153,6 +153,11 @@ public final class State {
                 : new State(trie, watermark, root, bytes, tombstones, reserve, lineage, other);
     }
 
+    /** Returns the same entries with room for a sixteenth more, for changes that a full agent must not miss. */
+    public State withSlack() {
+        return withLimits(limits.plus(Math.ceilDiv(size(), 16), bytes / 16));
+    }
+
     /** Returns the entries that govern the swarm. */
     public Reserve reserve() {
         return reserve;

@@ -187,9 +187,8 @@ class SmallAgentTest {
         assertEquals(CAPACITY, swarm.agent(2).state().limits().entriesMax());
     }
 
-    /** Each has keys that the others refused, so no two ever match. */
-    @Test
-    void agentsThatAreAllFullGetRoomFromDeletions() {
+    /** Each has keys that the others refused, so no two match. */
+    private static Swarm allFull() {
         Swarm swarm = swarm(0, 3);
         put(swarm, 0, "shared/", CAPACITY - 20);
         swarm.run(SECOND);
@@ -197,6 +196,24 @@ class SmallAgentTest {
         IntStream.range(0, 3).forEach(index -> put(swarm, index, "own/" + index + "/", 20));
         swarm.network().heal();
         swarm.run(100 * SECOND);
+        return swarm;
+    }
+
+    @Test
+    void aNewcomerAmongFullAgentsIsReadyOnlyWithTheKeysOfAll() {
+        Swarm swarm = allFull();
+        int large = swarm.join(0);
+        int small = swarm.add(Roster.of(List.of(Swarm.member(4))), small(), List.of(Swarm.address(0)));
+
+        await(swarm, () -> swarm.agent(large).sync().isSynchronised(), () -> {});
+
+        assertEquals(CAPACITY + 40, swarm.agent(large).state().size());
+        assertFalse(swarm.until(() -> swarm.agent(small).sync().isSynchronised(), 100 * SECOND));
+    }
+
+    @Test
+    void agentsThatAreAllFullGetRoomFromDeletions() {
+        Swarm swarm = allFull();
         swarm.network().loss(0.2);
 
         delete(swarm, 0, "shared/", 200);

@@ -24,6 +24,7 @@ import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -114,6 +115,23 @@ class FullAgentTest {
         Outcome[] outcome = new Outcome[1];
         swarm.act(index, agent -> outcome[0] = agent.write(swarm.nowNanos(), draft));
         return outcome[0];
+    }
+
+    @Test
+    void aFullAgentReceivesALongerValueAndTheTtlOfAKeyThatItHas() {
+        Entry held = swarm.agent(FULL).state().trie().iterator().next();
+        EntryDraft draft = new EntryDraft(
+                Bytes.of(held.keyBytes()),
+                new EntryDraft.Value(Bytes.of(new byte[3_000])),
+                Scope.SWARM,
+                new Lifetime(60_000, false));
+
+        swarm.act(0, agent -> assertInstanceOf(Outcome.Written.class, agent.write(swarm.nowNanos(), draft)));
+        swarm.run(SECOND);
+
+        Entry updated = Objects.requireNonNull(swarm.agent(FULL).state().get(held.key()));
+        assertEquals(3_000, updated.valueLength());
+        assertTrue(swarm.agent(FULL).expiries().expiryMillis(updated) > 0);
     }
 
     @Test

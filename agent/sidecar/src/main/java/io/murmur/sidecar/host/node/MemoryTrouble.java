@@ -42,11 +42,18 @@ public final class MemoryTrouble implements Observer {
                     ? "the agent is full: it rejects writes and may miss those of others"
                     : "the agent is nearly full";
             troubles.raise(
-                    Trouble.MEMORY, state + "; delete entries or raise its limits: " + reachedLimit(view.state()));
+                    Trouble.MEMORY, state + advice(view) + " or raise its limits: " + reachedLimit(view.state()));
         } else if (!isFilled(view, 14)) {
             full = false;
             troubles.clear(Trouble.MEMORY, "the agent is no longer full");
         }
+    }
+
+    private static String advice(View view) {
+        State state = view.state();
+        return state.tombstones() > state.size() / 4
+                ? "; deleted keys take the room, so wait until their tombstones are collected,"
+                : "; delete entries";
     }
 
     private String reachedLimit(State state) {
