@@ -10,7 +10,6 @@ import io.murmur.hierarchical.query.facts.EntryFields;
 import io.murmur.hierarchical.query.facts.FactNames;
 import io.murmur.hierarchical.query.facts.MemberFacts;
 import io.murmur.protocol.agent.Outcome;
-import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.schema.MurmurAttributes.ServiceHealth;
 import io.murmur.sidecar.api.Feature;
@@ -244,8 +243,7 @@ public final class Registrations implements Feature {
         Roster roster = node.view().roster();
         return catalogue.facts().members().stream()
                 .filter(facts -> tag.value.equals(facts.tags().get(tag.key)))
-                .filter(facts -> roster.find(facts.owner()) instanceof Member member
-                        && member.status().live())
+                .filter(facts -> roster.isLive(facts.owner()))
                 .count();
     }
 
