@@ -24,6 +24,9 @@ final class CollectionCheck {
     /** Idle agents begin a round only every 8 s, and need one to notice that an absence has ended. */
     private static final long SLACK_MILLIS = 30_000;
 
+    /** How long an agent counts as full after it has refused an entry. */
+    private static final long FULL_MILLIS = 64_000;
+
     private static final int EVERY_ROUNDS = 10;
 
     private final Scenario scenario;
@@ -37,6 +40,9 @@ final class CollectionCheck {
     /** When no tombstone was last due. A late write can make room short, and old tombstones due at once. */
     private long nothingDueMillis;
 
+    /** When an agent was last short of room. */
+    private long crowdedMillis;
+
     private boolean pending = true;
     private @Nullable Violation due;
     private @Nullable Violation overdue;
@@ -49,6 +55,9 @@ final class CollectionCheck {
     }
 
     void check(BitSet judged) {
+        if (judged.stream().mapToObj(this::state).anyMatch(Room::isShort)) {
+            crowdedMillis = millisAt(swarm.rounds());
+        }
         if (swarm.rounds() <= calmRound
                 || swarm.isPartitioned()
                 || judged.stream().anyMatch(this::isHeldBack)) {
@@ -68,9 +77,11 @@ final class CollectionCheck {
 
     /** An agent that cannot match its peers cannot know that it has every tombstone. */
     private boolean isOverfull(BitSet judged) {
-        return Room.isOverfull(judged.stream()
-                .mapToObj(index -> Objects.requireNonNull(swarm.agent(index)).state())
-                .toList());
+        return Room.isOverfull(judged.stream().mapToObj(this::state).toList());
+    }
+
+    private State state(int index) {
+        return Objects.requireNonNull(swarm.agent(index)).state();
     }
 
     private boolean isHeldBack(int index) {
@@ -83,7 +94,9 @@ final class CollectionCheck {
 
     private void examine(int index) {
         Agent agent = Objects.requireNonNull(swarm.agent(index));
-        long dueMillis = heldBackMillis + ageMillis(agent) * 9 / 8;
+        long dueMillis = Math.max(
+                heldBackMillis + ageMillis(agent) * 9 / 8,
+                Room.isShort(agent.state()) ? 0 : crowdedMillis + FULL_MILLIS);
         if (agent.state().tombstones() == 0 || dueMillis + SLACK_MILLIS > millisAt(scenario.roundsMax())) {
             return;
         }

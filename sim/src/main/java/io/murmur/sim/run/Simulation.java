@@ -492,7 +492,9 @@ public final class Simulation {
     /** Checks a round that follows the verdict on the expectations. Agents and their programs may still write. */
     private void checkExtraRound() {
         boolean programsWrote = programs != null && swarm.counters().events(EventKind.ENTRY_WRITTEN) > writtenAtCheck;
-        disturbed = writers.merging().agentsWrote() || programsWrote ? swarm.rounds() : disturbed;
+        disturbed = writers.merging().agentsWrote() || programsWrote || writers.ownersRenewed()
+                ? swarm.rounds()
+                : disturbed;
         check();
         checkSends();
         timed(checks.recovery()::check);
