@@ -66,9 +66,9 @@ public final class BoundsChecker implements Checker {
                 withReserve(limits.memoryBytesMax()));
     }
 
-    /** Deletions, and the entries that govern the swarm, may exceed a capacity by an eighth. */
+    /** The entries that govern the swarm may exceed a capacity by an eighth, and a full agent's updates by a sixteenth. */
     private static long withReserve(long capacity) {
-        return capacity + Math.min(capacity / 8, Long.MAX_VALUE - capacity);
+        return capacity + Math.min(capacity / 8 + capacity / 16, Long.MAX_VALUE - capacity);
     }
 
     private void checkLimit(ObservedSwarm view, int agent, String what, long value, long max) {
