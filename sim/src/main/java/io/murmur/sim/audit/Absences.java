@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * Records when the injected faults kept each agent away: it was stopped, paused, alone, or on a side of a partition
@@ -129,6 +130,14 @@ final class Absences {
 
     boolean hasDiskFromAfter(int index, long millis) {
         return diskMillis[index] > millis;
+    }
+
+    /** Returns the running agents whose datagrams a running agent can receive. */
+    IntStream senders(int index) {
+        return awake.stream()
+                .filter(other -> other != index
+                        && awake.get(index)
+                        && swarm.conditions().cuts().stream().noneMatch(cut -> cut.severs(other, index)));
     }
 
     boolean isLossy() {

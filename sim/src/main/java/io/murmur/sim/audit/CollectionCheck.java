@@ -24,8 +24,8 @@ final class CollectionCheck {
     /** Idle agents begin a round only every 8 s, and need one to notice that an absence has ended. */
     private static final long SLACK_MILLIS = 30_000;
 
-    /** How long an agent counts as full after it has refused an entry. */
-    private static final long FULL_MILLIS = 64_000;
+    /** How long an agent counts as full after it has refused an entry, and then as incomplete. */
+    private static final long FULL_MILLIS = 64_000 + 30_000;
 
     private static final int EVERY_ROUNDS = 10;
 

@@ -46,6 +46,9 @@ final class Copies {
     /** For how long agents have run together with it and without its deletion, in milliseconds. */
     long apartMillis;
 
+    /** Whether its author could since receive datagrams from an agent that would accept it. */
+    boolean mayBeShared;
+
     /** Why this value may outlast its deletion, or this tombstone may be collected before it has spread. */
     @Nullable
     Limit excuse;

@@ -78,6 +78,11 @@ public final class DataAudit {
     }
 
     private void noteWitness(Copies value) {
+        if (!value.mayBeShared && value.isUnshared() && value.holders.get(value.author)) {
+            long watermark = state(value.author).watermark();
+            value.mayBeShared = absences.senders(value.author)
+                    .anyMatch(other -> state(other).watermark() <= watermark);
+        }
         if (value.witnessedMillis == Long.MAX_VALUE
                 && !value.arrived.isEmpty()
                 && !witnesses(value).isEmpty()) {
@@ -179,6 +184,7 @@ public final class DataAudit {
     /** An owner that has crashed publishes its keys again if it has kept its disk. One that has left need not. */
     private boolean hasOwner(Copies value) {
         return judged.get(value.author)
+                && Objects.requireNonNull(swarm.agent(value.author)).id() == value.entry.owner()
                 && value.disks.get(value.author)
                 && !(absences.wasAwayAfter(value.author, value.millis)
                         && scenario.faults().stream().anyMatch(Fault.Leave.class::isInstance));
@@ -208,7 +214,7 @@ public final class DataAudit {
             return Limit.WRONG_CLOCK;
         }
         // an agent publishes what it wrote while it was cut off, unless a liar told it that it was not
-        boolean mayDoubt = !value.isUnshared() || !swarm.allHonest();
+        boolean mayDoubt = !value.isUnshared() || value.mayBeShared || !swarm.allHonest();
         boolean saved = value.disks.stream()
                 .filter(judged::get)
                 .allMatch(index ->
@@ -233,7 +239,9 @@ public final class DataAudit {
             return Limit.OFFLINE_WRITE; // the side that deleted the key never had this value
         }
         // an agent publishes the deletions that it made while it was cut off
-        return deletion.entry.isTombstone() && deletion.isUnshared() ? deletion.excuse : value.excuse;
+        boolean offline = deletion.entry.isTombstone() && deletion.isUnshared() && !deletion.mayBeShared;
+        boolean returnsWithOwner = value.write != null && value.write.lifetime().withOwner() && value.excuse != null;
+        return offline && !returnsWithOwner ? deletion.excuse : value.excuse;
     }
 
     /** An agent catches up only once it has room for the swarm's values. */

@@ -26,6 +26,8 @@ final class Revivals {
     private final BitSet collectsAlone = new BitSet();
 
     private final BitSet crowded = new BitSet();
+    private final BitSet wasCrowded = new BitSet();
+    private final BitSet everyone = new BitSet();
     private long highestWatermark;
 
     Revivals(Scenario scenario, Swarm swarm, Absences absences) {
@@ -35,6 +37,7 @@ final class Revivals {
         intervalMillis = swarm.plan().settings().gossip().intervalNanos() / 1_000_000;
         forgetMillis = swarm.plan().settings().membership().forgetNanos() / 1_000_000;
         watermarks = new long[swarm.capacity()];
+        everyone.set(0, swarm.capacity());
     }
 
     /** Examines the entries after a round. */
@@ -44,6 +47,7 @@ final class Revivals {
             if (agent != null) {
                 State state = agent.state();
                 collectsAlone.set(index, state.watermark() > watermarks[index] && absences.aloneMillis(index) > 0);
+                wasCrowded.set(index, crowded.get(index));
                 crowded.set(index, Room.isShort(state));
                 watermarks[index] = state.watermark();
                 highestWatermark = Math.max(highestWatermark, state.watermark());
@@ -83,18 +87,16 @@ final class Revivals {
         return isAnyLying() && value.holders.stream().anyMatch(swarm::running) ? Limit.LIAR : null;
     }
 
-    /** Returns whether holders of a value have gone on as a side of their own. One must have forgotten all others. */
+    /** Returns whether holders of a value have gone on as a side of their own. One must be full, or have forgotten all others. */
     private boolean isOwnSwarm(Copies value, Copies deletion) {
         boolean apart = false;
         boolean strangers = false;
         for (int index = value.holders.nextSetBit(0); index >= 0; index = value.holders.nextSetBit(index + 1)) {
-            if (collectsAlone.get(index) && absences.aloneMillis(index) >= forgetMillis) {
+            if (collectsAlone.get(index) && (wasCrowded.get(index) || absences.aloneMillis(index) >= forgetMillis)) {
                 return true;
             }
-            if (absences.meets(index, value.holders)) {
-                apart |= absences.isLossy() || !absences.meets(index, deletion.disks);
-                strangers |= !value.holders.intersects(crowded);
-            }
+            apart |= absences.meets(index, everyone) && (absences.isLossy() || !absences.meets(index, deletion.disks));
+            strangers |= absences.meets(index, value.holders) && !value.holders.intersects(crowded);
         }
         value.apartMillis += apart || strangers ? intervalMillis : 0;
         return apart ? value.apartMillis >= Absences.MARGIN_MILLIS : strangers && value.apartMillis >= STRANGERS_MILLIS;

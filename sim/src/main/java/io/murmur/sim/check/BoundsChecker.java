@@ -4,12 +4,15 @@ import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.State;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Invariant 6: datagrams per round, entries, bytes and members stay within their limits, whatever peers send. */
 public final class BoundsChecker implements Checker {
     private final ViolationLog findings = new ViolationLog("bounds hold");
     private final Bounds bounds;
+    private final Map<Integer, Limits> capacities = new HashMap<>();
     private int[] sent = new int[0];
     private long lastCheckedRound;
 
@@ -44,7 +47,7 @@ public final class BoundsChecker implements Checker {
             Roster roster = view.roster(agent);
             if (state != null && roster != null) {
                 checkState(view, agent, state, bounds.settings().limits());
-                checkState(view, agent, state, state.limits());
+                checkState(view, agent, state, capacity(agent, state.limits()));
                 checkLimit(
                         view,
                         agent,
@@ -53,6 +56,14 @@ public final class BoundsChecker implements Checker {
                         bounds.settings().membership().membersMax());
             }
         }
+    }
+
+    /** A rejoin gives an agent room for its old values, which it keeps if the swarm still has them. */
+    private Limits capacity(int agent, Limits limits) {
+        if (limits.equals(bounds.settings().limits())) {
+            return limits;
+        }
+        return capacities.merge(agent, limits, (one, other) -> other.fill(1, 1) < one.fill(1, 1) ? other : one);
     }
 
     private void checkState(ObservedSwarm view, int agent, State state, Limits limits) {

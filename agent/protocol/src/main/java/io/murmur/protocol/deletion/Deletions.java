@@ -73,7 +73,7 @@ public final class Deletions implements DeletionPolicy {
             syncedMillis = Version.millis(local.state().watermark()); // it stopped while the clocks were ahead
         }
         Rejoin.Absence absence = new Rejoin.Absence(syncedMillis, gossip.sync().heardVersion(), !away);
-        boolean swept = gossip.sync().hasMajority() && millis <= gossip.sweptMillis() - DETECTION_MILLIS;
+        boolean swept = millis <= gossip.keptUpMillis() - DETECTION_MILLIS;
         return watermark > absence.seen() && !swept && hasEntryUpTo(watermark)
                 ? new Rejoin(gossip, retention, absence)
                 : null;

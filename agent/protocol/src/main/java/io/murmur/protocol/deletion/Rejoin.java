@@ -79,6 +79,9 @@ final class Rejoin implements Supplier<State> {
 
     private int published;
 
+    /** When the replica last had none of the old values. */
+    private long withheldMillis;
+
     /**
      * @param syncedMillis when the agent was last in sync
      * @param heardVersion the version above which no peer has its writes
@@ -162,17 +165,22 @@ final class Rejoin implements Supplier<State> {
         replica = followed.withoutWatermark();
         progressNanos = local.nowNanos();
         local.replica(this);
+        gossip.resetSweep();
         advance(watermark);
         gossip.refetch();
     }
 
     /** Raises the replica's watermark, and withholds the values that it passes. */
     void advance(long next) {
-        long from = get().watermark();
+        // a full agent may also have missed the deletion of a value that it has already put back
+        long knownMillis = Math.max(withheldMillis, gossip.sweptMillis()) - Deletions.DETECTION_MILLIS;
+        long from =
+                gossip.sync().hasRefused() && Version.millis(next) > knownMillis ? Version.NEVER : get().watermark();
+        withheldMillis = from == Version.NEVER ? local.wallMillis() : withheldMillis;
         List<Entry> withheld = new ArrayList<>();
         List<Hash> collected = new ArrayList<>();
         Set<@Nullable Entry> records = new HashSet<>();
-        for (Entry entry : replica.trie()) {
+        for (Entry entry : get().trie()) {
             boolean passed = entry.version() > from && entry.version() <= next;
             if (entry.isTombstone()) {
                 if (passed && !isOwnAndUnseen(entry)) {
@@ -181,11 +189,15 @@ final class Rejoin implements Supplier<State> {
             } else if (passed && !isUnseen(entry) && !isExclusive(entry)) {
                 withheld.add(entry);
             } else {
-                published += passed && isUnseen(entry) ? 1 : 0;
+                published += passed && entry.version() > replica.watermark() && isUnseen(entry) ? 1 : 0;
                 records.add(local.expiryRecord(entry));
             }
         }
         withheld.removeIf(records::contains); // a value that stays needs its expiry
+        if (!withheld.isEmpty()) {
+            remoteMatches = false;
+            gossip.refetch();
+        }
         watermark = next;
         replica = replica.without(withheld.stream().map(Entry::key).toList()).collect(next);
         local.state(local.state().without(collected));
@@ -194,15 +206,13 @@ final class Rejoin implements Supplier<State> {
     /**
      * Returns whether the swarm never had a value, because its writer has heard from no peer since, or the swarm was not
      * running. Without a history, the agent cannot tell whether its peers are a new swarm, or have only joined its own
-     * later. Nor can it tell whether they had stopped when it was out of sync itself.
+     * later.
      */
     private boolean isUnseen(Entry value) {
         long millis = Version.millis(value.version());
-        long endMillis = peers.endOfPeriodAt(Math.max(millis, absence.syncedMillis));
         return isOwnAndUnseen(value)
                 || (gossip.sync().sharedMillis() > 0
-                        && millis > endMillis
-                        && (endMillis == 0 || millis <= absence.syncedMillis));
+                        && millis > peers.endOfPeriodAt(Math.max(millis, absence.syncedMillis)));
     }
 
     private boolean isOwnAndUnseen(Entry entry) {

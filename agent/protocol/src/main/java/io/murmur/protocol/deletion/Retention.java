@@ -90,11 +90,13 @@ final class Retention {
 
     /**
      * Returns the time up to which the agent has missed no deletion. Beyond that, its watermark would make peers accept
-     * the values that they have deleted. An agent without peers is a side of a partition, unless it knows better.
+     * the values that they have deleted. An agent that has lost all its peers risks that only to stay writable.
      */
     private long completeMillis() {
         Synchronisation sync = gossip.sync();
-        if (local.peers() == 0 && !local.isRejoining() && !(sync.hasRefused() && gossip.isAbsenceKnown())) {
+        if (local.peers() == 0
+                && !local.isRejoining()
+                && (!gossip.isAbsenceKnown() || (isNearlyFull(local.state()) && !sync.hasRefused()))) {
             return Long.MAX_VALUE;
         }
         return Math.max(gossip.sweptMillis(), sync.matchedMillis()) - Deletions.DETECTION_MILLIS;

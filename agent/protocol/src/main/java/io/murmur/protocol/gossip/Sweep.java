@@ -50,6 +50,9 @@ final class Sweep {
 
     private long comparedMillis;
 
+    /** The highest result of a pass. A peer that returns with old entries lowers only {@link #comparedMillis}. */
+    private long reachedMillis;
+
     /** The start of this pass, or the time of the oldest difference that it has found. */
     private long passMillis;
 
@@ -87,6 +90,10 @@ final class Sweep {
     /** Returns the time up to which the agent and its peers have the same deletions of their common keys, or 0. */
     long comparedMillis() {
         return comparedMillis;
+    }
+
+    long reachedMillis() {
+        return reachedMillis;
     }
 
     boolean isRunning() {
@@ -134,6 +141,7 @@ final class Sweep {
         majority += complete ? 1 : -1;
         if (!isRunning()) {
             comparedMillis = majority > 0 ? passMillis : comparedMillis;
+            reachedMillis = Math.max(reachedMillis, comparedMillis);
             // after old differences, which are repaired now, the next pass gets further
             boolean again = comparedMillis < local.wallMillis() - TIMEOUT_NANOS / 1_000_000;
             long pauseNanos = Math.max(gossip.settings().quietIntervalNanosMax(), listed * PAUSE_NANOS);

@@ -56,14 +56,18 @@ public record Limits(int keyBytesMax, int valueBytesMax, int entriesMax, long st
                 Math.max((double) bytes / stateBytesMax, (double) memoryBytes(entries, bytes) / memoryBytesMax));
     }
 
-    /** Returns these limits with room for more entries. */
+    /** Returns these limits with room for more entries, but at most doubled. */
     public Limits plus(int entries, long bytes) {
         return new Limits(
                 keyBytesMax,
                 valueBytesMax,
-                Math.min(ENTRIES_CEILING, entriesMax + entries),
-                Math.max(stateBytesMax, stateBytesMax + bytes), // the sum overflows if there is no limit
-                Math.max(memoryBytesMax, memoryBytesMax + memoryBytes(entries, bytes)));
+                (int) Math.min(ENTRIES_CEILING, raised(entriesMax, entries)),
+                raised(stateBytesMax, bytes),
+                raised(memoryBytesMax, memoryBytes(entries, bytes)));
+    }
+
+    private static long raised(long limit, long more) {
+        return limit + Math.clamp(more, 0, Math.min(limit, Long.MAX_VALUE - limit));
     }
 
     /** Returns whether an entry's key and value are within the limits. */

@@ -290,7 +290,7 @@ class RejoinTest {
         swarm.run(SECOND);
         IntStream.range(1, 3).forEach(swarm::crash);
         swarm.delete(0, "gone");
-        IntStream.range(0, 10).forEach(i -> swarm.delete(0, "task/" + i));
+        IntStream.range(0, 35).forEach(i -> swarm.delete(0, "task/" + i));
         collect(swarm, 0);
 
         IntStream.range(1, 3).forEach(index -> swarm.reboot(index, true, 0));

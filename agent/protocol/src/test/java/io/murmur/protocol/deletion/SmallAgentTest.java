@@ -5,6 +5,7 @@ import static io.murmur.protocol.testing.Swarm.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.agent.Outcome;
@@ -185,6 +186,29 @@ class SmallAgentTest {
         assertTrue(RejoinTest.discarded(swarm).stream()
                 .allMatch(entry -> entry.keyText().startsWith("monday/")));
         assertEquals(CAPACITY, swarm.agent(2).state().limits().entriesMax());
+    }
+
+    @Test
+    void anAbsenceDuringTheRejoinOfAFullAgentUndoesNoDeletion() {
+        Swarm swarm = swarm(1, 2);
+        put(swarm, 0, "access/", 50);
+        swarm.run(70 * SECOND);
+        swarm.network().only((from, to) -> from != 2 && to != 2);
+        delete(swarm, 0, "job/", CAPACITY);
+        swarm.run(90 * SECOND);
+        put(swarm, 0, "config/", 2 * CAPACITY);
+        swarm.network().heal();
+        await(swarm, () -> swarm.agent(2).sync().hasRefused(), () -> {});
+        swarm.run(3 * SECOND);
+        assertNotSame(swarm.agent(2).state(), swarm.agent(2).replica());
+        swarm.network().only((from, to) -> from != 2 && to != 2);
+        delete(swarm, 0, "access/", 50);
+        delete(swarm, 0, "config/", 2 * CAPACITY);
+        assertTrue(swarm.until(() -> swarm.agent(0).state().tombstones() == 0, 110 * SECOND));
+
+        swarm.network().heal();
+
+        await(swarm, swarm::agrees, () -> assertEquals(0, count(swarm, 0, "access/", 50)));
     }
 
     /** Each has keys that the others refused, so no two match. */

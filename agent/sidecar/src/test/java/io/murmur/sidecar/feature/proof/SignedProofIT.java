@@ -101,6 +101,7 @@ class SignedProofIT {
             Sidecar ben = swarm.start("ben", Map.of("MURMUR_LIMITS_STATE", "64KiB"));
             swarm.at("ada", "put", "balance", "100").expect(0);
             CommandRun.soon(ben, "get", "balance");
+            Eventually.until(() -> ben.node().view().complete());
             for (int i = 0; i < 8; i++) {
                 swarm.at("ada", "put", "filler/" + i, "x".repeat(10_000)).expect(0);
             }
