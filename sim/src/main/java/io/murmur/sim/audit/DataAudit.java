@@ -80,7 +80,10 @@ public final class DataAudit {
     private void noteWitness(Copies value) {
         if (!value.mayBeShared && value.isUnshared() && value.holders.get(value.author)) {
             long watermark = state(value.author).watermark();
-            value.mayBeShared = absences.senders(value.author)
+            // a datagram may still have been on its way to an author that was just cut off
+            value.mayBeShared = !absences.isAwaySince(value.author, value.millis - Absences.MARGIN_MILLIS - 1_000)
+                    && swarm.trueMillis() - value.millis <= 1_000;
+            value.mayBeShared |= absences.senders(value.author)
                     .anyMatch(other -> state(other).watermark() <= watermark);
         }
         if (value.witnessedMillis == Long.MAX_VALUE

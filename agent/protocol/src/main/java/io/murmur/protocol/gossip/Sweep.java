@@ -12,9 +12,9 @@ import io.murmur.protocol.wire.Message;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.SequencedMap;
 
 /**
  * Compares the keys that an agent has with its peers', when roots cannot match because one side is full. It thus learns
@@ -45,8 +45,8 @@ final class Sweep {
     private final ArrayDeque<Subtree> waiting = new ArrayDeque<>();
     private final List<Subtree> requested = new ArrayList<>();
 
-    /** The keys and versions of newer values that the agent has refused. They are no deletions, and never arrive. */
-    private final Set<Long> refused = new HashSet<>();
+    /** Up to when each recent peer has had all of this agent's deletions. Requests report that to the peer. */
+    private final SequencedMap<Long, Long> completed = new LinkedHashMap<>();
 
     private long comparedMillis;
 
@@ -58,6 +58,9 @@ final class Sweep {
 
     /** The peers that this pass has finished, less those that it has skipped. */
     private int majority;
+
+    /** Whether the current peer has shown this agent's watermark throughout. */
+    private boolean level;
 
     private long listed;
     private long responseNanos;
@@ -85,6 +88,11 @@ final class Sweep {
     /** Returns whether a message is a request of a peer's sweep. */
     static boolean isRequest(Message.Nodes message) {
         return message.children().at(0) == NO_HASH;
+    }
+
+    /** Returns the time up to which the sender of a request has passed on its deletions to the receiver. */
+    static long completedMillis(Message.Nodes request) {
+        return request.children().at(1);
     }
 
     /** Returns the time up to which the agent and its peers have the same deletions of their common keys, or 0. */
@@ -118,9 +126,6 @@ final class Sweep {
         passMillis = local.wallMillis();
         majority = 0;
         listed = 0;
-        if (refused.size() > local.state().size()) {
-            refused.clear();
-        }
         startPeer();
     }
 
@@ -128,6 +133,7 @@ final class Sweep {
         waiting.clear();
         requested.clear();
         responseNanos = local.nowNanos();
+        level = true;
         if (isRunning()) {
             Subtree root = new Subtree(0, 0);
             root.children = (1 << Children.COUNT) - 1;
@@ -137,7 +143,13 @@ final class Sweep {
     }
 
     private void finishPeer(boolean complete) {
-        peers.removeFirst();
+        long peer = peers.removeFirst();
+        if (complete && level) {
+            completed.putLast(peer, passMillis);
+        }
+        if (completed.size() > PEERS_MAX * PEERS_MAX) {
+            completed.pollFirstEntry();
+        }
         majority += complete ? 1 : -1;
         if (!isRunning()) {
             comparedMillis = majority > 0 ? passMillis : comparedMillis;
@@ -178,6 +190,7 @@ final class Sweep {
         if (peer != null) {
             long[] hashes = new long[Children.COUNT];
             Arrays.fill(hashes, NO_HASH);
+            hashes[1] = completed.getOrDefault(peer.id(), NO_HASH);
             local.send(peer.address(), new Message.Nodes(subtree.depth, subtree.path, Children.of(hashes)));
         }
         retryNanos =
@@ -196,6 +209,7 @@ final class Sweep {
                     && Repair.childPath(parent.depth, parent.path, child) == path
                     && (parent.children >> child & 1) == 1) {
                 parent.children &= ~(1 << child);
+                level &= header.watermark() == local.replica().watermark();
                 responseNanos = local.nowNanos();
                 return true;
             }
@@ -233,7 +247,7 @@ final class Sweep {
         for (int i = 0; i < theirs.size(); i++) {
             long version = theirs.version(i);
             Entry mine = local.replica().trie().withPrefix(theirs.key(i));
-            if (mine != null && version > mine.version() && !refused.contains(theirs.key(i) ^ version)) {
+            if (mine != null && version > mine.version() && !mine.isTombstone()) {
                 differsAt(version);
             } else if (mine != null && version < mine.version() && mine.isTombstone()) {
                 differsAt(mine.version());
@@ -245,12 +259,5 @@ final class Sweep {
     private void differsAt(long version) {
         passMillis = Math.min(passMillis, Version.millis(version));
         comparedMillis = Math.min(comparedMillis, passMillis);
-    }
-
-    /** Handles an entry that did not fit. */
-    void onRefused(Entry entry) {
-        if (local.state().get(entry.key()) != null) {
-            refused.add(entry.key().prefix() ^ entry.version());
-        }
     }
 }

@@ -8,10 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Limits;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.testing.Datagram;
 import io.murmur.protocol.testing.Swarm;
@@ -162,6 +165,27 @@ class SmallAgentTest {
                         || swarm.agent(newcomer).sync().isSynchronised(),
                 200 * SECOND));
         assertTrue(swarm.agent(0).sync().isComplete());
+    }
+
+    @Test
+    void aValueDoesNotReturnAfterAnUpdateThatDidNotFitHasExpired() {
+        Swarm swarm = swarm(1, 0);
+        Roster all = Roster.of(List.of(Swarm.member(1)));
+        swarm.add(all, State.empty(new Limits(512, 16_384, CAPACITY, 4_000)), List.of(Swarm.address(0)));
+        put(swarm, 0, "lease/", 1);
+        swarm.run(5 * SECOND);
+        Bytes key = Bytes.of(Swarm.bytes("lease/0"));
+        EntryDraft.Value value = new EntryDraft.Value(Bytes.of(new byte[10_000]));
+        EntryDraft draft = new EntryDraft(key, value, Scope.SWARM, new Lifetime(300_000, false));
+        swarm.act(0, agent -> assertInstanceOf(Outcome.Written.class, agent.write(swarm.nowNanos(), draft)));
+        delete(swarm, 0, "job/", 200);
+        swarm.run(290 * SECOND);
+        assertTrue(swarm.agent(0).state().watermark() > 0);
+
+        swarm.run(200 * SECOND);
+
+        assertTrue(swarm.agrees());
+        assertEquals(0, count(swarm, 0, "lease/", 1));
     }
 
     /** The deleted keys and the new ones do not fit together. */
