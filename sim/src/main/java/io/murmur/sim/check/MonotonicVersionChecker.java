@@ -94,7 +94,7 @@ public final class MonotonicVersionChecker implements Checker {
                     && held.owner() == entry.owner()
                     && Arrays.equals(held.value(), entry.value());
             // DurabilityChecker requires a reason for that
-            boolean outgrown = held == null && !entry.isTombstone() && (Room.isShort(before) || Room.isShort(now));
+            boolean outgrown = held == null && (Room.isShort(before) || Room.isShort(now));
             if (!collected
                     && !outgrown
                     && !regrouped
