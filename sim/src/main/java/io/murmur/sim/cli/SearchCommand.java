@@ -199,7 +199,7 @@ final class SearchCommand implements Callable<Integer> {
         require(!data || (!late && config == null), "--data excludes --late and --config");
         if (config == null) {
             // a program may need more room than those agents have
-            Boolean drawsData = data || program.type != null ? Boolean.valueOf(data) : null;
+            Boolean drawsData = (data || program.type != null) ? Boolean.valueOf(data) : null;
             return new Space(agentsMin, agentsMax, null, late, drawsData, null, overrides);
         }
         try {
