@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Tells when a period has passed since a stored time. Only the wall clock spans restarts and suspends, but it may be
+ * Reports when a period has passed since a stored time. Only the wall clock spans restarts and suspends, but it may be
  * set back, so the monotonic clock also counts from the first check of each time. A time that is then in the future
  * counts as age, because the clock may have been wrong. Not thread-safe.
  */

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the workload's clients were told about their writes. */
+/** What the workload's clients were acknowledged. */
 public final class ClientLog {
     private final List<Write> all = new ArrayList<>();
     private final Map<Hash, List<Write>> byKey = new HashMap<>();

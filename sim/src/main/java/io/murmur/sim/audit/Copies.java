@@ -14,7 +14,7 @@ final class Copies {
     /** The true time at which it was written. */
     final long millis;
 
-    /** What its client was told; null unless the workload wrote it. */
+    /** What its client was acknowledged; null unless the workload wrote it. */
     final ClientLog.@Nullable Write write;
 
     /** Whether its version was further from true time than clocks may drift. */

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the expectation {@code dataIsSafe}: each lost write, each key that vanishes for a while and each undone
- * deletion needs a {@link Limit}. It judges by what clients were told, what agents store, and the injected faults, and
+ * deletion needs a {@link Limit}. It judges by acknowledged writes, what agents store, and the injected faults, and
  * never by what an agent believes about its peers.
  */
 public final class DataAudit {
