@@ -247,9 +247,12 @@ final class Sweep {
         for (int i = 0; i < theirs.size(); i++) {
             long version = theirs.version(i);
             Entry mine = local.replica().trie().withPrefix(theirs.key(i));
-            if (mine != null && version > mine.version() && !mine.isTombstone()) {
+            if (mine == null || (!level && version <= local.replica().watermark())) {
+                continue; // a stale peer's old entries are refused until it has rejoined
+            }
+            if (version > mine.version() && !mine.isTombstone()) {
                 differsAt(version);
-            } else if (mine != null && version < mine.version() && mine.isTombstone()) {
+            } else if (version < mine.version() && mine.isTombstone() && level) {
                 differsAt(mine.version());
             }
         }
