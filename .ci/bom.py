@@ -1,6 +1,6 @@
-"""Prints the bill of materials: Maven's, with what Ratis shades, the Java runtime and the image's Debian packages.
+"""Prints the bill of materials: Maven's, with what Ratis shades, the runtimes and the images' Debian packages.
 
-Usage: bom.py TARGET_DIRECTORY
+Usage: bom.py TARGET_DIRECTORY [NATIVE_TARGET_DIRECTORY]
 """
 
 import json
@@ -23,13 +23,31 @@ def shaded(listing: str) -> list[dict[str, str]]:
     return libraries
 
 
-def main(target: Path) -> None:
+def debian(target: Path, role: str) -> list[dict[str, str]]:
+    packages = re.findall(r"(?ms)^Package: (\S+).*?^Version: (\S+)", (target / "image-packages").read_text())
+    return [component(name, version, f"pkg:deb/debian/{name}@{quote(version)}", role) for name, version in packages]
+
+
+def linked(target: Path) -> list[dict[str, str]]:
+    """GraalVM records its version and that of its JDK in each executable."""
+    (executable,) = target.glob("murmur-native-*/libexec/murmur")
+    content, runtimes = executable.read_bytes(), []
+    for name, key in ("graalvm", rb"VM=[- A-Za-z]*"), ("openjdk", rb"VM\.Java\.Version="):
+        version = re.findall(rb"com\.oracle\.svm\.core\." + key + rb"(\d[\d.]*)", content)[0].decode()
+        runtimes.append(component(name, version, f"pkg:generic/{name}@{version}", "Linked into the native executable"))
+    return runtimes
+
+
+def main(target: Path, native: Path | None = None) -> None:
     (release,) = target.glob("murmur-*/runtime/release")
     (java,) = re.findall(r'JAVA_VERSION="(.*)"', release.read_text())
     added = [component("openjdk", java, f"pkg:generic/openjdk@{java}", "The Java runtime")]
     added += shaded((target / "ratis-thirdparty/META-INF/DEPENDENCIES").read_text())
-    for name, version in re.findall(r"(?ms)^Package: (\S+).*?^Version: (\S+)", (target / "image-packages").read_text()):
-        added.append(component(name, version, f"pkg:deb/debian/{name}@{quote(version)}", "Only in the image"))
+    added += debian(target, "Only in the image")
+    if native:
+        known = {entry["bom-ref"] for entry in added}
+        more = linked(native) + debian(native, "Only in the native image")
+        added += [entry for entry in more if entry["bom-ref"] not in known]
 
     bom = json.loads((target / "bom.json").read_text())
     bom["components"] += added
@@ -39,4 +57,4 @@ def main(target: Path) -> None:
 
 
 if __name__ == "__main__":
-    main(Path(sys.argv[1]))
+    main(*map(Path, sys.argv[1:]))

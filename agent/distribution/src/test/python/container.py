@@ -1,15 +1,19 @@
 """Runs the image as a container runtime does, without one: its files, user, variables and entry point."""
 
 import json
+import os
 import tarfile
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
 from measure.system import Word
-from support import built, run
+from support import MODULE, built, run
 
 FULL, SLIM = "murmur-[0-9]*.oci.tar", "murmur-slim-*.oci.tar"
+NATIVE = "MURMUR_NATIVE" in os.environ
+# How `kubectl exec` names Murmur.
+COMMAND = ["murmur"] if NATIVE else ["java", "@/murmur"]
 
 # Sets up a container's mounts in a new mount namespace, and runs its command. Takes the root and the command.
 ENTER = """
@@ -24,11 +28,18 @@ PATH=$inside exec "$chroot" --userspec=65532:65532 "$root" "$@"
 """
 
 
+def tested_image() -> Path:
+    if not NATIVE:
+        return built(FULL)
+    (file,) = (MODULE.parent / "native/target").glob("murmur-native-*.oci.tar")
+    return file
+
+
 class Image:
     """The image file, unpacked."""
 
-    def __init__(self, folder: Path, pattern: str = FULL) -> None:
-        self.file = built(pattern)
+    def __init__(self, folder: Path, file: Path) -> None:
+        self.file = file
         self.root = folder / "image"
         self.root.mkdir()
         with tarfile.open(self.file) as archive:
@@ -52,6 +63,10 @@ class Container:
         self.image, self.root = image, root
         self.env = dict(variable.split("=", 1) for variable in image.config["Env"])
         run("cp", "--archive", "--link", image.root, root)
+        self.gaps = root / "metadata-gaps"
+        self.gaps.touch()
+        self.gaps.chmod(0o666)
+        self.env["MURMUR_METADATA_GAPS"] = "/metadata-gaps"
         (root / "dev").mkdir()
         for device in "null", "random", "urandom":
             (root / "dev" / device).touch()
@@ -65,4 +80,4 @@ class Container:
 
     def murmur(self, *words: str, code: int = 0) -> str:
         """Runs a command as `kubectl exec` does."""
-        return run(*self.command("java", "@/murmur", *words), env=self.env, code=code)
+        return run(*self.command(*COMMAND, *words), env=self.env, code=code)

@@ -1,14 +1,19 @@
 """The image: as its loaders read it, and as a container."""
 
 import json
+import re
+import unittest
 from pathlib import Path
 from typing import ClassVar
 
 import yaml
 
-from container import SLIM, Container, Image
+from container import NATIVE, SLIM, Container, Image, tested_image
 from measure.system import stop, swarm_key
-from support import SOURCES, WorkspaceTest, program, require_isolation, run, until
+from support import SOURCES, WorkspaceTest, built, program, require_isolation, run, until
+
+jvm_only = unittest.skipIf(NATIVE, "concerns the JVM")
+native_only = unittest.skipUnless(NATIVE, "needs MURMUR_NATIVE")
 
 
 class ImageTest(WorkspaceTest):
@@ -17,12 +22,16 @@ class ImageTest(WorkspaceTest):
     @classmethod
     def prepare(cls) -> None:
         require_isolation()
-        cls.image = Image(cls.work)
+        cls.image = Image(cls.work, tested_image())
 
     def container(self, **variables: str) -> Container:
         container = Container(self.image, self.work / self._testMethodName)
         container.env |= {"MURMUR_SECURITY_KEYS": swarm_key(), **variables}
+        self.addCleanup(lambda: self.assertEqual("", container.gaps.read_text()))
         return container
+
+    def assert_maps(self, pid: int, cache: str) -> None:
+        self.assertIn("/libexec/murmur" if NATIVE else f"/lib/{cache}.aot", Path(f"/proc/{pid}/maps").read_text())
 
     def test_it_is_both_an_oci_layout_and_a_docker_archive(self) -> None:
         for transport in "oci-archive", "docker-archive":
@@ -34,12 +43,15 @@ class ImageTest(WorkspaceTest):
 
     def test_containerd_imports_it_under_the_name_in_the_manifests_and_the_chart(self) -> None:
         name = self.image.descriptor["annotations"]["io.containerd.image.name"]
+        self.assertEqual(NATIVE, name.endswith("-native"))
+        name = name.removesuffix("-native")
         for manifest in (SOURCES / "kubernetes").iterdir():
             self.assertIn(f"image: {name}\n", manifest.read_text())
         chart = yaml.safe_load((SOURCES / "helm/murmur/Chart.yaml").read_text())
         values = yaml.safe_load((SOURCES / "helm/murmur/values.yaml").read_text())
         self.assertEqual(name, f"{values['image']['repository']}:{chart['appVersion']}")
 
+    @jvm_only
     def test_it_has_no_cache_that_only_the_launcher_uses(self) -> None:
         caches = {cache.stem for cache in self.image.root.glob("usr/lib/murmur/lib/*.aot")}
         self.assertEqual({"agent", "command", "ledger", "sim"}, caches)
@@ -64,11 +76,12 @@ class ImageTest(WorkspaceTest):
         agent = self.start("ledger", *container.entry_point(["agent", "--name", "zoë"]), env=container.env)
         self.addCleanup(stop, agent)
         until(lambda: container.murmur("ledger", "put", "colour", "red"))
-        self.assertIn("/lib/ledger.aot", Path(f"/proc/{agent.pid}/maps").read_text())
+        self.assert_maps(agent.pid, "ledger")
         self.assertEqual(0, stop(agent))
 
     def test_join_keeps_the_agent_in_the_volume_and_serves_for_later_starts(self) -> None:
-        container = Container(self.image, self.work / "joining")
+        container = self.container()
+        del container.env["MURMUR_SECURITY_KEYS"]
         run(self.image.root / "usr/lib/murmur/bin/murmur", "init", "--secret", "secret", "--address", "127.0.0.1")
         env = container.env | {"MURMUR_JOIN_TOKEN": Path("secret/issuer-0.token").read_text()}
         for words in ("put", "greeting", "hello"), ("get", "greeting"):
@@ -76,11 +89,12 @@ class ImageTest(WorkspaceTest):
             self.addCleanup(stop, agent)
             until(lambda: container.murmur("health"))
             container.murmur(*words)
-            self.assertIn("/lib/agent.aot", Path(f"/proc/{agent.pid}/maps").read_text())
+            self.assert_maps(agent.pid, "agent")
             self.assertEqual(0, stop(agent))
         container.env["JDK_JAVA_OPTIONS"] = "-XX:AOTMode=on"  # fails unless the commands' cache fits
         container.murmur("--version")
 
+    @jvm_only
     def test_the_heap_is_a_quarter_of_a_small_memory_unless_an_option_sets_it(self) -> None:
         container = self.container()
         for options, mebibytes in {
@@ -94,6 +108,7 @@ class ImageTest(WorkspaceTest):
             flags = run(*container.entry_point(["agent", "--check-config"]), env=env)
             self.assertIn(f"-XX:MaxHeapSize={mebibytes << 20} ", flags)
 
+    @jvm_only
     def test_an_option_selects_another_collector_for_the_agent_and_its_commands(self) -> None:
         container = self.container()
         for options, collector in ("", "G1"), ("-XX:+UseSerialGC", "Serial"), ("-XX:+UseParallelGC", "Parallel"):
@@ -101,6 +116,7 @@ class ImageTest(WorkspaceTest):
             self.assertIn(f"Using {collector}", run(*container.entry_point(["--version"]), env=env))
             run(*container.command("java", "@/murmur", "--version"), env=env)
 
+    @jvm_only
     def test_the_simulators_heap_is_three_quarters_of_the_memory_unless_an_option_sets_it(self) -> None:
         container = self.container()
         for options, mebibytes in ("", 768), ("-XX:MaxRAMPercentage=50", 512):
@@ -108,19 +124,45 @@ class ImageTest(WorkspaceTest):
             flags = run(*container.command("java", "@/murmur-sim", "--help"), env=env)
             self.assertIn(f"-XX:MaxHeapSize={mebibytes << 20} ", flags)
 
+    @jvm_only
     def test_it_warns_that_the_launchers_variable_has_no_effect(self) -> None:
         container = self.container(MURMUR_JAVA_OPTS="-Xmx1g")
         self.start("warning", *container.entry_point(["agent", "--check-config"]), env=container.env).wait()
         self.assertIn("set JDK_JAVA_OPTIONS", Path("warning.log").read_text())
 
+    @native_only
+    def test_it_has_every_library_that_the_executable_and_its_own_libraries_need(self) -> None:
+        container = self.container()
+        (loader,) = {f"/{file.relative_to(container.root)}" for file in container.root.glob("lib/*/ld-linux*")}
+        for file in container.root.glob("usr/lib/murmur/libexec/**/*"):
+            if file.name == "murmur" or file.suffix == ".so":
+                run(*container.command(loader, "--list", f"/{file.relative_to(container.root)}"), env=container.env)
 
+    @native_only
+    def test_a_native_heap_holds_the_two_thirds_that_the_chart_assumes(self) -> None:
+        container = self.container(MURMUR_JAVA_OPTS="-Xmx96m")
+        capacities = set()
+        for limit in "0B", "64MiB":
+            agent = self.start(limit, *container.entry_point(), env=container.env | {"MURMUR_LIMITS_HEAP": limit})
+            self.addCleanup(stop, agent)
+            until(lambda: container.murmur("health"))
+            self.assertEqual(0, stop(agent))
+            capacities.update(re.findall(r"a heap of (\d+) MiB", Path(f"{limit}.log").read_text()))
+        self.assertEqual({"96"}, capacities)
+
+    @native_only
+    def test_the_simulator_is_refused_in_one_line(self) -> None:
+        self.assertRegex(self.container().murmur("sim", code=2), r"\Amurmur: .*JVM.*\Z")
+
+
+@jvm_only
 class SlimImageTest(WorkspaceTest):
     image: ClassVar[Image]
 
     @classmethod
     def prepare(cls) -> None:
         require_isolation()
-        cls.image = Image(cls.work, SLIM)
+        cls.image = Image(cls.work, built(SLIM))
 
     def setUp(self) -> None:
         self.container = Container(self.image, self.work / self._testMethodName)

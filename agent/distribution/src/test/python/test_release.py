@@ -7,7 +7,7 @@ import unittest
 from pathlib import Path
 from zipfile import ZipFile
 
-from container import Image
+from container import FULL, Image
 from measure.system import write
 from support import MODULE, SOURCES, WorkspaceTest, program, run
 
@@ -73,13 +73,26 @@ class LicenceTest(WorkspaceTest):
         self.assertIn("[example:pointer:1]", message)
 
 
+class NativeCommandTest(WorkspaceTest):
+    """The checkout has only the scripts, so nothing can be built."""
+
+    def test_without_graalvm_25_it_says_what_to_install(self) -> None:
+        for name in "native", "release":
+            write(Path(".ci", name), (ROOT / ".ci" / name).read_text(), 0o700)
+        for script, found in ("exit 127", "none"), ("echo native-image 21.0.2 2024-01-16", "native-image 21.0.2"):
+            write(Path("graalvm/bin/native-image"), f"#!/bin/sh\n{script}\n", 0o700)
+            for command in [".ci/native"], [".ci/release", "--native"]:
+                message = run(*command, env={"GRAALVM_HOME": f"{self.work}/graalvm"}, code=1)
+                self.assertRegex(message, f"found {found}.*\n.*install GraalVM Community 25.*GRAALVM_HOME")
+
+
 class ReleaseTest(WorkspaceTest):
     @classmethod
     def prepare(cls) -> None:
         if not RELEASE.is_dir():
             raise unittest.SkipTest("needs what .ci/release builds")
         Path("archive").mkdir()
-        run("tar", "-xzf", released("*.tar.gz"), "-C", "archive", "--strip-components=1")
+        run("tar", "-xzf", released("murmur-[0-9]*.tar.gz"), "-C", "archive", "--strip-components=1")
 
     def setUp(self) -> None:
         self.notices = released("THIRD-PARTY.txt").read_text()
@@ -102,7 +115,7 @@ class ReleaseTest(WorkspaceTest):
 
     def test_every_package_and_its_jars_have_the_licences(self) -> None:
         run("dpkg-deb", "--extract", released("*.deb"), "deb")
-        image = Image(self.work).root
+        image = Image(self.work, released(FULL)).root
         homes = Path("archive"), Path("deb/usr/lib/murmur"), image / "usr/lib/murmur"
         for directory in homes[0], Path("deb/usr/share/doc/murmur"), homes[2]:
             self.assertEqual(self.notices, (directory / "THIRD-PARTY.txt").read_text())
@@ -113,6 +126,18 @@ class ReleaseTest(WorkspaceTest):
         for package in (image / "var/lib/dpkg/status.d").iterdir():
             self.assertIn("Free Software", (image / "usr/share/doc" / package.name / "copyright").read_text())
         self.assertTrue((image / "usr/share/common-licenses/LGPL-2.1").is_file())
+
+    def test_the_native_packages_have_the_licences_and_are_in_the_bill_of_materials(self) -> None:
+        if not any(RELEASE.glob("murmur-native-*")):
+            self.skipTest("needs a release with GraalVM")
+        Path("native").mkdir()
+        run("tar", "-xzf", released("murmur-native-*.tar.gz"), "-C", "native", "--strip-components=1")
+        for home in Path("native"), Image(Path("native"), released("murmur-native-*.oci.tar")).root / "usr/lib/murmur":
+            self.assertEqual(self.notices, (home / "THIRD-PARTY.txt").read_text())
+            self.assertIn("CLASSPATH", (home / "legal/java.base/LICENSE").read_text())
+        components = json.loads(released("*.cdx.json").read_text())["components"]
+        self.assertLessEqual({"graalvm", "zlib1g"}, {component["name"] for component in components})
+        self.assertEqual(len(components), len({component["bom-ref"] for component in components}))
 
     def test_the_embedded_jar_has_the_licences_of_what_it_bundles(self) -> None:
         notices = in_jar(released("murmur-embedded-*.jar"), "META-INF/THIRD-PARTY.txt")
