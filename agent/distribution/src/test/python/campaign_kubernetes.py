@@ -1,6 +1,9 @@
 """Rollouts, an upgrade and the loss of issuers on a real node: `.ci/run assemble rollouts`.
 
-Limits of time are ratios to a control in the same run. PATIENCE only ends a run that hangs.
+With MURMUR_NATIVE=1, the agents run the image of `.ci/native`.
+
+Limits of time are ratios to a control in the same run, unless a CPU limit sets the pace.
+PATIENCE only ends a run that hangs.
 """
 
 import http.client
@@ -12,16 +15,18 @@ import re
 import subprocess
 import threading
 import time
+import unittest
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager, suppress
 from datetime import datetime
 from pathlib import Path
-from statistics import mean
+from statistics import mean, median
 from typing import TextIO
 from urllib.parse import quote
 
-from cluster import CHART, PATIENCE, ROOT, ClusterTest, Pod, bearer, network_of
+from cluster import CHART, GAP, PATIENCE, ROOT, ClusterTest, Pod, bearer, network_of
+from container import NATIVE
 from measure.system import request, stop, write
 from support import folder_in, program, until
 
@@ -30,6 +35,7 @@ SIDECARS = "--selector=murmur/sidecar"
 ROLLOUT_RATIO_MAX = 4
 # Beside a start without a limit, which can use two cores instead of a tenth of one.
 THROTTLED_RATIO_MAX = 20
+NATIVE_READY_SECONDS_MAX = 3
 # A worker over plain HTTP, which records each run as a key. On SIGTERM it drains.
 WORKER = r"""
 api=http://127.0.0.1:7947/v1
@@ -91,6 +97,24 @@ def keys(pod: Pod, route: str = "entries") -> set[str]:
     return found
 
 
+def sidecars_of(deployment: str) -> set[Path]:
+    """Returns their processes, of which Kubernetes tells only later."""
+    found = set()
+    for process in Path("/proc").glob("[0-9]*"):
+        with suppress(OSError):
+            if f"MURMUR_AGENT_NAME={deployment}-".encode() in (process / "environ").read_bytes():
+                found.add(process)
+    return found
+
+
+def age_when_ready(process: Path) -> float:
+    """Returns the seconds from when the runtime created a sidecar's process until it passes its startup probe."""
+    started = int((process / "stat").read_text().rpartition(")")[2].split()[19]) / os.sysconf("SC_CLK_TCK")
+    with network_of(process.name):
+        until(lambda: request("http://127.0.0.1:7949/v1/health/ready")[0] == 200, PATIENCE, 0.1)
+    return time.clock_gettime(time.CLOCK_BOOTTIME) - started
+
+
 class RolloutsTest(ClusterTest):
     @classmethod
     def images(cls) -> list[Path]:
@@ -135,6 +159,7 @@ class RolloutsTest(ClusterTest):
             self.assertGreaterEqual(sum("API at" in line for line in lines), agents)
             deaths = [line for line in lines if re.search(" (is|are) dead", line)]
             self.assertFalse(deaths)
+        self.assertEqual([], [line for line in lines if GAP in line])
         with self.subTest("no alert"):
             self.assertGreaterEqual(len({each["instance"] for each in self.series("murmur_membership_size")}), agents)
             self.assertFalse(self.series('ALERTS{alertstate="firing"}'))
@@ -257,6 +282,23 @@ class RolloutsTest(ClusterTest):
         self.assert_kept(self.pods(), set(self.acknowledged))
         self.assert_no_death_and_no_alert(7)
         self.assert_always_live()
+
+    @unittest.skipUnless(NATIVE, "needs MURMUR_NATIVE")
+    def test_a_native_sidecar_with_a_tenth_of_a_core_and_96_mib_is_ready_in_3_s(self) -> None:
+        resources = {"requests": {"memory": "48Mi"}, "limits": {"cpu": "100m", "memory": "96Mi"}}
+        issuer, _ = self.install_sidecars(0, f"--set-json 'agent.resources={json.dumps(resources)}'")
+        ages: list[float] = []
+        earlier: set[Path] = set()
+        for replicas in range(1, 6):
+            self.kubectl("scale", "deployment", "shop", f"--replicas={replicas}")
+            (process,) = until(lambda: sidecars_of("shop") - earlier, PATIENCE, 0.1)
+            earlier.add(process)
+            ages.append(age_when_ready(process))
+            *_, sidecar = self.swarm(2 + replicas)
+        self.assert_shares(sidecar, issuer, "entries/greeting")
+        self.assert_always_live()
+        print("ready after", *(f"{age:.1f}" for age in ages), "s; ", end="", flush=True)
+        self.assertLessEqual(median(ages), NATIVE_READY_SECONDS_MAX)
 
     def test_an_upgrade_from_the_last_release_loses_no_write_and_doubles_no_lock(self) -> None:
         folder_in("EARLIER_IMAGE")

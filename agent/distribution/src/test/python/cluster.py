@@ -12,7 +12,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any, ClassVar
 
-from container import FULL, SLIM
+from container import COMMAND, NATIVE, SLIM, tested_image
 from machines import CLONE_NEWNET
 from measure.system import Word, request, swarm_key, write
 from support import MODULE, SOURCES, WorkspaceTest, built, folder_in, program, require_isolation, run, until
@@ -22,6 +22,8 @@ CHART = SOURCES / "helm/murmur"
 NUMBERS = itertools.count()
 # All pods share the machine's cores while they start.
 PATIENCE = 600
+NATIVE_VALUE = "--set=image.native={sidecar,agent,issuer,ledger}"
+GAP = "missing reachability metadata"
 
 Json = dict[str, Any]
 
@@ -89,7 +91,7 @@ class ClusterTest(WorkspaceTest):
 
     @classmethod
     def images(cls) -> list[Path]:
-        return [built(FULL), built(SLIM)]
+        return [tested_image()] if NATIVE else [tested_image(), built(SLIM)]
 
     @classmethod
     def prepare(cls) -> None:
@@ -129,6 +131,9 @@ class ClusterTest(WorkspaceTest):
             with suppress(OSError):
                 write(self.work / f"{log.name[:-64]}.log", self.node_file(os.readlink(log)).read_text())
         write(self.work / "events.log", self.kubectl("events", "--types=Warning"))
+        self.assertEqual(
+            [], [line for log in self.work.glob("*.log") for line in log.read_text().splitlines() if GAP in line]
+        )
 
     def node_file(self, path: str) -> Path:
         return Path(f"/proc/{(self.work / 'node.pid').read_text().strip()}/root{path}")
@@ -150,6 +155,8 @@ class ClusterTest(WorkspaceTest):
         return run("kubectl", *words, env=self.env, code=code)
 
     def helm(self, *words: Word, code: int = 0) -> str:
+        if NATIVE and CHART in words:
+            words = (*words, NATIVE_VALUE)
         return run("helm", *words, env=self.env, code=code)
 
     def apply(self, *objects: Json) -> None:
@@ -162,7 +169,7 @@ class ClusterTest(WorkspaceTest):
         return list(map(Pod, self.items("pods", *options)))
 
     def murmur(self, pod: Pod, *words: str) -> str:
-        return self.kubectl("exec", pod.name, "-c", pod.agent["name"], "--", "java", "@/murmur", *words)
+        return self.kubectl("exec", pod.name, "-c", pod.agent["name"], "--", *COMMAND, *words)
 
     def forwarded(self, pod: Pod, command: str) -> str:
         """Runs a command outside the pod's container, as through `kubectl port-forward`."""
@@ -199,11 +206,14 @@ class ClusterTest(WorkspaceTest):
         """Returns the first block of commands below a heading."""
         section = (ROOT / "docs/operate/kubernetes.md").read_text().split(f"# {heading}\n")[1]
         block = re.findall(r"(?:^    .+\n)+", section, re.MULTILINE)[0]
+        block = block.replace("java @/murmur", " ".join(COMMAND))
         return list(block.replace("murmur-VERSION.tgz", str(CHART)).splitlines())
 
     def install_sidecars(self, replicas: int, values: str = "", others: int = 0) -> list[Pod]:
         """Follows the manual. Returns the issuers, the chart's other pods, and those of two applications."""
         self.add_volumes("issuer", 2)
+        if NATIVE:
+            values += f" '{NATIVE_VALUE}'"
         write(Path("applications.yaml"), "".join(json.dumps(application(name, replicas)) for name in ("shop", "stock")))
         for command in self.manual("Install"):
             self.sh(f"{command} {values}" if "helm " in command else command)

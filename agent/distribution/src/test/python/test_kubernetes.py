@@ -5,6 +5,7 @@ import itertools
 import json
 import os
 import re
+import unittest
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from pathlib import Path
@@ -12,8 +13,12 @@ from pathlib import Path
 import yaml
 
 from cluster import CHART, PATIENCE, ROOT, ClusterTest, Json, Pod, application, bearer, network_of
+from container import COMMAND, NATIVE
 from measure.system import Word, request, swarm_key, write
 from support import SOURCES, WorkspaceTest, program, run, until
+
+# A program of the image, and what its --version prints.
+PROGRAM, VERSION = ("murmur", r"murmur \d") if NATIVE else ("java", "Runtime")
 
 # Every value that is off or empty by default.
 EVERY_VALUE = """
@@ -23,7 +28,7 @@ env: [{name: MURMUR_AGENT_ZONE, valueFrom: {secretKeyRef: {name: site, key: zone
 observe: {dashboards: true, collector: true, labels: {team: platform}}
 config:
   limits: {entries: 2000000}
-  events: {handlers: [{"on": query, name: java, run: [java, --version]}]}
+  events: {handlers: [{"on": query, name: version, run: [PROGRAM, --version]}]}
 agent: &pod
   config: {agent: {tags: {role: node}}}
   javaOptions: -Xmx96m
@@ -41,7 +46,7 @@ ledger:
   config: {agent: {tags: {role: ledger}}, ledger: {electionTimeout: 2s}}
   javaOptions: -Xmx512m
   storage: {className: fast}
-"""
+""".replace("PROGRAM", PROGRAM)
 
 SWEEP = """
 agent: {enabled: false}
@@ -135,16 +140,21 @@ class KubernetesTest(ClusterTest):
         until(read, PATIENCE, 2)
         self.assert_never_restarted()
 
+    def apply_manifest(self, name: str) -> None:
+        text = (SOURCES / "kubernetes" / name).read_text()
+        text = re.sub(r"localhost/murmur:\S+", r"\g<0>-native", text) if NATIVE else text
+        self.kubectl("apply", "-f", write(Path(name), text))
+
     def test_the_manifests_run_without_helm(self) -> None:
         self.create_secret_with_a_key()
-        self.kubectl("apply", "-f", SOURCES / "kubernetes/sidecar.yaml")
+        self.apply_manifest("sidecar.yaml")
         first, _, third = self.swarm(3)
         self.assert_shares(first, third, "entries/greeting")
 
         self.kubectl(
             "label", "--overwrite", "namespace", self.namespace, "pod-security.kubernetes.io/enforce=privileged"
         )
-        self.kubectl("apply", "-f", SOURCES / "kubernetes/daemonset.yaml")
+        self.apply_manifest("daemonset.yaml")
         (node,) = self.swarm(1, "--selector=app!=shop")
         self.assertIn(7947, [port.get("hostPort") for port in node.spec["containers"][0]["ports"]])
         self.assert_needs_a_token(f"http://{node.address}:7947/v1/entries/greeting")
@@ -164,12 +174,12 @@ class KubernetesTest(ClusterTest):
         self.assert_needs_a_token(f"http://{services['murmur']}:7947/v1/entries/greeting")
         self.assert_needs_a_token(f"http://{services['murmur-ledger']}:7947/v1/ledger/order")
         until(lambda: "hello" in third.http("entries/greeting")[1] and "hello" in third.http("ledger/order")[1])
-        locked = self.sh(f"kubectl exec {first.name} -- java @/murmur lock job -- java --version 2>&1")
-        self.assertIn("Runtime", locked)
+        locked = self.sh(f"kubectl exec {first.name} -- {' '.join(COMMAND)} lock job -- {PROGRAM} --version 2>&1")
+        self.assertRegex(locked, VERSION)
         self.assertNotIn("Picked up", locked)
         self.assertIn("cellar", node.http("members")[1])
         self.assertIn("murmur_", request(f"http://{node.address}:9464/metrics")[1])
-        until(lambda: "Runtime" in self.murmur(node, "query", "java", "--where", "role=node"))
+        until(lambda: re.search(VERSION, self.murmur(node, "query", "version", "--where", "role=node")))
 
     def test_the_chart_adds_agents_without_restarting_or_changing_the_founders(self) -> None:
         self.forbid_pods()
@@ -181,6 +191,7 @@ class KubernetesTest(ClusterTest):
         self.assertEqual(5, after["spec"]["replicas"])
         self.assertEqual(before["spec"]["template"], after["spec"]["template"])
 
+    @unittest.skipIf(NATIVE, "that chart has no native image")
     def test_an_upgrade_from_the_chart_of_release_0_3_changes_no_security_setting(self) -> None:
         def security() -> list[object]:
             maps = self.items("configmaps", "murmur-agent", "murmur-ledger")
@@ -216,6 +227,7 @@ class KubernetesTest(ClusterTest):
         run(jdk / "jar", "--create", "--file", "program.jar", "Steps.class")
         return Path("program.jar")
 
+    @unittest.skipIf(NATIVE, "the simulator needs the JVM")
     def test_a_sweep_in_four_parts_has_the_result_of_a_local_one(self) -> None:
         jar, results = self.program_jar(), self.add_volume("results")
         claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
@@ -327,10 +339,77 @@ class ChartTest(WorkspaceTest):
             config = yaml.safe_load(self.ledger_object("ConfigMap", "--set", value)["data"]["murmur.yaml"])
             self.assertEqual(heap, config.get("limits", {}).get("heap"), value)
 
+    def components(self, values: str) -> dict[str, tuple[Json, Json]]:
+        """Returns each component's container and settings."""
+        every = (
+            "--values",
+            write(Path("sweep.yaml"), SWEEP),
+            "--set=agent.enabled=true,issuer.enabled=true,ledger.enabled=true",
+        )
+        items = list(yaml.safe_load_all(self.helm("template", "murmur", CHART, *every, "--set", values)))
+        maps = {item["metadata"]["name"]: item["data"] for item in items if item["kind"] == "ConfigMap"}
+        pod = yaml.safe_load(maps["murmur-sidecar"]["patch"])["spec"]["template"]
+        found = {
+            "sidecar": (
+                pod["spec"]["initContainers"][0],
+                yaml.safe_load(pod["metadata"]["annotations"]["murmur/config"]),
+            )
+        }
+        for pod in (item["spec"]["template"] for item in items if "template" in item.get("spec", {})):
+            name = pod["metadata"]["labels"]["app.kubernetes.io/component"]
+            found[name] = (
+                pod["spec"]["containers"][0],
+                yaml.safe_load(maps.get(f"murmur-{name}", {}).get("murmur.yaml", "{}")),
+            )
+        return found
+
+    def test_only_the_chosen_components_get_the_native_image_and_its_variable(self) -> None:
+        agents = {"sidecar", "agent", "issuer", "ledger"}
+        for values, chosen in {
+            "image.native=null": set(),
+            "image.native={sidecar}": {"sidecar"},
+            "image.native={sidecar,agent,issuer,ledger}": agents,
+            "image.tag=v1-native": agents,
+        }.items():
+            components = self.components(f"image.tag=v1,agent.javaOptions=-Xmx96m,{values}")
+            self.assertEqual(agents | {"sweep"}, set(components))
+            for name, (container, _) in components.items():
+                text = json.dumps(container)
+                found = (
+                    container["image"] == "localhost/murmur:v1-native",
+                    "MURMUR_JAVA_OPTS" in text,
+                    not re.search('JDK_|"java"', text),
+                )
+                self.assertEqual((name in chosen,) * 3, found, f"{name} with {values}")
+
+    def test_a_digest_must_pin_the_image_that_each_component_needs(self) -> None:
+        pinned = "--set=image.tag=v1-native@sha256:0,agent.javaOptions=-Xmx96m"
+        self.assertRegex(self.helm("template", CHART, pinned), r'(?s)murmur:v1-native@sha256:0".*MURMUR_JAVA_OPTS')
+        sweep = write(Path("sweep.yaml"), SWEEP)
+        self.assertIn("sweep needs the full image", self.helm("template", CHART, pinned, "--values", sweep, code=1))
+        other = "--set=image.tag=v1@sha256:0,image.native={agent}"
+        self.assertIn("agent needs the native image", self.helm("template", CHART, other, code=1))
+
+    def test_no_agent_stores_more_than_a_native_one_can_hold(self) -> None:
+        for value, heap in {
+            "metrics=false": "43690KiB",
+            "agent.resources.limits.memory=96Mi": "21845KiB",
+            "agent.resources.limits.memory=4Gi": "174762KiB",
+            "agent.javaOptions=-Xmx3g": "2097152KiB",
+            "agent.javaOptions=-XX:MaxRAMPercentage=50": None,
+            "config.limits.heap=0B": "0B",
+        }.items():
+            components = self.components(f"image.native={{sidecar}},{value}")
+            del components["sweep"]
+            self.assertEqual({heap}, {config.get("limits", {}).get("heap") for _, config in components.values()}, value)
+        limited = [name for name, (_, config) in self.components("image.native={ledger}").items() if "limits" in config]
+        self.assertEqual(["ledger"], limited)
+
     def test_the_chart_passes_lint_and_rejects_invalid_values(self) -> None:
         self.helm("lint", "--strict", CHART, "--set", "ledger.enabled=true,issuer.enabled=true")
         self.assertIn("enable", self.helm("template", CHART, "--set", "ledger.enable=true", code=1))
         self.helm("lint", "--strict", CHART, "--values", write(Path("sweep.yaml"), SWEEP))
+        self.assertIn("native", self.helm("template", CHART, "--set", "image.native={sweep}", code=1))
         self.assertNotIn("kind: Job", self.helm("template", CHART))
         self.assertIn("sweep.axes", self.helm("template", CHART, "--set", "sweep.enabled=true", code=1))
         no_claim = ["--values", "sweep.yaml", "--set", "sweep.results.claim="]

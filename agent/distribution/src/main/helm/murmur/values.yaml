@@ -2,6 +2,7 @@ image:
   repository: localhost/murmur   # the name under which nodes import the image file; or your registry's
   tag: ""                        # empty for the chart's appVersion
   slim: [sidecar]                # which of sidecar, agent and issuer use TAG-slim; none does if the tag has a digest
+  native: []                     # which of sidecar, agent, issuer and ledger use TAG-native instead
   pullPolicy: IfNotPresent
   pullSecrets: []                # such as [{name: registry}]
 
@@ -56,7 +57,7 @@ agent:
   # A host port for the API; 0 for none. It needs a namespace at the pod security level "privileged".
   hostPort: 0
   config: {}        # settings for these agents only
-  javaOptions: ""   # by default the heap is a quarter of the memory limit
+  javaOptions: ""   # by default the heap is a quarter of the memory limit; in the native image, from 32m to 256m
   resources:
     requests: {cpu: 20m, memory: 128Mi}
     limits: {memory: 256Mi}

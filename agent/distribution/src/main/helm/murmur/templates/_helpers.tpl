@@ -21,15 +21,68 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version }}
 {{- if (.Values.issuer).enabled }}true{{ end }}
 {{- end }}
 
-{{/* The heap of a node's agent as a size, or nothing if its options or its memory limit have another form. */}}
-{{- define "murmur.agentHeap" -}}
+{{/* Not empty if a component runs the native image. Takes `root` and `component`. The simulator needs a JVM. */}}
+{{- define "murmur.isNative" -}}
+{{- $image := .root.Values.image }}
+{{- $tagged := regexMatch "-native(@|$)" (toString $image.tag) }}
+{{- if or (has .component ($image.native | default list)) (and $tagged (ne .component "sweep")) }}true{{ end }}
+{{- end }}
+
+{{/* A component's image. Takes `root` and `component`. */}}
+{{- define "murmur.image" -}}
+{{- $image := .root.Values.image }}
+{{- $tag := $image.tag | default .root.Chart.AppVersion | toString | trimSuffix "-slim" | trimSuffix "-native" }}
+{{- $name := print $image.repository ":" $tag }}
+{{- $native := include "murmur.isNative" . }}
+{{- if contains "@" $name }}
+{{- if ne (empty $native) (not (contains "-native@" $tag)) }}
+{{- fail (printf "the %s needs the %s image, but the digest in image.tag pins another" .component (ternary "full" "native" (empty $native))) }}
+{{- end }}
+{{- $name }}
+{{- else if $native }}
+{{- $name }}-native
+{{- else }}
+{{- $name }}{{ if has .component ($image.slim | default list) }}-slim{{ end }}
+{{- end }}
+{{- end }}
+
+{{/* What runs a command in a component's container. Takes `root` and `component`. */}}
+{{- define "murmur.command" -}}
+{{- if include "murmur.isNative" . }}murmur{{ else }}java @/murmur{{ end }}
+{{- end }}
+
+{{/* Not empty if the release has native agents with the resources of `agent`. */}}
+{{- define "murmur.hasNativeAgents" -}}
+{{- $issuers := include "murmur.hasIssuers" . }}
+{{- range $component, $enabled := dict "agent" .Values.agent.enabled "issuer" $issuers "sidecar" $issuers }}
+{{- if $enabled }}{{ include "murmur.isNative" (dict "root" $ "component" $component) }}{{ end }}
+{{- end }}
+{{- end }}
+
+{{/*
+The setting by which an agent accepts no more entries than those with the resources of `agent` can hold. It is empty if their
+options or their memory limit have another form. A native heap holds two thirds of what a JVM's does.
+*/}}
+{{- define "murmur.heapLimit" -}}
 {{- $options := .Values.agent.javaOptions }}
 {{- $explicit := regexFindAll "-Xmx[0-9]+[mMgG]" $options -1 | last }}
 {{- $memory := ((.Values.agent.resources).limits).memory | toString | regexFind "^[0-9]+[MG]i$" }}
+{{- $native := include "murmur.hasNativeAgents" . }}
+{{- $kibibytes := 0 }}
+{{- $size := "" }}
 {{- if $explicit }}
-{{- regexFind "[0-9]+[MG]" (upper $explicit) }}iB
+{{- $size = print (regexFind "[0-9]+[MG]" (upper $explicit)) "iB" }}
+{{- $kibibytes = mul (regexFind "[0-9]+" $size | atoi) (ternary 1048576 1024 (contains "G" $size)) }}
 {{- else if and $memory (not (regexMatch "-Xmx|RAM|MaxHeapSize" $options)) }}
-{{- mul (regexFind "[0-9]+" $memory | atoi) (ternary 262144 256 (hasSuffix "Gi" $memory)) }}KiB
+{{- $kibibytes = mul (regexFind "[0-9]+" $memory | atoi) (ternary 262144 256 (hasSuffix "Gi" $memory)) }}
+{{- $size = print $kibibytes "KiB" }}
+{{- if $native }}
+{{- $kibibytes = max 32768 (min 262144 $kibibytes) }}
+{{- end }}
+{{- end }}
+{{- if $size }}
+limits:
+  heap: {{ if $native }}{{ div (mul 2 $kibibytes) 3 }}KiB{{ else }}{{ $size }}{{ end }}
 {{- end }}
 {{- end }}
 
@@ -60,13 +113,11 @@ api:
 telemetry:
   prometheus: 0.0.0.0:9464
 {{- end }}
+{{- $others := or $values.agent.enabled (include "murmur.hasIssuers" .root) }}
+{{- if or (include "murmur.hasNativeAgents" .root) (and $others (eq .component "ledger")) }}
+{{- include "murmur.heapLimit" .root }}
+{{- end }}
 {{- if eq .component "ledger" }}
-{{- if or $values.agent.enabled (include "murmur.hasIssuers" .root) }}
-{{- with include "murmur.agentHeap" .root }}
-limits:
-  heap: {{ . }}   # accept no more entries than the other agents can hold
-{{- end }}
-{{- end }}
 ledger:
   bind: 0.0.0.0:7948
   shards: {{ $values.ledger.shards }}

@@ -20,11 +20,8 @@ imagePullSecrets: {{ toJson . }}
 
 {{/* What all containers share. Takes `root`, `component`, and `own`: the component's values. */}}
 {{- define "murmur.containerSettings" -}}
-{{- $image := .root.Values.image -}}
-{{- $tag := $image.tag | default .root.Chart.AppVersion | toString | trimSuffix "-slim" -}}
-{{- $slim := and (has .component ($image.slim | default list)) (not (contains "@" (print $image.repository $tag))) -}}
-image: "{{ $image.repository }}:{{ $tag }}{{ if $slim }}-slim{{ end }}"
-imagePullPolicy: {{ $image.pullPolicy }}
+image: {{ include "murmur.image" . | quote }}
+imagePullPolicy: {{ .root.Values.image.pullPolicy }}
 resources: {{ toJson .own.resources }}
 securityContext:
   allowPrivilegeEscalation: false
@@ -32,7 +29,7 @@ securityContext:
   capabilities: {drop: [ALL]}
 {{- end }}
 
-{{/* An agent's variables. Takes `root`, `javaOptions`, and `name`: the pod's field that names the agent. */}}
+{{/* An agent's variables. Takes `root`, `component`, `javaOptions`, and `name`: the pod's field that names the agent. */}}
 {{- define "murmur.variables" -}}
 - name: MURMUR_AGENT_NAME
   valueFrom: {fieldRef: {fieldPath: {{ .name }}}}
@@ -41,7 +38,7 @@ securityContext:
 # Commands run by `kubectl exec` use the socket, which needs no token.
 - {name: MURMUR_API, value: "unix:/run/murmur/api.sock"}
 {{- with .javaOptions }}
-- {name: JDK_JAVA_OPTIONS, value: {{ quote . }}}
+- {name: {{ include "murmur.isNative" $ | empty | ternary "JDK_JAVA_OPTIONS" "MURMUR_JAVA_OPTS" }}, value: {{ quote . }}}
 {{- end }}
 {{- range .root.Values.env }}
 - {{ toJson . }}
@@ -90,7 +87,7 @@ spec:
     - name: agent
       {{- include "murmur.containerSettings" (dict "root" .root "component" .component "own" $own) | nindent 6 }}
       {{- $javaOptions := $own.javaOptions }}
-      {{- if and $ledger (regexMatch "^-Xmx[0-9]+[mMgG]$" $javaOptions) }}
+      {{- if and $ledger (not (include "murmur.isNative" .)) (regexMatch "^-Xmx[0-9]+[mMgG]$" $javaOptions) }}
       # Each command in the pod would print a notice about JDK_JAVA_OPTIONS.
       command: [java, {{ $javaOptions }}, "@/murmur-ledger"]
       {{- $javaOptions = "" }}
@@ -108,7 +105,7 @@ spec:
       {{- end }}
       env:
         {{- $field := ternary "metadata.name" "spec.nodeName" $stateful }}
-        {{- include "murmur.variables" (dict "root" .root "name" $field "javaOptions" $javaOptions) | nindent 8 }}
+        {{- include "murmur.variables" (dict "root" .root "component" .component "name" $field "javaOptions" $javaOptions) | nindent 8 }}
       ports:
         - {name: gossip, containerPort: 7946, protocol: UDP}
         {{- if not $issuer }}

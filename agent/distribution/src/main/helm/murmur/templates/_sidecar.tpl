@@ -15,6 +15,9 @@ api:
 telemetry:
   prometheus: 0.0.0.0:9464
 {{- end }}
+{{- if include "murmur.hasNativeAgents" . }}
+{{- include "murmur.heapLimit" . }}
+{{- end }}
 {{- end }}
 
 {{/*
@@ -49,7 +52,7 @@ spec:
       env:
         - name: MURMUR_JOIN_TOKEN
           valueFrom: {secretKeyRef: {name: {{ quote .Values.secret }}, key: join.token}}
-        {{- include "murmur.variables" (dict "root" . "name" "metadata.name" "javaOptions" .Values.agent.javaOptions) | nindent 8 }}
+        {{- include "murmur.variables" (dict "root" . "component" "sidecar" "name" "metadata.name" "javaOptions" .Values.agent.javaOptions) | nindent 8 }}
       ports:
         - {name: murmur-gossip, containerPort: 7946, protocol: UDP}
         - {name: murmur-health, containerPort: 7949}
