@@ -17,6 +17,10 @@ MODULE = Path(__file__).resolve().parents[3]
 SOURCES = MODULE / "src/main"
 # No locale, no Java and no settings: the environment of cron or a container.
 BARE = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin"}
+# Whether the tests use the packages of .ci/native.
+NATIVE = os.environ.get("MURMUR_NATIVE") == "1"
+NATIVE_TARGET = MODULE.parent / "native/target"
+GAPS = NATIVE_TARGET / "metadata-gaps"
 
 T = TypeVar("T")
 
@@ -25,6 +29,12 @@ def built(pattern: str) -> Path:
     """Returns the package that `mvn -Pdist package` made."""
     (package,) = (MODULE / "target").glob(pattern)
     return package
+
+
+def needs_jvm(what: str) -> None:
+    """Skips a test of something that the native executable does not have."""
+    if NATIVE:
+        raise unittest.SkipTest(f"only the JVM has {what}")
 
 
 def program(name: str) -> str:
@@ -117,6 +127,23 @@ class WorkspaceTest(unittest.TestCase):
     @classmethod
     def prepare(cls) -> None:
         """Sets up what the tests of the class share."""
+
+    @classmethod
+    def install(cls, directory: str = ".", native: bool = NATIVE) -> Path:
+        """Unpacks an archive, and returns its command. The class fails if a native one lacks metadata."""
+        (archive,) = NATIVE_TARGET.glob("murmur-native-*.tar.gz") if native else [built("murmur-*.tar.gz")]
+        top = cls.work / directory
+        top.mkdir(exist_ok=True)
+        run("tar", "-xzf", archive, "-C", top, "--strip-components=1")
+        if native:
+            GAPS.touch()
+            (top / GAPS.name).symlink_to(GAPS)
+            cls.addClassCleanup(cls.reject_gaps, GAPS.stat().st_size)
+        return top / "bin/murmur"
+
+    @staticmethod
+    def reject_gaps(known: int) -> None:
+        assert GAPS.stat().st_size == known, f"metadata is missing: see {GAPS}"
 
     @classmethod
     def start(cls, log: str, *words: Word, env: Mapping[str, str] | None = None) -> subprocess.Popen[bytes]:

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import ClassVar
 
 from measure.system import Word, request, stop, swarm_key, write
-from support import MODULE, WorkspaceTest, built, certificate, program, run, until
+from support import MODULE, NATIVE, WorkspaceTest, certificate, needs_jvm, program, run, until
 
 ADA = "https://127.0.0.1:18947"
 BEN = "https://127.0.0.1:18957"
@@ -47,7 +47,7 @@ events:
     - {on: event, name: deploy, run: [tee, deployed]}
     - {on: query, name: echo, run: [cat]}
 ledger: {bind: "127.0.0.1:18948", founders: [ada, ben], shards: 2, replicas: 2, shardSize: 1MiB,
-  snapshotEntries: 10, electionTimeout: 2s, machines: [echo.jar]}
+  snapshotEntries: 10, electionTimeout: 2s}
 telemetry: {endpoint: "http://127.0.0.1:18318/ada", interval: 1s, prometheus: "127.0.0.1:18464", metrics: all,
   spanShare: 1}
 """
@@ -58,7 +58,7 @@ transport: {sockets: nio}
 store: {dataDir: ben}
 api: {bind: "127.0.0.1:18957", socket: ben.sock, tokens: murmur.tokens, certificate: ben.pem, privateKey: ben.key}
 ledger: {bind: "127.0.0.1:18958", founders: [ada, ben], shards: 2, replicas: 2, shardSize: 1MiB,
-  snapshotEntries: 10, electionTimeout: 2s, machines: [echo.jar]}
+  snapshotEntries: 10, electionTimeout: 2s}
 log: {format: json}
 telemetry: {configuration: telemetry.yaml, spanShare: 1}
 """
@@ -115,11 +115,10 @@ class ArchiveTest(WorkspaceTest):
 
     @classmethod
     def prepare(cls) -> None:
-        Path("murmur").mkdir()
-        run("tar", "-xzf", built("murmur-*.tar.gz"), "-C", "murmur", "--strip-components=1")
-        cls.launcher = cls.work / "murmur/bin/murmur"
+        cls.launcher = cls.install("murmur")
         cls.make_credentials()
-        cls.compile_machine()
+        if not NATIVE:
+            cls.compile_machine()
         receiver = ThreadingHTTPServer(OTLP, OtlpReceiver)
         threading.Thread(target=receiver.serve_forever, daemon=True).start()
         cls.addClassCleanup(receiver.server_close)
@@ -127,9 +126,10 @@ class ArchiveTest(WorkspaceTest):
 
         write(Path("telemetry.yaml"), DECLARED_TELEMETRY)
         ada, ben = write(Path("ada.yaml"), COMMON + ADA_SETTINGS), write(Path("ben.yaml"), COMMON + BEN_SETTINGS)
+        machines = {} if NATIVE else {"MURMUR_LEDGER_MACHINES": "echo.jar"}
         passport = {"MURMUR_SECURITY_PASSPORT": "ada/ada.passport", "MURMUR_SECURITY_SEALS": "batch"}
-        cls.ada = cls.start("ada", cls.launcher, "agent", "--config", ada, env=passport)
-        cls.start("ben", cls.launcher, "agent", "--config", ben, env={"MURMUR_SECURITY_SEALS": "single"})
+        cls.ada = cls.start("ada", cls.launcher, "agent", "--config", ada, env=passport | machines)
+        cls.start("ben", cls.launcher, "agent", "--config", ben, env={"MURMUR_SECURITY_SEALS": "single"} | machines)
         for api in ADA, BEN:
             cls.await_ready(api)
         until(lambda: cls.murmur("ledger", "status"))
@@ -248,6 +248,7 @@ class ArchiveTest(WorkspaceTest):
         )
 
     def test_the_ledger_runs_a_state_machine_from_a_jar(self) -> None:
+        needs_jvm("users' jars")
         call = {"op": "call", "machine": "echo", "key": "partition", "value": "hello"}
         self.assertIn("hello", self.murmur("ledger", "transact", "--json", stdin=json.dumps({"steps": [call]})))
 
@@ -266,6 +267,7 @@ class ArchiveTest(WorkspaceTest):
                     self.assertFalse(b"a secret written by mistake" in file.read_bytes(), file)
 
     def test_only_an_agent_with_a_ledger_opens_its_jar_and_cache(self) -> None:
+        needs_jvm("jars and caches")
         options = ["--bind", "127.0.0.1:0", "--api", "127.0.0.1:18967"]
         plain = self.start("plain", self.launcher, "agent", *options, env={"MURMUR_SECURITY_KEYS": swarm_key()})
         self.addCleanup(stop, plain)
@@ -278,6 +280,7 @@ class ArchiveTest(WorkspaceTest):
         run("cp", "--archive", "--link", "murmur", "my programs")
         launcher = self.work / "my programs/bin/murmur"
         self.assertIn("murmur", run(launcher, "--version"))
+        needs_jvm("a choice of collectors")
         plain = {"MURMUR_SECURITY_KEYS": swarm_key()}
         for settings in plain, plain | {"MURMUR_LEDGER_BIND": "127.0.0.1:18968"}:
             for collector in "G1", "Serial", "Parallel":
@@ -286,20 +289,23 @@ class ArchiveTest(WorkspaceTest):
                 run(launcher, "init", "--help", env=env)
 
     def test_no_cache_holds_machine_code_for_the_builders_cpu(self) -> None:
+        needs_jvm("caches")
         # The launcher would not load such code, so ask for it.
         env = {"MURMUR_JAVA_OPTS": "-XX:+AOTAdapterCaching -Xlog:aot+codecache+init=debug"}
         for command in ["get"], ["sim"], ["init"], ["agent"], ["with-ledger", "agent"]:
             self.assertIn("AOT Code Cache is empty", run(self.launcher, *command, "--help", env=env), command)
 
     def test_the_simulator_runs_in_a_small_heap(self) -> None:
+        needs_jvm("the simulator")
         run(self.launcher, "sim", "--agents", "10", env={"MURMUR_JAVA_OPTS": "-Xmx64m"})
 
     def test_a_ledger_is_configured_through_a_pipe(self) -> None:
         settings = '{store: {dataDir: piped}, ledger: {bind: "127.0.0.1:18968", machines: [absent.jar]}}'
         message = run(self.launcher, "agent", "--check-config", "--config", "/dev/stdin", stdin=settings, code=2)
-        self.assertIn("absent.jar", message)
+        self.assertIn("ledger.machines" if NATIVE else "absent.jar", message)
 
     def test_a_missing_jar_of_the_ledger_is_reported_in_one_line(self) -> None:
+        needs_jvm("jars")
         run("cp", "--archive", "--link", "murmur", "partial")
         Path("partial/lib/ledger.jar").unlink()
         ledger = {"MURMUR_LEDGER_BIND": "127.0.0.1:18968", "MURMUR_SECURITY_KEYS": swarm_key()}
@@ -325,6 +331,7 @@ class ArchiveTest(WorkspaceTest):
         self.assertIn("accept", self.murmur("verify", "v2.certificate", "--authority", "authority.pub"))
 
     def test_the_native_code_for_signatures_loads(self) -> None:
+        needs_jvm("Corretto")
         batch = json.dumps({"changes": [{"key": f"load/{key}", "value": "1"} for key in range(128)]})
 
         def loaded_after_more_writes() -> bool:
@@ -350,6 +357,7 @@ class ArchiveTest(WorkspaceTest):
         self.assertFalse(Path(swarm["directory"]).exists())
 
     def test_the_simulator_saves_and_resumes_a_swarm(self) -> None:
+        needs_jvm("the simulator")
         self.murmur("sim", "--agents", "20", "--save", "swarm.murmur", "--save-at", "2")
         self.murmur("sim", "--from", "swarm.murmur", "--json", "result.json")
         self.assertTrue(json.loads(Path("result.json").read_text()))

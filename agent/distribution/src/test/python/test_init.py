@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import ClassVar
 
 from measure.system import stop
-from support import MODULE, WorkspaceTest, beside, built, on_bridge, run, until
+from support import MODULE, NATIVE, WorkspaceTest, beside, on_bridge, run, until
 
 ISSUER = "10.244.0.2"
 ADDRESSES = (f"10.244.0.{host}" for host in range(3, 255))
@@ -20,8 +20,7 @@ class InitTest(WorkspaceTest):
     @classmethod
     def prepare(cls) -> None:
         cls.add_bridge()
-        run("tar", "-xzf", built("murmur-*.tar.gz"), "--strip-components=1")
-        cls.launcher = cls.work / "bin/murmur"
+        cls.launcher = cls.install()
 
     def home(self, name: str) -> dict[str, str]:
         (self.work / name).mkdir(exist_ok=True)
@@ -76,7 +75,7 @@ class InitTest(WorkspaceTest):
         self.assertEqual(["ada", "ben", "cleo"], sorted(member["name"] for member in members))
         self.assertNotIn(join[1], Path(f"/proc/{ben.pid}/cmdline").read_text())
         for host in ada, ben:
-            self.assertIn("/lib/agent.aot", Path(f"/proc/{host.pid}/maps").read_text())
+            self.assertIn("/libexec/murmur" if NATIVE else "/lib/agent.aot", Path(f"/proc/{host.pid}/maps").read_text())
 
     def test_a_wrong_token_gets_one_line_that_says_why_and_leaves_no_files(self) -> None:
         issuer = self.host("issuer", "init", address=ISSUER)

@@ -8,7 +8,7 @@ from typing import Any, ClassVar
 import yaml
 
 from measure.system import request, stop, write
-from support import MODULE, SOURCES, WorkspaceTest, built, program, run, until
+from support import MODULE, SOURCES, WorkspaceTest, program, run, until
 
 ROOT = MODULE.parents[1]
 RULES = ROOT / "telemetry-schema/rules/murmur.rules.yaml"
@@ -24,7 +24,7 @@ class ObserveTest(WorkspaceTest):
 
     @classmethod
     def prepare(cls) -> None:
-        run("tar", "-xzf", built("murmur-*.tar.gz"), "--strip-components=1")
+        cls.install()
         cls.shipped = cls.work / "share/murmur/observe"
 
     def compose(self) -> Any:
