@@ -1,5 +1,6 @@
 """The figures of installed agents. `scale` multiplies all durations and counts."""
 
+import shutil
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager
@@ -7,29 +8,43 @@ from statistics import median
 
 from measure.builds import Build, Unmeasured
 from measure.load import PREFIX, Writer, write_while
-from measure.swarm import Agent, swarm, wait_for
+from measure.serf import cluster
+from measure.swarm import Agent, Process, cpu_seconds, swarm, wait_for
 from measure.table import Sample
 
 CONNECTIONS = 8
 """To each agent that is written to."""
+FIRST_WRITES = 10_000
+"""Not scaled, because the cost of a cold agent depends on it."""
 
 
 def idle(build: Build, size: int, scale: float) -> Sample:
-    with swarm(build, size) as agents:
+    """Runs as many agents of Serf at the same time, if it is installed."""
+    with ExitStack() as running:
+        peers = running.enter_context(cluster(size)) if shutil.which("serf") else []
+        agents = running.enter_context(swarm(build, size))
         time.sleep(60 * scale)
         resident = median(agent.resident_mb() for agent in agents)
         private = median(agent.private_mb() for agent in agents)
-        before = [(agent, agent.cpu_seconds(), agent.wake_ups()) for agent in agents]
+        before = {each: (each.cpu_seconds(), each.wake_ups()) for each in (*agents, *peers)}
         seconds = 30 * scale
         time.sleep(seconds)
-        return {
+
+        def percent(side: Sequence[Process]) -> float:
+            return median(100 * (each.cpu_seconds() - before[each][0]) / seconds for each in side)
+
+        ours = percent(agents)
+        figures = {
             f"RSS after {60 * scale:g} s, MB": resident,
             "of that private, MB": private,
-            f"CPU in the next {seconds:g} s, % of a core": median(
-                100 * (agent.cpu_seconds() - cpu) / seconds for agent, cpu, _ in before
-            ),
-            "wake-ups a second": median((agent.wake_ups() - count) / seconds for agent, _, count in before),
+            f"CPU in the next {seconds:g} s, % of a core": ours,
+            "wake-ups a second": median((agent.wake_ups() - before[agent][1]) / seconds for agent in agents),
         }
+        if peers:
+            figures["Serf: private memory, MB"] = median(peer.private_mb() for peer in peers)
+            figures["Serf: CPU, % of a core"] = theirs = percent(peers)
+            figures["CPU, times Serf's"] = ours / theirs
+        return figures
 
 
 def overwrites(build: Build, size: int, scale: float) -> Sample:
@@ -52,16 +67,20 @@ def overwrites(build: Build, size: int, scale: float) -> Sample:
 
 def writes(build: Build, size: int, scale: float) -> Sample:
     with swarm(build, size) as agents, writing_to(agents, keys=1000) as writers:
-        started = time.monotonic()
-        first = write_while(writers, for_seconds(60 * scale))
-        warm, own_cpu, cpu = time.monotonic(), time.process_time(), sum(agent.cpu_seconds() for agent in agents)
+        started, in_first_period, cold_cpu = time.monotonic(), for_seconds(60 * scale), cpu_seconds(agents)
+        cold = write_while(writers, lambda writes: writes < FIRST_WRITES)
+        await_agreement(agents)
+        cold_cpu = cpu_seconds(agents) - cold_cpu
+        first = cold + write_while(writers, in_first_period)
+        warm, own_cpu, cpu = time.monotonic(), time.process_time(), cpu_seconds(agents)
         count = write_while(writers, for_seconds(20 * scale))
         written, own_cpu = time.monotonic(), time.process_time() - own_cpu
-        cpu = sum(agent.cpu_seconds() for agent in agents) - cpu
+        cpu = cpu_seconds(agents) - cpu
         await_agreement(agents)
         agreed = time.monotonic()
         verify(agents, writers)
         return {
+            f"CPU of all for each of the first {FIRST_WRITES:,}, ms": 1000 * cold_cpu / cold,
             f"writes a second in the first {60 * scale:g} s": first / (warm - started),
             f"writes a second in the next {20 * scale:g} s": count / (written - warm),
             "CPU of all agents for each of those, ms": 1000 * cpu / max(1, count),
@@ -78,11 +97,11 @@ def for_seconds(seconds: float) -> Callable[[int], bool]:
 
 
 @contextmanager
-def writing_to(agents: Sequence[Agent], keys: int) -> Iterator[list[Writer]]:
+def writing_to(agents: Sequence[Agent], keys: int, kind: type[Writer] = Writer) -> Iterator[list[Writer]]:
     with ExitStack() as connections:
         writers = []
         for number, agent in enumerate(list(agents) * CONNECTIONS):
-            writers.append(Writer(agent.api, number, keys))
+            writers.append(kind(agent.api, number, keys))
             connections.enter_context(writers[-1].socket)
         yield writers
 

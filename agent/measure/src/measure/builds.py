@@ -35,10 +35,16 @@ class Build:
     """Whether its swarms come from `murmur init` and `murmur join` instead."""
 
 
-def output(*words: Word, cwd: Path = ROOT, env: Mapping[str, str] | None = None) -> str:
+def output(*words: Word, cwd: Path = ROOT, env: Mapping[str, str] | None = None, seconds: float | None = None) -> str:
     """Runs a command that must succeed, and returns its output."""
     done = subprocess.run(
-        words, cwd=cwd, env={**os.environ, **(env or {})}, stdin=subprocess.DEVNULL, capture_output=True, text=True
+        words,
+        cwd=cwd,
+        env={**os.environ, **(env or {})},
+        stdin=subprocess.DEVNULL,
+        capture_output=True,
+        text=True,
+        timeout=seconds,
     )
     if done.returncode != 0:
         last = (done.stdout + done.stderr).strip().splitlines()[-10:]

@@ -6,17 +6,16 @@ that their compilers do not slow it down. `scale` multiplies all durations.
 
 import json
 import shutil
-import socket
 import subprocess
 import tempfile
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from statistics import mean
 
 from measure.builds import ROOT, Build, Skipped, output
-from measure.swarm import Agent, swarm, wait_for
+from measure.swarm import Agent, free_addresses, swarm, wait_for
 from measure.system import request, stop
 from measure.table import Sample
 
@@ -82,20 +81,10 @@ def beside_etcd(build: Build, scale: float) -> Sample:
             rate = mean(turn[count].rate for turn in taken)
             figures[f"{who}, {period}: writes a second"] = rate
             figures[f"{who}, {period}: times etcd"] = rate / peer
+        figures[f"{who}, first turn: CPU for each write, ms"] = turns[0][count].cpu_ms
         figures[f"{who}, last turn: CPU for each write, ms"] = turns[-1][count].cpu_ms
         figures[f"{who}, last turn: wake-ups for each write"] = turns[-1][count].wake_ups
     return figures
-
-
-def free_addresses(count: int) -> list[str]:
-    """Uses ports below the ephemeral range, which the system gives to no other socket."""
-    found: list[str] = []
-    for port in range(23000, 23500):
-        with suppress(OSError), socket.create_server(("127.0.0.1", port)):
-            found.append(f"127.0.0.1:{port}")
-        if len(found) == count:
-            break
-    return found
 
 
 def founders() -> list[dict[str, str]]:

@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 from measure.builds import Unmeasured
 
 PREFIX = "load/"
-REQUEST = b"PUT /v1/entries/%s%d/%d HTTP/1.1\r\nHost: %s\r\nContent-Length: 40\r\n\r\n%040d"
+REQUEST = b"PUT /v1/entries/%s%d/%d HTTP/1.1\r\nHost: %s\r\nContent-Length: %d\r\n\r\n%0*d"
 RETRY_SECONDS = 0.05
 TIMEOUT_SECONDS = 60
 
@@ -17,17 +17,20 @@ TIMEOUT_SECONDS = 60
 class Writer:
     """One connection, which overwrites its own keys in turn with the number of the write."""
 
+    value_bytes = 40
+    retried: tuple[int, ...] = (429, 503)
+
     def __init__(self, api: str, number: int, keys: int) -> None:
         url = urlsplit(api)
         self.socket = socket.create_connection((url.hostname, url.port), TIMEOUT_SECONDS)
         self.socket.settimeout(None)  # a timeout would add a system call to each operation
         self.host, self.number, self.keys = url.netloc.encode(), number, keys
-        self.acknowledged = 0
+        self.acknowledged = self.refused = 0
         self.response = b""
 
     def send(self) -> None:
-        write = self.acknowledged
-        self.socket.sendall(REQUEST % (PREFIX.encode(), self.number, write % self.keys, self.host, write))
+        write, size = self.acknowledged, self.value_bytes
+        self.socket.sendall(REQUEST % (PREFIX.encode(), self.number, write % self.keys, self.host, size, size, write))
 
     def receive(self) -> int | None:
         """Returns the status once the response is complete: its body is one JSON object without nested ones."""
@@ -42,14 +45,16 @@ class Writer:
         status = int(response[9:12])
         if status == 200:
             self.acknowledged += 1
-        elif status not in (429, 503):
+        elif status in self.retried:
+            self.refused += 1
+        else:
             raise Unmeasured(f"a write failed: {response.decode(errors='replace').splitlines()[-1]}")
         return status
 
     def values(self) -> dict[str, str]:
         """Returns the last acknowledged value of each key."""
         writes = range(max(0, self.acknowledged - self.keys), self.acknowledged)
-        return {f"{PREFIX}{self.number}/{write % self.keys}": f"{write:040d}" for write in writes}
+        return {f"{PREFIX}{self.number}/{write % self.keys}": f"{write:0{self.value_bytes}d}" for write in writes}
 
 
 def write_while(writers: Sequence[Writer], goes_on: Callable[[int], bool]) -> int:

@@ -3,20 +3,25 @@
 import json
 import os
 import re
+import shutil
 import socket
 import subprocess
+import sys
 import tempfile
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import Any, TypeVar
 from urllib.parse import quote
 
 from measure.builds import Build, Skipped, Unmeasured, output
-from measure.system import Word, request, stop, swarm_key, write
+from measure.system import Word, request, swarm_key, write
 
 T = TypeVar("T")
+DEATH = r" (?:is|are) dead\b(?! or has left)"
+"""In a log. A refused report of a death is none."""
+ELECTION = r"this agent leads (?:level \d+ )?group "
 
 
 def wait_for(what: str, read: Callable[[], T | None], seconds: float = 120, pause: float = 0.2) -> T:
@@ -35,12 +40,32 @@ def free_address() -> str:
         return f"127.0.0.1:{probe.getsockname()[1]}"
 
 
+def free_addresses(count: int) -> list[str]:
+    """Uses ports below the ephemeral range, which the system gives to no other socket."""
+    found: list[str] = []
+    for port in range(23000, 32000):
+        address = "127.0.0.1", port
+        with suppress(OSError), socket.create_server(address), socket.socket(type=socket.SOCK_DGRAM) as probe:
+            probe.bind(address)
+            found.append(f"127.0.0.1:{port}")
+        if len(found) == count:
+            break
+    return found
+
+
 class Process:
     def __init__(self, process: subprocess.Popen[bytes], log: Path) -> None:
         self.process, self.log = process, log
 
     def resident_mb(self) -> float:
         return total("VmRSS", Path(f"/proc/{self.process.pid}/status")) / 1024
+
+    def peak_resident_mb(self) -> float:
+        return total("VmHWM", Path(f"/proc/{self.process.pid}/status")) / 1024
+
+    def proportional_mb(self) -> float:
+        """Counts a share of the pages that other processes map too, so it can be summed."""
+        return total("Pss", Path(f"/proc/{self.process.pid}/smaps_rollup")) / 1024
 
     def private_mb(self) -> float:
         """Leaves out the clean pages of files, which agents share and the kernel can reclaim."""
@@ -84,7 +109,14 @@ class Agent(Process):
         return {entry["key"]: entry["value"] for page in pages for entry in page["entries"]}
 
     def deaths_logged(self) -> int:
-        return len(re.findall(r" (?:is|are) dead\b", self.log.read_text()))
+        return self.logged(DEATH)
+
+    def logged(self, pattern: str) -> int:
+        return len(re.findall(pattern, self.log.read_text()))
+
+
+def cpu_seconds(processes: Sequence[Process]) -> float:
+    return sum(process.cpu_seconds() for process in processes)
 
 
 def total(field: str, *statuses: Path) -> int:
@@ -119,15 +151,29 @@ class Machine:
         return self.launch(name, [*words, *(f"--join={seed.address}" for seed in seeds)], variables)
 
     def launch(self, name: str, words: Sequence[str], variables: Mapping[str, str]) -> Agent:
-        """Runs any command that starts an agent."""
+        """Runs any command that starts an agent, and waits until that listens."""
+        started = self.spawn_agent(name, words, variables)
+        return Agent(started.process, started.log)
+
+    def spawn_agent(self, name: str, words: Sequence[str], variables: Mapping[str, str]) -> Process:
+        return self.spawn(name, [self.build.launcher, *words, f"--name={name}", "--api=127.0.0.1:0"], variables)
+
+    def spawn(self, name: str, command: Sequence[Word], variables: Mapping[str, str]) -> Process:
+        """Starts a program that is killed at the end: hundreds of agents would take minutes to leave one by one."""
         env = {key: value for key, value in os.environ.items() if not re.match("MURMUR_(?!JAVA_OPTS)|OTEL_", key)}
         with open(self.work / f"{name}.log", "wb") as log:
-            command: list[Word] = [self.build.launcher, *words, f"--name={name}", "--api=127.0.0.1:0"]
             process = subprocess.Popen(
                 command, env={**env, **variables}, stdin=subprocess.DEVNULL, stdout=log, stderr=log
             )
-        self.running.callback(stop, process)
-        return Agent(process, Path(log.name))
+        self.running.enter_context(process)
+        self.running.callback(process.kill)
+        return Process(process, Path(log.name))
+
+    def keep_logs(self, why: object) -> None:
+        kept = tempfile.mkdtemp(prefix="murmur-logs-")
+        for log in self.work.glob("*.log"):
+            shutil.copy(log, kept)
+        print(f"murmur measure: {self.build.name}: {why}; the logs are in {kept}", file=sys.stderr)
 
     def start_swarm(self, variables: Sequence[Mapping[str, str]]) -> list[Agent]:
         """Starts an agent with each set of variables, and waits until each is ready and knows all."""
@@ -142,9 +188,14 @@ class Machine:
 def machine(build: Build) -> Iterator[Machine]:
     if not Path("/proc/self/task").is_dir():
         raise Skipped("needs Linux")
-    output(build.launcher, "--version")  # a checkout's launcher may first have to build
+    output(build.launcher, "--version", seconds=600)  # a checkout's launcher may first have to build
     with tempfile.TemporaryDirectory(prefix="murmur-measure-") as folder, ExitStack() as running:
-        yield Machine(build, Path(folder), running)
+        host = Machine(build, Path(folder), running)
+        try:
+            yield host
+        except Exception:
+            host.keep_logs("a measurement failed")
+            raise
 
 
 @contextmanager

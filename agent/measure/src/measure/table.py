@@ -3,7 +3,9 @@
 import math
 from collections.abc import Callable, Mapping, Sequence
 from http.client import HTTPException
+from json import JSONDecodeError
 from statistics import median
+from subprocess import TimeoutExpired
 from typing import Generic, Protocol, TypeVar
 
 from measure.builds import Skipped, Unmeasured
@@ -36,7 +38,8 @@ class Comparison(Generic[Build]):
                         self.samples[index].append(measure(build))
                 except Unmeasured as problem:
                     self.problems[index] = problem
-                except (OSError, HTTPException) as failure:  # such as an agent that has crashed
+                except (OSError, HTTPException, TimeoutExpired, JSONDecodeError, KeyError) as failure:
+                    # An agent has crashed, hangs, or responds with an error.
                     self.problems[index] = Unmeasured(repr(failure))
             order.reverse()  # so that a machine that speeds up or slows down favours neither
 

@@ -10,6 +10,7 @@ from typing import Any
 
 from measure.fleet import health, network
 from measure.fleet.fleet import API_PORT, SEEDS, Fleet, clock
+from measure.swarm import DEATH, ELECTION
 from measure.system import request
 
 SAMPLE_SECONDS = 0.25
@@ -68,13 +69,13 @@ class Extremes:
 
     def deaths_logged(self) -> int:
         """Counts lines. They also show a death that is refuted between two samples. A refused report is none."""
-        return self.logged(rb" (?:is|are) dead\b(?! or has left)")
+        return self.logged(DEATH)
 
     def elections_logged(self) -> int:
-        return self.logged(rb"this agent leads (?:level \d+ )?group ")
+        return self.logged(ELECTION)
 
-    def logged(self, pattern: bytes) -> int:
-        return sum(len(re.findall(pattern, log.read_bytes()[size:])) for log, size in self.log_sizes.items())
+    def logged(self, pattern: str) -> int:
+        return sum(len(re.findall(pattern.encode(), log.read_bytes()[size:])) for log, size in self.log_sizes.items())
 
 
 class Monitor:
