@@ -7,7 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 from functools import partial
 
-from measure import agents, builds, gossip, ledger, newcomers, simulator, starts, telemetry
+from measure import agents, builds, calls, crowd, full, gossip, ledger, newcomers, simulator, starts, telemetry
 from measure.builds import Build, Unmeasured
 from measure.fleet import command as fleet
 from measure.options import positive
@@ -56,7 +56,7 @@ def figures(options: argparse.Namespace) -> dict[str, list[Measurement]]:
         "growth": [Measurement(f"growth to {many:,} agents", partial(simulator.growth, agents=many))],
         "flat-input": [quiet("flat", "flat")],
         "tree-input": [quiet("in a tree", "hierarchical")],
-        "starts": [Measurement("an installed agent, until it is ready", starts.starts)],
+        "starts": [Measurement("an installed agent until it is ready, and a command", starts.starts)],
         "idle": installed("idle: the median agent", agents.idle),
         "gossip": installed(
             "from `init`, beside Serf", lambda build, *load: gossip.beside_serf(replace(build, is_secure=True), *load)
@@ -64,6 +64,16 @@ def figures(options: argparse.Namespace) -> dict[str, list[Measurement]]:
         "overwrites": installed("memory after overwrites", agents.overwrites),
         "writes": installed("writes by HTTP", agents.writes),
         "telemetry": installed("writes with and without default telemetry", telemetry.writes),
+        "calls": [
+            Measurement(
+                "calls of 1 KiB between two installed agents, beside NATS",
+                partial(calls.beside_nats, scale=options.percent / 100),
+            )
+        ],
+        "crowd": installed("from `init`, form one tree", crowd.crowd),
+        "full": [
+            Measurement("three full agents under overwrites", partial(full.overwrites, scale=options.percent / 100))
+        ],
         "catch-up": [catch_up("batch")],
         "catch-up-single": [catch_up("single")],
         "roll": [

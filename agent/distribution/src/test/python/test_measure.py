@@ -5,6 +5,7 @@ from pathlib import Path
 
 from measure.builds import Build, Skipped, Unmeasured
 from measure.counters import PERF, VALGRIND, allocated_bytes
+from measure.full import collections
 from measure.table import Comparison, Sample, number
 
 OURS, THEIRS = (Build(name, Path(), Path()) for name in ("ours", "theirs"))
@@ -34,6 +35,19 @@ class CountersTest(unittest.TestCase):
 
     def test_a_missing_counter_is_not_zero(self) -> None:
         self.assertRaises(Unmeasured, PERF.count, "<not supported>,,instructions:u,0,100.00,,\n")
+
+
+class PausesTest(unittest.TestCase):
+    def test_the_logs_of_both_runtimes_give_the_longest_pause(self) -> None:
+        native = (
+            "[1.204s] GC(0) Pause Incremental GC (Collect on allocation) 98.00M->90.50M 3.120ms\n"
+            "[9.871s] GC(1) Pause Full GC (Collect on allocation) 120.50M->61.25M 251.004ms\n"
+        )
+        for log, expected in (GC_LOG, [28.027, 40]), (native, [251.004, 61.25]):
+            self.assertEqual(expected, list(collections(log).values()))
+
+    def test_a_log_without_pauses_gives_no_figure(self) -> None:
+        self.assertEqual({}, collections("[0.9s][info][gc] GC(3) Concurrent Mark Cycle 812.5ms\n"))
 
 
 class ComparisonTest(unittest.TestCase):
