@@ -26,9 +26,8 @@ from typing import TextIO
 from urllib.parse import quote
 
 from cluster import CHART, GAP, PATIENCE, ROOT, ClusterTest, Pod, bearer, network_of
-from container import NATIVE
 from measure.system import request, stop, write
-from support import folder_in, program, until
+from support import NATIVE, folder_in, program, until
 
 SIDECARS = "--selector=murmur/sidecar"
 # Beside starting all sidecars at once. A Deployment replaces at least a quarter of its pods at a time.

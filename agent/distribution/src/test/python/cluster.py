@@ -12,10 +12,10 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any, ClassVar
 
-from container import COMMAND, NATIVE, SLIM, tested_image
+from container import COMMAND, SLIM, tested_image
 from machines import CLONE_NEWNET
 from measure.system import Word, request, swarm_key, write
-from support import MODULE, SOURCES, WorkspaceTest, built, folder_in, program, require_isolation, run, until
+from support import MODULE, NATIVE, SOURCES, WorkspaceTest, built, folder_in, program, require_isolation, run, until
 
 ROOT = MODULE.parents[1]
 CHART = SOURCES / "helm/murmur"
@@ -113,7 +113,7 @@ class ClusterTest(WorkspaceTest):
             cls.node = cls.enterClassContext(
                 subprocess.Popen(command, 0, env=cls.env, stdin=pipe, stdout=pipe, stderr=log)
             )
-        run("tar", "-xzf", built("murmur-*.tar.gz"), "--strip-components=1")
+        cls.install()
         assert cls.node.stdout and cls.node.stdout.readline(), "the node did not start"
         cls.enterClassContext(network_of(Path("node.pid").read_text().strip()))
 

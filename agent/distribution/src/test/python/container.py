@@ -1,17 +1,15 @@
 """Runs the image as a container runtime does, without one: its files, user, variables and entry point."""
 
 import json
-import os
 import tarfile
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
 from measure.system import Word
-from support import MODULE, built, run
+from support import NATIVE, NATIVE_TARGET, built, run
 
 FULL, SLIM = "murmur-[0-9]*.oci.tar", "murmur-slim-*.oci.tar"
-NATIVE = "MURMUR_NATIVE" in os.environ
 # How `kubectl exec` names Murmur.
 COMMAND = ["murmur"] if NATIVE else ["java", "@/murmur"]
 
@@ -31,7 +29,7 @@ PATH=$inside exec "$chroot" --userspec=65532:65532 "$root" "$@"
 def tested_image() -> Path:
     if not NATIVE:
         return built(FULL)
-    (file,) = (MODULE.parent / "native/target").glob("murmur-native-*.oci.tar")
+    (file,) = NATIVE_TARGET.glob("murmur-native-*.oci.tar")
     return file
 
 

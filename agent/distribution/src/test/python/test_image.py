@@ -8,9 +8,9 @@ from typing import ClassVar
 
 import yaml
 
-from container import NATIVE, SLIM, Container, Image, tested_image
+from container import SLIM, Container, Image, tested_image
 from measure.system import stop, swarm_key
-from support import SOURCES, WorkspaceTest, built, program, require_isolation, run, until
+from support import NATIVE, SOURCES, WorkspaceTest, built, program, require_isolation, run, until
 
 jvm_only = unittest.skipIf(NATIVE, "concerns the JVM")
 native_only = unittest.skipUnless(NATIVE, "needs MURMUR_NATIVE")

@@ -13,9 +13,9 @@ from pathlib import Path
 import yaml
 
 from cluster import CHART, PATIENCE, ROOT, ClusterTest, Json, Pod, application, bearer, network_of
-from container import COMMAND, NATIVE
+from container import COMMAND
 from measure.system import Word, request, swarm_key, write
-from support import SOURCES, WorkspaceTest, program, run, until
+from support import NATIVE, SOURCES, WorkspaceTest, program, run, until
 
 # A program of the image, and what its --version prints.
 PROGRAM, VERSION = ("murmur", r"murmur \d") if NATIVE else ("java", "Runtime")
