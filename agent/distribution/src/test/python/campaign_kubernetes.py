@@ -21,7 +21,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager, suppress
 from datetime import datetime
 from pathlib import Path
-from statistics import mean, median
+from statistics import mean
 from typing import TextIO
 from urllib.parse import quote
 
@@ -286,9 +286,10 @@ class RolloutsTest(ClusterTest):
     def test_a_native_sidecar_with_a_tenth_of_a_core_and_96_mib_is_ready_in_3_s(self) -> None:
         resources = {"requests": {"memory": "48Mi"}, "limits": {"cpu": "100m", "memory": "96Mi"}}
         issuer, _ = self.install_sidecars(0, f"--set-json 'agent.resources={json.dumps(resources)}'")
+        self.start_one_by_one("shop", 1)  # until then, the cluster's DNS may cache that there are no issuers
         ages: list[float] = []
-        earlier: set[Path] = set()
-        for replicas in range(1, 6):
+        earlier = sidecars_of("shop")
+        for replicas in range(2, 7):
             self.kubectl("scale", "deployment", "shop", f"--replicas={replicas}")
             (process,) = until(lambda: sidecars_of("shop") - earlier, PATIENCE, 0.1)
             earlier.add(process)
@@ -297,7 +298,7 @@ class RolloutsTest(ClusterTest):
         self.assert_shares(sidecar, issuer, "entries/greeting")
         self.assert_always_live()
         print("ready after", *(f"{age:.1f}" for age in ages), "s; ", end="", flush=True)
-        self.assertLessEqual(median(ages), NATIVE_READY_SECONDS_MAX)
+        self.assertLessEqual(max(ages), NATIVE_READY_SECONDS_MAX)
 
     def test_an_upgrade_from_the_last_release_loses_no_write_and_doubles_no_lock(self) -> None:
         folder_in("EARLIER_IMAGE")

@@ -131,9 +131,8 @@ class ClusterTest(WorkspaceTest):
             with suppress(OSError):
                 write(self.work / f"{log.name[:-64]}.log", self.node_file(os.readlink(log)).read_text())
         write(self.work / "events.log", self.kubectl("events", "--types=Warning"))
-        self.assertEqual(
-            [], [line for log in self.work.glob("*.log") for line in log.read_text().splitlines() if GAP in line]
-        )
+        gaps = {gap for log in self.work.glob("*.log") for gap in re.findall(f"{GAP}.*", log.read_text())}
+        self.assertFalse(gaps)
 
     def node_file(self, path: str) -> Path:
         return Path(f"/proc/{(self.work / 'node.pid').read_text().strip()}/root{path}")

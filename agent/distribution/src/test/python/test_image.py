@@ -27,7 +27,7 @@ class ImageTest(WorkspaceTest):
     def container(self, **variables: str) -> Container:
         container = Container(self.image, self.work / self._testMethodName)
         container.env |= {"MURMUR_SECURITY_KEYS": swarm_key(), **variables}
-        self.addCleanup(lambda: self.assertEqual("", container.gaps.read_text()))
+        self.addCleanup(lambda: self.assertFalse(container.gaps.stat().st_size, container.gaps.read_text()))
         return container
 
     def assert_maps(self, pid: int, cache: str) -> None:
