@@ -5,7 +5,6 @@ import os
 import re
 import time
 from collections.abc import Sequence
-from contextlib import suppress
 from functools import partial
 from http.client import HTTPException
 
@@ -26,6 +25,11 @@ EVENTS = {"elections": ELECTION, "expired leases": "its lease expired", "false d
 class SmallWriter(Writer):
     value_bytes = 8
     retried = (*Writer.retried, FULL)
+
+    def receive(self) -> int | None:
+        status = super().receive()
+        self.skipped += status == FULL  # this agent had no room for the key, and would refuse it for ever
+        return status
 
 
 def overwrites(build: Build, scale: float) -> Sample:
@@ -58,11 +62,11 @@ def events(agents: Sequence[Agent]) -> dict[str, int]:
 def load(agents: Sequence[Agent], seconds: float, figures: dict[str, float]) -> None:
     began = time.monotonic()
     count = fill(agents[0], 0)
-    with suppress(Unmeasured):  # a peer may be full a little sooner
-        wait_for("copying", lambda: all(agent.get("health")["entries"] >= count for agent in agents), 30)
+    wait_for("copying", partial(has_settled, agents))
     for agent in agents[1:]:
         fill(agent, count)
-    figures["entries that fit, at the emptiest agent"] = min(agent.get("health")["entries"] for agent in agents)
+    figures["entries that fit, at the emptiest agent"] = min(entries(agents))
+    figures["at the fullest"] = max(entries(agents))
     figures["time to fill, s"] = time.monotonic() - began
     with writing_to(agents, max(1, count // WRITERS), SmallWriter) as writers:
         began = time.monotonic()
@@ -72,6 +76,17 @@ def load(agents: Sequence[Agent], seconds: float, figures: dict[str, float]) -> 
             figures["time under overwrites, s"] = taken = time.monotonic() - began
             figures["overwrites a second"] = sum(writer.acknowledged for writer in writers) / taken
             figures["refusals"] = sum(writer.refused for writer in writers)
+
+
+def entries(agents: Sequence[Agent]) -> list[int]:
+    return [agent.get("health")["entries"] for agent in agents]
+
+
+def has_settled(agents: Sequence[Agent]) -> bool:
+    """Full agents need not agree: a peer may run out of room a little sooner."""
+    before = entries(agents)
+    time.sleep(3)
+    return entries(agents) == before
 
 
 def fill(agent: Agent, first: int) -> int:

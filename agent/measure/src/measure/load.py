@@ -25,11 +25,11 @@ class Writer:
         self.socket = socket.create_connection((url.hostname, url.port), TIMEOUT_SECONDS)
         self.socket.settimeout(None)  # a timeout would add a system call to each operation
         self.host, self.number, self.keys = url.netloc.encode(), number, keys
-        self.acknowledged = self.refused = 0
+        self.acknowledged = self.refused = self.skipped = 0
         self.response = b""
 
     def send(self) -> None:
-        write, size = self.acknowledged, self.value_bytes
+        write, size = self.acknowledged + self.skipped, self.value_bytes
         self.socket.sendall(REQUEST % (PREFIX.encode(), self.number, write % self.keys, self.host, size, size, write))
 
     def receive(self) -> int | None:
