@@ -113,7 +113,7 @@ class ClusterTest(WorkspaceTest):
             cls.node = cls.enterClassContext(
                 subprocess.Popen(command, 0, env=cls.env, stdin=pipe, stdout=pipe, stderr=log)
             )
-        cls.install()
+        cls.unpack()
         assert cls.node.stdout and cls.node.stdout.readline(), "the node did not start"
         cls.enterClassContext(network_of(Path("node.pid").read_text().strip()))
 

@@ -129,7 +129,7 @@ class WorkspaceTest(unittest.TestCase):
         """Sets up what the tests of the class share."""
 
     @classmethod
-    def install(cls, directory: str = ".", native: bool = NATIVE) -> Path:
+    def unpack(cls, directory: str = ".", native: bool = NATIVE) -> Path:
         """Unpacks an archive, and returns its command. The class fails if a native one lacks metadata."""
         (archive,) = NATIVE_TARGET.glob("murmur-native-*.tar.gz") if native else [built("murmur-*.tar.gz")]
         top = cls.work / directory

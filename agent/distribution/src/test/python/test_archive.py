@@ -115,7 +115,7 @@ class ArchiveTest(WorkspaceTest):
 
     @classmethod
     def prepare(cls) -> None:
-        cls.launcher = cls.install("murmur")
+        cls.launcher = cls.unpack("murmur")
         cls.make_credentials()
         if not NATIVE:
             cls.compile_machine()

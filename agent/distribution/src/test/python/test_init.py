@@ -20,7 +20,7 @@ class InitTest(WorkspaceTest):
     @classmethod
     def prepare(cls) -> None:
         cls.add_bridge()
-        cls.launcher = cls.install()
+        cls.launcher = cls.unpack()
 
     def home(self, name: str) -> dict[str, str]:
         (self.work / name).mkdir(exist_ok=True)

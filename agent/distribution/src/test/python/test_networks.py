@@ -17,7 +17,7 @@ from pathlib import Path
 from machines import Machine
 from measure.system import stop, swarm_key, write
 from proof_load import Proofs, shown, writing
-from support import WorkspaceTest, program, require_isolation, run, until
+from support import WorkspaceTest, program, require_isolation, until
 
 LONG = "NETWORKS_LONG" in os.environ
 CALLS = itertools.count()
@@ -71,7 +71,7 @@ class InternetTest(WorkspaceTest):
     def prepare(cls) -> None:
         require_isolation()
         program("nft")
-        cls.install()
+        cls.unpack()
         echo = f"{{on: call, name: echo, run: [/usr/bin/tee, -a, {cls.work}/runs]}}"
         write(Path("echo.yaml"), f"events: {{handlers: [{echo}]}}")
 

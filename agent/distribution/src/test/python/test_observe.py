@@ -24,7 +24,7 @@ class ObserveTest(WorkspaceTest):
 
     @classmethod
     def prepare(cls) -> None:
-        cls.install()
+        cls.unpack()
         cls.shipped = cls.work / "share/murmur/observe"
 
     def compose(self) -> Any:
