@@ -12,8 +12,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Starts agent processes on the test's own class path. */
+/** Starts agent processes on the test's own class path, or with the command that {@code -Dmurmur.installed} names. */
 public final class Launched {
+    static final String INSTALLED = System.getProperty("murmur.installed", "");
+
     private Launched() {}
 
     /**
@@ -29,9 +31,18 @@ public final class Launched {
         return Program.start(name, folder, command, settings);
     }
 
-    /** Returns the command line of a JVM that runs {@code murmur}. */
+    /** Returns the command line of a process that runs {@code murmur}, as a mutable list. */
     public static List<String> murmur(List<String> jvmOptions, String... arguments) {
-        return murmur(classPath(), jvmOptions, arguments);
+        if (INSTALLED.isEmpty()) {
+            return murmur(classPath(), jvmOptions, arguments);
+        }
+        List<String> command = new ArrayList<>();
+        if (!jvmOptions.isEmpty()) {
+            command.addAll(List.of("env", "MURMUR_JAVA_OPTS=" + String.join(" ", jvmOptions)));
+        }
+        command.add(INSTALLED);
+        command.addAll(List.of(arguments));
+        return command;
     }
 
     public static List<String> murmur(String classPath, List<String> jvmOptions, String... arguments) {

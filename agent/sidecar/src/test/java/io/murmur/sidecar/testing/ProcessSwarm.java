@@ -120,10 +120,8 @@ public final class ProcessSwarm implements AutoCloseable {
 
     /** Returns any command line, launched in the same way, as a mutable list. */
     public static List<String> murmur(String... words) throws IOException {
-        String installed = System.getProperty("murmur.installed", "");
-        if (!installed.isEmpty()) {
-            return new ArrayList<>(
-                    Stream.concat(Stream.of(installed), Stream.of(words)).toList());
+        if (!Launched.INSTALLED.isEmpty()) {
+            return Launched.murmur(List.of(), words);
         }
         List<String> options =
                 List.of("-XX:+UseCompactObjectHeaders", "-Djdk.reflect.useNativeAccessorOnly=true", "-Xmx64m");
