@@ -9,7 +9,7 @@ import java.util.Locale;
  * The heap budget: the configured limits, reduced to fit the memory of this process. The rest of the heap is left for
  * work in progress and for the garbage collector.
  *
- * @param heapBytes the maximum heap size, or {@code limits.heap} if that is lower
+ * @param heapBytes the size of a JVM's heap that holds as much as this process's, or {@code limits.heap} if that is lower
  * @param entries the limits for replicated entries
  * @param home the limits for entries of scope agent
  * @param contentBytes the budget for large values
@@ -26,9 +26,10 @@ public record HeapShares(long heapBytes, Limits entries, Limits home, long conte
     /** Budgets the heap of this process, capped at half the memory of the machine or container. */
     public static HeapShares of(Config config) {
         long heap = Runtime.getRuntime().maxMemory();
-        return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
-                ? of(config, Math.min(heap, system.getTotalMemorySize() / 2))
-                : of(config, heap);
+        if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
+            heap = Math.min(heap, system.getTotalMemorySize() / 2);
+        }
+        return of(config, (long) (heap / Platform.CURRENT.objectScale()));
     }
 
     /** Budgets a heap of the given size. Five eighths of it are for long-lived data. */
@@ -65,7 +66,7 @@ public record HeapShares(long heapBytes, Limits entries, Limits home, long conte
         return String.format(
                 Locale.ROOT,
                 "a heap of %d MiB fits %d MiB of entries and %d MiB of large values",
-                heapBytes / MEBI,
+                Math.round(heapBytes * Platform.CURRENT.objectScale() / MEBI),
                 Math.min(entries.memoryBytesMax(), entries.stateBytesMax()) / MEBI,
                 contentBytes / MEBI);
     }
@@ -73,11 +74,7 @@ public record HeapShares(long heapBytes, Limits entries, Limits home, long conte
     /** Describes the capacity, and how to raise it. */
     @Override
     public String toString() {
-        return capacity() + "; raise it with -Xmx in " + optionsVariable() + ", and limits.heap if it is set";
-    }
-
-    /** Returns the variable for the JVM's options. The container image has no launcher. */
-    public static String optionsVariable() {
-        return Boolean.getBoolean("murmur.image") ? "JDK_JAVA_OPTIONS" : "MURMUR_JAVA_OPTS";
+        return capacity() + "; raise it with -Xmx in " + Platform.CURRENT.optionsVariable()
+                + ", and limits.heap if it is set";
     }
 }

@@ -113,7 +113,7 @@ final class JoinedLedger {
                         -1,
                         LedgerTrouble.Cause.NEARLY_FULL,
                         "the replicas here may need " + (needed >> 20) + " MiB of a heap of " + (heap >> 20)
-                                + " MiB: raise the JVM's -Xmx");
+                                + " MiB: raise -Xmx");
     }
 
     LedgerAdmin admin() {

@@ -3,6 +3,7 @@ package io.murmur.sidecar.run;
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
 import io.murmur.config.Sockets;
+import io.murmur.sidecar.feature.ledger.MachineJars;
 import io.murmur.sidecar.feature.telemetry.Pipelines;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.os.transport.EventLoops;
@@ -47,9 +48,10 @@ public final class Preflight {
         checkStore(config);
         if (config.ledger().enabled()) {
             resolve("ledger.bind", HostPort.parse(config.ledger().bind()));
-            config.ledger()
-                    .machines()
-                    .forEach(jar -> rejectIf(!Files.isReadable(Path.of(jar)), "ledger.machines: cannot read " + jar));
+            for (String jar : config.ledger().machines()) {
+                MachineJars.requireSupport(jar);
+                rejectIf(!Files.isReadable(Path.of(jar)), "ledger.machines: cannot read " + jar);
+            }
         }
         if (!config.api().health().isEmpty()) {
             resolve("api.health", HostPort.parse(config.api().health()));

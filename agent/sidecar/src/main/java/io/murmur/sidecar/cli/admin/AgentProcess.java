@@ -2,6 +2,7 @@ package io.murmur.sidecar.cli.admin;
 
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
+import io.murmur.config.Platform;
 import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.api.http.ApiServer;
 import io.murmur.sidecar.cli.base.Failure;
@@ -77,7 +78,9 @@ final class AgentProcess {
         } catch (OutputException e) {
             LOG.log(Logger.Level.WARNING, "cannot write to standard output: {0}", e.getMessage());
         }
-        sidecar.add(Feature.every(HeapTrimmer.CHECK_SECONDS, new HeapTrimmer()::check));
+        if (Platform.CURRENT.trimsHeap()) {
+            sidecar.add(Feature.every(HeapTrimmer.CHECK_SECONDS, new HeapTrimmer()::check));
+        }
         new CountDownLatch(1).await();
     }
 

@@ -4,11 +4,10 @@ import io.murmur.config.text.EncodingException;
 import io.murmur.config.text.TextFile;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.JsonException;
+import io.murmur.sidecar.os.process.Libc;
 import io.murmur.sidecar.trust.security.SecretFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.ValueLayout;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -26,7 +25,7 @@ public record InputFile(String name) {
 
     /** Returns whether standard input is a terminal. */
     public static boolean isStandardInputATerminal() {
-        return Libc.call("isatty", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT), 0) == 1;
+        return Libc.call("isatty", 0).asInt() == 1;
     }
 
     /** Returns the user's home directory. */

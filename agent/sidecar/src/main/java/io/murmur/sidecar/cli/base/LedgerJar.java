@@ -13,8 +13,6 @@ public final class LedgerJar {
     /** The program that starts that JVM, and its first argument, separated by a colon. The launcher sets it. */
     private static final String COMMAND = "murmur.withLedger";
 
-    private static final String CONTENT = "io/murmur/ledger/node/LedgerNode.class";
-
     private LedgerJar() {}
 
     /** Replaces this process if it was started without the jar, and otherwise returns. Call it before any effect. */
@@ -29,7 +27,9 @@ public final class LedgerJar {
     public static void require() {
         SlimImage.refuse("ledger");
         load();
-        if (LedgerJar.class.getClassLoader().getResource(CONTENT) == null) {
+        try {
+            Class.forName("io.murmur.ledger.node.LedgerNode", false, LedgerJar.class.getClassLoader());
+        } catch (ClassNotFoundException | LinkageError _) {
             throw new Failure(
                     Failure.MISUSE, "the ledger needs lib/ledger.jar, which is missing or damaged; reinstall Murmur");
         }

@@ -2,11 +2,10 @@ package io.murmur.sidecar.cli.base;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
 
+import io.murmur.sidecar.os.process.Libc;
 import java.io.IOException;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -14,9 +13,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Replaces this process with another JVM of Murmur. It keeps its id, streams and environment. */
+/** Replaces this process with another one of Murmur. It keeps its id, streams and environment. */
 public final class Relaunch {
-    /** The launcher's path. The container image has no launcher. */
+    /** The path of the launcher, or of the native executable. The JVM's container image has neither. */
     private static final String LAUNCHER = "murmur.launcher";
 
     private static volatile List<String> arguments = List.of();
@@ -73,7 +72,7 @@ public final class Relaunch {
             for (int i = 0; i < words.size(); i++) {
                 argv.setAtIndex(ADDRESS, i, arena.allocateFrom(JAVA_BYTE, (words.get(i) + "\0").getBytes(charset())));
             }
-            Libc.call("execv", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS), argv.get(ADDRESS, 0), argv);
+            Libc.call("execv", argv.get(ADDRESS, 0).address(), argv.address());
         }
         throw new Failure(Failure.MISUSE, "cannot execute " + words.getFirst());
     }

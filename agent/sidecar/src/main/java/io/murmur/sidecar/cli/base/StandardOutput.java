@@ -1,13 +1,11 @@
 package io.murmur.sidecar.cli.base;
 
 import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
+import io.murmur.sidecar.os.process.Libc;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
@@ -33,7 +31,7 @@ public final class StandardOutput {
      * too.
      */
     static boolean isTerminal() {
-        return Libc.call("isatty", FunctionDescriptor.of(JAVA_INT, JAVA_INT), DESCRIPTOR) == 1;
+        return Libc.call("isatty", DESCRIPTOR).asInt() == 1;
     }
 
     /** Exits the process once the pipe's reader has gone. An idle watch would not notice until its next write. */
@@ -50,8 +48,7 @@ public final class StandardOutput {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment pollfd = arena.allocate(POLLFD_BYTES, JAVA_INT.byteAlignment());
             pollfd.set(JAVA_INT, 0, DESCRIPTOR);
-            FunctionDescriptor poll = FunctionDescriptor.of(JAVA_INT, ValueLayout.ADDRESS, JAVA_LONG, JAVA_INT);
-            return Libc.call("poll", poll, pollfd, 1L, -1) == 1
+            return Libc.call("poll", pollfd.address(), 1, -1).asInt() == 1
                     && (pollfd.get(JAVA_SHORT, REVENTS_OFFSET) & POLLERR_OR_POLLHUP) != 0;
         }
     }

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.observe;
 
+import io.murmur.config.Platform;
 import io.murmur.sidecar.cli.base.Failure;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import java.util.List;
 record ShippedFiles(Path collector, Path rules, Path dashboards, Path viewer) {
     static ShippedFiles find() {
         String checkout = System.getProperty("murmur.root");
-        Path installed = Path.of(System.getProperty("java.home")).resolveSibling("share/murmur/observe");
+        Path installed = Platform.CURRENT.home().resolve("share/murmur/observe");
         return checkout == null
                 ? in(installed, installed, installed)
                 : in(

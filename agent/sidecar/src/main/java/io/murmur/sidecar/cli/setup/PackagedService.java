@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.setup;
 
+import io.murmur.config.Platform;
 import io.murmur.sidecar.cli.base.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ final class PackagedService {
 
     /** Returns whether this program is the package's. */
     static boolean isInstalled() {
-        return Path.of(System.getProperty("java.home")).startsWith("/usr/lib/murmur") && Files.exists(SHIPPED_CONFIG);
+        return Platform.CURRENT.home().startsWith("/usr/lib/murmur") && Files.exists(SHIPPED_CONFIG);
     }
 
     /** Returns whether the configuration is the package's own, with which an agent is alone on loopback. */

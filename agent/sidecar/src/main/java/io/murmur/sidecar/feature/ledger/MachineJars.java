@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.ledger;
 
+import io.murmur.config.Platform;
 import io.murmur.ledger.api.LedgerMachine;
 import io.murmur.ledger.exchange.ExchangeMachine;
 import java.net.MalformedURLException;
@@ -31,7 +32,16 @@ public final class MachineJars {
         return machines;
     }
 
+    /** Throws an {@link IllegalArgumentException} if this process cannot load a jar. */
+    public static void requireSupport(String jar) {
+        if (!Platform.CURRENT.loadsCode()) {
+            throw new IllegalArgumentException(
+                    "ledger.machines: the native executable cannot load " + jar + "; use a package with a JVM");
+        }
+    }
+
     private static List<LedgerMachine> provided(String jar) {
+        requireSupport(jar);
         try {
             ClassLoader loader =
                     new URLClassLoader(new URL[] {Path.of(jar).toUri().toURL()}, LedgerMachine.class.getClassLoader());

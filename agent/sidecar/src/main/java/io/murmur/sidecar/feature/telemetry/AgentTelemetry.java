@@ -102,8 +102,14 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
         OpenTelemetry openTelemetry = pipeline.openTelemetry();
         this.requests = new RequestSignals(pipeline, settings.metrics(), telemetry, policy);
         this.features = new FeatureRecorder(openTelemetry, settings.metrics(), telemetry, policy);
-        HeapGauges heap = settings.metrics() == MetricSet.BASIC ? new HeapGauges(openTelemetry) : null;
-        this.closeRuntimeMetrics = heap == null ? RuntimeTelemetry.create(openTelemetry)::close : heap::close;
+        boolean basic = settings.metrics() == MetricSet.BASIC;
+        Runnable closeHeap =
+                basic || !HeapGauges.areInRuntimeMetrics() ? new HeapGauges(openTelemetry)::close : () -> {};
+        Runnable closeRest = basic ? () -> {} : RuntimeTelemetry.create(openTelemetry)::close;
+        this.closeRuntimeMetrics = () -> {
+            closeHeap.run();
+            closeRest.run();
+        };
         this.log = LogBridge.install(openTelemetry);
     }
 

@@ -17,10 +17,11 @@ import java.util.concurrent.ConcurrentHashMap;
  * Calls non-variadic C library functions with up to six integer or pointer arguments.
  *
  * <p>On x86-64 and AArch64 such arguments are passed in registers, and a function ignores those that it does not
- * declare, so one method handle serves all functions. Linking a handle for each signature would slow down startup.
+ * declare, so one method handle serves all functions. Linking a handle for each signature would slow down startup,
+ * and the native executable needs metadata for each.
  */
 @SuppressWarnings("restricted")
-final class Libc {
+public final class Libc {
     static final boolean MAC = System.getProperty("os.name", "").startsWith("Mac");
 
     static final int ESRCH = 3;
@@ -38,14 +39,14 @@ final class Libc {
     /**
      * A function's return value. {@code value} is for pointers and sizes; {@code errno} is valid only after a failure.
      */
-    record Result(long value, int errno) {
-        int asInt() {
+    public record Result(long value, int errno) {
+        public int asInt() {
             return (int) value;
         }
     }
 
     /** Calls a function, retrying on EINTR. */
-    static Result call(String function, long... arguments) {
+    public static Result call(String function, long... arguments) {
         MemorySegment address = symbol(function).orElseThrow(() -> new UnsatisfiedLinkError(function));
         long[] all = Arrays.copyOf(arguments, 6);
         try (Arena arena = Arena.ofConfined()) {

@@ -1,13 +1,11 @@
 package io.murmur.sidecar.os.process;
 
+import io.murmur.config.Platform;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +17,7 @@ import java.util.concurrent.locks.LockSupport;
  *
  * <p>The watchdog repeatedly reads the group's id and a deadline from a pipe. It kills the group when the pipe closes
  * or the latest deadline passes. Deadlines are {@link System#nanoTime} values, which all processes share on Linux and
- * macOS. The watchdog is a JVM because the container image has no other program.
+ * macOS. The watchdog is Murmur itself, because the container image has no other program.
  */
 public final class Watchdog implements AutoCloseable {
     private static final int READY = 0;
@@ -42,24 +40,8 @@ public final class Watchdog implements AutoCloseable {
     public static Watchdog start() throws IOException {
         Map<String, String> environment = new HashMap<>(System.getenv());
         environment.keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(JVM_OPTIONS);
-        command.addAll(List.of("-cp", classPath(), Watchdog.class.getName()));
+        List<String> command = Platform.CURRENT.command(Watchdog.class, JVM_OPTIONS);
         return new Watchdog(ChildProcess.start(command, environment, ChildProcess.Streams.PIPE));
-    }
-
-    private static String classPath() throws IOException {
-        try {
-            return Path.of(Watchdog.class
-                            .getProtectionDomain()
-                            .getCodeSource()
-                            .getLocation()
-                            .toURI())
-                    .toString();
-        } catch (URISyntaxException e) {
-            throw new IOException(e);
-        }
     }
 
     /** Blocks until the watchdog is ready. */

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.trust.roll;
 
 import io.murmur.bls.BlsPublicKey;
-import io.murmur.config.HeapShares;
+import io.murmur.config.Platform;
 import io.murmur.disk.DraftFile;
 import io.murmur.disk.Readers;
 import io.murmur.protocol.merkle.Hash;
@@ -145,7 +145,7 @@ public final class RollFile {
             throw new SwarmFileException(
                     false,
                     file + " needs a heap of " + Math.ceilDiv(heapBytes, 1 << 20) + " MiB: set -Xmx in "
-                            + HeapShares.optionsVariable());
+                            + Platform.CURRENT.optionsVariable());
         }
         return header;
     }

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.trust.security;
 
+import io.murmur.config.Platform;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.security.GeneralSecurityException;
@@ -40,7 +41,7 @@ final class NativeVerifier {
 
     /** Counts one verification. Returns null until the process has done enough of them and the library has loaded. */
     static @Nullable NativeVerifier ifWorthwhile() {
-        if (loaded == null && VERIFICATIONS.incrementAndGet() == LOAD_THRESHOLD) {
+        if (Platform.CURRENT.loadsCode() && loaded == null && VERIFICATIONS.incrementAndGet() == LOAD_THRESHOLD) {
             Thread.ofPlatform().daemon().name("murmur-native").start(NativeVerifier::load);
         }
         return loaded;
