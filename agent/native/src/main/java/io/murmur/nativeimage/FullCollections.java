@@ -1,0 +1,50 @@
+package io.murmur.nativeimage;
+
+import io.murmur.config.Platform;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.ref.Cleaner;
+import org.graalvm.nativeimage.RuntimeOptions;
+
+/**
+ * Measures the old generation after each full collection. The runtime's pool has no limit, and its usage includes all
+ * garbage since then, which would raise the alert for a full heap.
+ */
+final class FullCollections {
+    /** Alerts and rolled-up metrics recognise the pool by its first word. */
+    private static final String NAME = "Old generation";
+
+    private static final Cleaner CLEANER = Cleaner.create();
+
+    // The runtime lists both from young to old.
+    private static final GarbageCollectorMXBean COLLECTOR =
+            ManagementFactory.getGarbageCollectorMXBeans().getLast();
+    private static final MemoryPoolMXBean POOL = ManagementFactory.getMemoryPoolMXBeans().reversed().stream()
+            .filter(pool -> pool.getName().startsWith("old"))
+            .findFirst()
+            .orElseThrow();
+
+    private static long count;
+    private static volatile long usedBytes;
+
+    static {
+        onCollection();
+    }
+
+    private FullCollections() {}
+
+    static Platform.OldGeneration last() {
+        long youngBytes = RuntimeOptions.<Long>get("MaxNewSize");
+        return new Platform.OldGeneration(NAME, usedBytes, Runtime.getRuntime().maxMemory() - youngBytes);
+    }
+
+    /** The runtime sends no notifications, but its next collection finds the new object unreachable. */
+    private static void onCollection() {
+        if (COLLECTOR.getCollectionCount() != count) {
+            count = COLLECTOR.getCollectionCount();
+            usedBytes = POOL.getUsage().getUsed();
+        }
+        CLEANER.register(new Object(), FullCollections::onCollection);
+    }
+}
