@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
+import org.graalvm.nativeimage.ImageSingletons;
 import org.graalvm.nativeimage.hosted.Feature;
 import org.graalvm.nativeimage.hosted.RuntimeReflection;
 import org.graalvm.nativeimage.hosted.RuntimeSerialization;
@@ -26,12 +27,10 @@ public final class ReflectionRules implements Feature {
     private static final List<String> CONCURRENT =
             List.of("io.netty.", RATIS, "io.opentelemetry.", "io.prometheus.", "okhttp3.", "org.h2.");
 
-    /** Libraries inspect the methods or type arguments of their subtypes. Ratis also starts the MBean server. */
+    /** Libraries inspect the methods or type arguments of their subtypes. */
     private static final Set<String> INSPECTED = Set.of(
             "io.netty.channel.ChannelHandler",
             RATIS + "thirdparty.io.netty.channel.ChannelHandler",
-            RATIS + "server.RaftServerMXBean",
-            "java.lang.management.PlatformManagedObject",
             "com.github.benmanes.caffeine.cache.CacheLoader");
 
     private final Set<Class<?>> visited = ConcurrentHashMap.newKeySet();
@@ -43,6 +42,10 @@ public final class ReflectionRules implements Feature {
     @Override
     public void beforeAnalysis(BeforeAnalysisAccess access) {
         Ed25519.precompute(); // the tables are then part of the file, which processes share
+        SealedCases cases = SealedCases.in(access.getApplicationClassPath(), access::findClassByName);
+        ImageSingletons.add(SealedCases.class, cases);
+        cases.byType().keySet().forEach(this::describe);
+        cases.byType().values().forEach(subtypes -> subtypes.forEach(this::visit));
         access.registerSubtypeReachabilityHandler((_, type) -> visit(type), Object.class);
     }
 
@@ -75,10 +78,6 @@ public final class ReflectionRules implements Feature {
             describe(type);
             RuntimeReflection.registerAllFields(type);
             RuntimeReflection.registerAllDeclaredFields(type);
-        } else if (type.isSealed() && type.getName().startsWith("io.murmur.ledger.")) {
-            // RecordFormat numbers the cases by position, so one that the builder dropped would change the format.
-            describe(type);
-            Stream.of(type.getPermittedSubclasses()).forEach(this::visit);
         }
     }
 
@@ -124,10 +123,10 @@ public final class ReflectionRules implements Feature {
                     .filter(method -> method.getName().matches("(get|has|set|clear|add)[A-Z]\\w*|newBuilder|valueOf"))
                     .toArray(Method[]::new));
         }
-        // Ratis sends exceptions to its peers, by name or serialised.
+        // Ratis sends exceptions to its peers, by name or serialised, and the JDK's HTTP client copies them.
         if (Throwable.class.isAssignableFrom(type)
                 && (name.startsWith(RATIS)
-                        || name.matches("java\\.(lang|io|n\\w+|util)\\..*|io\\.murmur\\.ledger\\..*"))) {
+                        || name.matches("javax?\\.(lang|io|n\\w+|util|security)\\..*|io\\.murmur\\.ledger\\..*"))) {
             describe(type);
             RuntimeReflection.register(type.getConstructors());
             RuntimeSerialization.register(type);

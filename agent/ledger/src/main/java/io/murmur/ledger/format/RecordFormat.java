@@ -90,9 +90,14 @@ public final class RecordFormat<T> {
             when list.getRawType().equals(List.class) -> ofList(coding(list.getActualTypeArguments()[0]));
             case Class<?> named when named.isRecord() -> ofRecord(named);
             case Class<?> named when named.isEnum() -> ofEnum(List.<Object>of((Object[]) named.getEnumConstants()));
-            case Class<?> named when named.isSealed() -> ofCases(List.of(named.getPermittedSubclasses()));
+            case Class<?> named when named.isSealed() -> ofCases(cases(named));
             default -> throw new IllegalArgumentException(type + " has no encoding");
         };
+    }
+
+    /** HotSpot returns them in the order of declaration. The native executable replaces this method. */
+    private static List<Class<?>> cases(Class<?> type) {
+        return List.of(type.getPermittedSubclasses());
     }
 
     private static Coding ofList(Coding element) {
