@@ -1,6 +1,7 @@
 package io.murmur.sidecar.api.http;
 
 import io.murmur.disk.DurableFiles;
+import io.murmur.sidecar.os.process.TemporaryDirectory;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +22,7 @@ public final class SocketPath implements AutoCloseable {
         this.link = file.toString().getBytes(StandardCharsets.UTF_8).length <= BYTES_MAX
                 ? null
                 : Files.createSymbolicLink(
-                        Files.createTempDirectory("murmur").resolve("d"), DurableFiles.parent(file.toAbsolutePath()));
+                        TemporaryDirectory.create("murmur").resolve("d"), DurableFiles.parent(file.toAbsolutePath()));
     }
 
     public UnixDomainSocketAddress address() {

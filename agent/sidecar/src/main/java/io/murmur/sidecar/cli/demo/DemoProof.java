@@ -7,6 +7,7 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.feature.proof.ProofReport;
 import io.murmur.sidecar.feature.proof.ProofSigner;
 import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.os.process.TemporaryDirectory;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.proof.KeyClaim;
 import io.murmur.sidecar.trust.proof.NotProvedException;
@@ -46,7 +47,7 @@ final class DemoProof {
         SignedProof proof = new SignedProof(
                 signed.getFirst().claim(),
                 signed.stream().map(each -> each.statements().getFirst()).toList());
-        Path folder = Files.createTempDirectory("murmur-demo-");
+        Path folder = TemporaryDirectory.create("murmur-demo-");
         Path file = Files.writeString(folder.resolve(key + ".proof"), proof.text());
         Path trusted =
                 Files.writeString(folder.resolve("authority.pub"), SwarmFile.AUTHORITY.text(authority.publicKey()));

@@ -4,6 +4,7 @@ import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.text.ConfigException;
 import io.murmur.sidecar.host.store.StoreException;
+import io.murmur.sidecar.os.process.TemporaryDirectory;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.trust.security.Keyring;
 import io.murmur.telemetry.vocabulary.Build;
@@ -36,7 +37,7 @@ final class LocalAgents implements AutoCloseable {
     private boolean closed;
 
     LocalAgents(String directoryPrefix) throws IOException {
-        directory = Files.createTempDirectory(directoryPrefix);
+        directory = TemporaryDirectory.create(directoryPrefix);
     }
 
     Path directory() {
