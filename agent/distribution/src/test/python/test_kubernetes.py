@@ -394,7 +394,7 @@ class ChartTest(WorkspaceTest):
         for value, heap in {
             "metrics=false": "43690KiB",
             "agent.resources.limits.memory=96Mi": "21845KiB",
-            "agent.resources.limits.memory=4Gi": "174762KiB",
+            "agent.resources.limits.memory=4Gi": "131072KiB",
             "agent.javaOptions=-Xmx3g": "2097152KiB",
             "agent.javaOptions=-XX:MaxRAMPercentage=50": None,
             "config.limits.heap=0B": "0B",

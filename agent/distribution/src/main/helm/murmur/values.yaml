@@ -57,7 +57,7 @@ agent:
   # A host port for the API; 0 for none. It needs a namespace at the pod security level "privileged".
   hostPort: 0
   config: {}        # settings for these agents only
-  javaOptions: ""   # by default the heap is a quarter of the memory limit; in the native image, from 32m to 256m
+  javaOptions: ""   # by default the heap is a quarter of the memory limit; in the native image, from 32m to 192m
   resources:
     requests: {cpu: 20m, memory: 128Mi}
     limits: {memory: 256Mi}

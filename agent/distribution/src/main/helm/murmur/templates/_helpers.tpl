@@ -77,7 +77,7 @@ options or their memory limit have another form. A native heap holds two thirds 
 {{- $kibibytes = mul (regexFind "[0-9]+" $memory | atoi) (ternary 262144 256 (hasSuffix "Gi" $memory)) }}
 {{- $size = print $kibibytes "KiB" }}
 {{- if $native }}
-{{- $kibibytes = max 32768 (min 262144 $kibibytes) }}
+{{- $kibibytes = max 32768 (min 196608 $kibibytes) }}
 {{- end }}
 {{- end }}
 {{- if $size }}

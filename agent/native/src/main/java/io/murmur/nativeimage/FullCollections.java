@@ -4,7 +4,6 @@ import io.murmur.config.Platform;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
-import java.lang.ref.Cleaner;
 import org.graalvm.nativeimage.RuntimeOptions;
 
 /**
@@ -15,12 +14,10 @@ final class FullCollections {
     /** Alerts and rolled-up metrics recognise the pool by its first word. */
     private static final String NAME = "Old generation";
 
-    private static final Cleaner CLEANER = Cleaner.create();
-
-    // The runtime lists both from young to old.
+    // The runtime lists them from young to old.
     private static final GarbageCollectorMXBean COLLECTOR =
             ManagementFactory.getGarbageCollectorMXBeans().getLast();
-    private static final MemoryPoolMXBean POOL = ManagementFactory.getMemoryPoolMXBeans().reversed().stream()
+    private static final MemoryPoolMXBean POOL = ManagementFactory.getMemoryPoolMXBeans().stream()
             .filter(pool -> pool.getName().startsWith("old"))
             .findFirst()
             .orElseThrow();
@@ -30,6 +27,7 @@ final class FullCollections {
 
     static {
         onCollection();
+        AfterCollections.run(FullCollections::onCollection);
     }
 
     private FullCollections() {}
@@ -39,12 +37,10 @@ final class FullCollections {
         return new Platform.OldGeneration(NAME, usedBytes, Runtime.getRuntime().maxMemory() - youngBytes);
     }
 
-    /** The runtime sends no notifications, but its next collection finds the new object unreachable. */
     private static void onCollection() {
         if (COLLECTOR.getCollectionCount() != count) {
             count = COLLECTOR.getCollectionCount();
             usedBytes = POOL.getUsage().getUsed();
         }
-        CLEANER.register(new Object(), FullCollections::onCollection);
     }
 }

@@ -30,9 +30,9 @@ record JavaOptions(HeapSizes heap, Map<String, String> properties, Map<String, S
      *
      * @throws IllegalArgumentException if a size is invalid
      */
-    static JavaOptions parse(String text, HeapSizes defaults, long memoryBytes) {
-        long maxBytes = defaults.maxBytes();
-        long youngBytes = defaults.youngBytes();
+    static JavaOptions parse(String text, String command, long memoryBytes) {
+        long maxBytes = HeapSizes.maxBytes(command, memoryBytes);
+        long youngBytes = 0;
         Map<String, String> properties = new LinkedHashMap<>();
         Map<String, String> flags = new LinkedHashMap<>();
         List<String> ignored = new ArrayList<>();
@@ -61,8 +61,7 @@ record JavaOptions(HeapSizes heap, Map<String, String> properties, Map<String, S
                 default -> flags.put(kind.substring("-XX:".length(), kind.length() - 1), value);
             }
         }
-        // Three eighths of the heap are not budgeted for long-lived data.
-        return new JavaOptions(new HeapSizes(maxBytes, Math.min(youngBytes, maxBytes / 4)), properties, flags, ignored);
+        return new JavaOptions(HeapSizes.of(maxBytes, youngBytes), properties, flags, ignored);
     }
 
     private static long size(String option, String value, long bytesMin) {

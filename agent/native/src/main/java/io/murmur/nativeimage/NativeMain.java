@@ -66,15 +66,25 @@ public final class NativeMain {
         long memoryBytes = Runtime.getRuntime().maxMemory(); // the build's default is all of it
         String text = System.getenv().getOrDefault(NativePlatform.OPTIONS_VARIABLE, "");
         try {
-            JavaOptions options = JavaOptions.parse(text, HeapSizes.of(command, memoryBytes), memoryBytes);
-            RuntimeOptions.set("MaxNewSize", options.heap().youngBytes());
-            RuntimeOptions.set("MaxHeapSize", options.heap().maxBytes());
+            JavaOptions options = JavaOptions.parse(text, command, memoryBytes);
+            sizeHeap(options.heap());
             options.properties().forEach(System::setProperty);
             options.flags().forEach(NativeMain::applyFlag);
             options.ignored().forEach(NativeMain::ignore);
         } catch (IllegalArgumentException e) {
             refuse(NativePlatform.OPTIONS_VARIABLE + ": " + e.getMessage());
         }
+    }
+
+    private static void sizeHeap(HeapSizes sizes) {
+        RuntimeOptions.set("MaxNewSize", sizes.youngBytes());
+        RuntimeOptions.set("MaxHeapSize", sizes.maxBytes());
+        YoungGeneration young = new YoungGeneration(sizes, System.nanoTime());
+        AfterCollections.run(() -> {
+            if (young.onCollection(System.nanoTime())) {
+                RuntimeOptions.set("MaxNewSize", young.bytes());
+            }
+        });
     }
 
     private static void applyFlag(String name, String value) {

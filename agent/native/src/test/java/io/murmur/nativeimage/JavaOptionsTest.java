@@ -12,7 +12,7 @@ class JavaOptionsTest {
     private static final long MEBI = 1 << 20;
 
     private static JavaOptions parse(String text, long memoryMebibytes) {
-        return JavaOptions.parse(text, HeapSizes.of("agent", memoryMebibytes * MEBI), memoryMebibytes * MEBI);
+        return JavaOptions.parse(text, "agent", memoryMebibytes * MEBI);
     }
 
     private static long heap(String text, long memoryMebibytes) {
@@ -23,7 +23,7 @@ class JavaOptionsTest {
     void anAgentTakesAQuarterOfItsMemoryWithinBounds() {
         assertEquals(32, heap("", 96));
         assertEquals(128, heap(" ", 512));
-        assertEquals(256, heap("", 65_536));
+        assertEquals(192, heap("", 65_536));
     }
 
     @Test
@@ -37,8 +37,13 @@ class JavaOptionsTest {
     @Test
     void theYoungGenerationLeavesRoomForTheBudgetedData() {
         assertEquals(
-                new HeapSizes(256 * MEBI, 32 * MEBI), parse("-Xmn32m", 4_096).heap());
-        assertEquals(new HeapSizes(16 * MEBI, 4 * MEBI), parse("-Xmx16m", 4_096).heap());
+                new HeapSizes(192 * MEBI, 6 * MEBI, 32 * MEBI), parse("", 4_096).heap());
+        assertEquals(
+                new HeapSizes(192 * MEBI, 16 * MEBI, 16 * MEBI),
+                parse("-Xmn16m", 4_096).heap());
+        assertEquals(
+                new HeapSizes(16 * MEBI, 4 * MEBI, 4 * MEBI),
+                parse("-Xmx16m", 4_096).heap());
     }
 
     @Test
