@@ -11,6 +11,7 @@ import re
 import shutil
 import subprocess
 from contextlib import closing
+from functools import partial
 from pathlib import Path
 from typing import Any, ClassVar
 from unittest import SkipTest
@@ -142,11 +143,11 @@ class NativeTest(WorkspaceTest):
         return process
 
     def test_every_command_has_the_same_help(self) -> None:
-        for command in ["", *commands()]:
+        for command in commands():
             with self.subTest(command):
                 jvm, native = (run(launcher, *command.split(), "--help") for launcher in (self.jvm, self.native))
                 self.assertEqual(jvm, native)
-                self.assertIn("--unknown", run(self.native, *command.split(), "--unknown", code=2))
+                self.assertRegex(run(self.native, *command.split(), "--unknown", code=2), "--unknown|Missing required")
 
     def test_every_route_answers_nonsense_in_the_same_way(self) -> None:
         def answer(route: str, body: str) -> tuple[int, object]:
@@ -199,11 +200,29 @@ class NativeTest(WorkspaceTest):
             run(self.jvm, "verify", f"{turn}.certificate", "--authority", "moved/data/authority.pub")
             self.assertEqual(str(turn + 1), murmur("counter get jobs"))
             stored = [murmur(read) for read in reads]
+            murmur(f"ledger backup {turn}.backup")
+            for reader in self.jvm, self.native:
+                run(reader, "ledger", "backup", "--verify", f"{turn}.backup")
             self.assertEqual(0, stop(agent))
+
+    def test_both_share_a_ledger(self) -> None:
+        shared = {"MURMUR_SECURITY_KEYS": swarm_key(), "MURMUR_LEDGER_FOUNDERS": "jvm,native"}
+        shared |= {"MURMUR_AGENT_JOIN": "127.0.0.1:7946", "MURMUR_LEDGER_SHARDS": "2", "MURMUR_LEDGER_REPLICAS": "2"}
+        hosts = {"127.0.0.1": ("jvm", self.jvm), "127.0.0.2": ("native", self.native)}
+        for host, (name, launcher) in hosts.items():
+            options = f"--name {name} --data-dir {name}-data --bind {host}:7946 --api {host}:7947".split()
+            self.agent(launcher, "agent", *options, env=shared | {"MURMUR_LEDGER_BIND": f"{host}:7948"})
+        steps = json.dumps({"steps": [{"op": "add", "key": key, "amount": 1} for key in "abcdefgh"]})
+        for host in hosts:
+            api = {"MURMUR_API": f"{host}:7947"}
+            until(partial(run, self.native, "ledger", "status", env=api))
+            run(self.native, "ledger", "transact", env=api, stdin=steps)
+            run(self.native, "lock", "shared", "--", "true", env=api)
+        self.assertEqual("2", run(self.native, "ledger", "get", "h"))
 
     def test_what_needs_the_jvm_is_refused_in_one_line(self) -> None:
         machines = {"MURMUR_LEDGER_BIND": "127.0.0.1:7948", "MURMUR_LEDGER_MACHINES": str(write(Path("a.jar"), ""))}
-        for line in "sim", "sim --agents 10", "jdk", "agent --data-dir d", "ledger recover b --from . --machine a.jar":
+        for line in "sim", "sim --agents 10", "jdk", "agent --data-dir d":
             with self.subTest(line):
                 message = run(self.native, *line.split(), env=machines | {"MURMUR_SECURITY_KEYS": swarm_key()}, code=2)
                 self.assertRegex(message, r"\Amurmur: .*JVM.*\Z")

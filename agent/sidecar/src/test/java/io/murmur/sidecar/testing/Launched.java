@@ -37,8 +37,11 @@ public final class Launched {
             return murmur(classPath(), jvmOptions, arguments);
         }
         List<String> command = new ArrayList<>();
-        if (!jvmOptions.isEmpty()) {
-            command.addAll(List.of("env", "MURMUR_JAVA_OPTS=" + String.join(" ", jvmOptions)));
+        // An installation tunes its own runtime, and the native one warns of such options.
+        String options =
+                jvmOptions.stream().filter(option -> !option.startsWith("-XX:")).collect(Collectors.joining(" "));
+        if (!options.isEmpty()) {
+            command.addAll(List.of("env", "MURMUR_JAVA_OPTS=" + options));
         }
         command.add(INSTALLED);
         command.addAll(List.of(arguments));

@@ -332,7 +332,9 @@ class SecurityIT {
         try (Program pod = launch(swarm.token())) {
             String arguments = Files.readString(Path.of("/proc/" + pod.pid() + "/cmdline"));
             assertFalse(arguments.contains(swarm.token()));
-            assertTrue(arguments.contains("-Xmx200m"));
+            // An installed command gets them in a variable.
+            String variables = Files.readString(Path.of("/proc/" + pod.pid() + "/environ"));
+            assertTrue(arguments.contains("-Xmx200m") || variables.contains("MURMUR_JAVA_OPTS=-Xmx200m"));
         }
     }
 
