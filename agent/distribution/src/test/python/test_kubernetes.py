@@ -392,9 +392,9 @@ class ChartTest(WorkspaceTest):
 
     def test_no_agent_stores_more_than_a_native_one_can_hold(self) -> None:
         for value, heap in {
-            "metrics=false": "43690KiB",
-            "agent.resources.limits.memory=96Mi": "21845KiB",
-            "agent.resources.limits.memory=4Gi": "131072KiB",
+            "metrics=false": "43008KiB",
+            "agent.resources.limits.memory=96Mi": "21162KiB",
+            "agent.resources.limits.memory=4Gi": "130389KiB",
             "agent.javaOptions=-Xmx3g": "2097152KiB",
             "agent.javaOptions=-XX:MaxRAMPercentage=50": None,
             "config.limits.heap=0B": "0B",

@@ -77,7 +77,8 @@ options or their memory limit have another form. A native heap holds two thirds 
 {{- $kibibytes = mul (regexFind "[0-9]+" $memory | atoi) (ternary 262144 256 (hasSuffix "Gi" $memory)) }}
 {{- $size = print $kibibytes "KiB" }}
 {{- if $native }}
-{{- $kibibytes = max 32768 (min 196608 $kibibytes) }}
+{{- /* The runtime rounds its default down, by less than 1 MiB. */}}
+{{- $kibibytes = sub (max 32768 (min 196608 $kibibytes)) 1024 }}
 {{- end }}
 {{- end }}
 {{- if $size }}
