@@ -32,4 +32,9 @@ public interface LedgerSwarm {
 
     /** Receives an event for logs and telemetry. */
     void observe(LedgerEvent event);
+
+    /** Returns the heap that this process's objects take for each byte that they take on a JVM. */
+    default double objectScale() {
+        return 1;
+    }
 }

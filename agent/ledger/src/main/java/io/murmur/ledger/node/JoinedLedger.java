@@ -104,7 +104,7 @@ final class JoinedLedger {
     private void checkHeap() {
         long needed = slots.stream()
                 .flatMap(slot -> slot.replica().stream())
-                .mapToLong(replica -> replica.sizes().heapBytes())
+                .mapToLong(replica -> (long) (replica.sizes().heapBytes() * node.objectScale()))
                 .sum();
         long heap = Runtime.getRuntime().maxMemory();
         node.troubles()

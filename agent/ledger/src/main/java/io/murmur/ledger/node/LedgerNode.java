@@ -51,7 +51,8 @@ public final class LedgerNode implements AutoCloseable {
                 agents,
                 new PeerLinks(tls.forClient()),
                 new TroubleRegistry(swarm::observe),
-                swarm::observe);
+                swarm::observe,
+                swarm.objectScale());
         founding = new LedgerFounding(node);
         handler = new PeerRequestHandler(node, founding);
         host = new RaftHost(settings, file.self(), tls, PeerLinks.service(handler::handle));

@@ -21,7 +21,8 @@ record NodeContext(
         AgentTable agents,
         PeerLinks links,
         TroubleRegistry troubles,
-        Consumer<LedgerEvent> events) {
+        Consumer<LedgerEvent> events,
+        double objectScale) {
 
     LedgerPeer self() {
         return file.self();

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.ledger;
 
+import io.murmur.config.Platform;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerIdentity;
 import io.murmur.ledger.api.LedgerSwarm;
@@ -58,6 +59,11 @@ final class LedgerMembers implements LedgerSwarm {
         this.events = events;
         this.publisher = new Publisher(node);
         this.identity = new LedgerAdmission(node, owner, admission, this::peerRequiresIdentity);
+    }
+
+    @Override
+    public double objectScale() {
+        return Platform.CURRENT.objectScale();
     }
 
     @Override
