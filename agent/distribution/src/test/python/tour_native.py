@@ -9,6 +9,7 @@ import os
 import platform
 import re
 import shutil
+import signal
 import subprocess
 from contextlib import closing
 from functools import partial
@@ -233,6 +234,40 @@ class NativeTest(WorkspaceTest):
         emulated = program("qemu-x86_64"), "-cpu", "Nehalem", os.path.realpath(self.native)
         self.assertRegex(run(*emulated, "--version", code=2), r"\Amurmur: .*(CPU|processor).*\Z")
 
+    def test_an_unusable_start_is_refused_in_one_line(self) -> None:
+        for setup, cause in ("ulimit -v 8000000", "ulimit -v"), ("mkdir gone; cd gone; rmdir ../gone", "directory"):
+            message = run("sh", "-c", f'{setup}; exec "$0" members', os.path.abspath(self.native), code=2)
+            self.assertRegex(message, rf"\Amurmur: .*{cause}.*\Z")
+
+    def test_no_socket_or_file_replaces_a_closed_stream(self) -> None:
+        self.agent(self.native, "dev", "1")
+        run(self.native, "put", "greeting", "hello")
+        for launcher in self.native, self.jvm:
+            self.assertIn("cannot write", run("sh", "-c", '"$0" get greeting >&-', launcher, code=4))
+            self.assertIn("cannot read", run("sh", "-c", '"$0" put greeting --file - <&-', launcher, code=2))
+
+    def test_it_returns_its_heap_after_a_load_and_survives_a_thread_dump(self) -> None:
+        agent = self.agent(self.native, "agent", env={"MURMUR_SECURITY_KEYS": swarm_key()})
+
+        def private_mebibytes() -> float:
+            (size,) = re.findall(r"RssAnon:\s*(\d+)", Path(f"/proc/{agent.pid}/status").read_text())
+            return int(size) / 1024
+
+        agent.send_signal(signal.SIGQUIT)
+        idle = private_mebibytes()
+        connection = http.client.HTTPConnection("127.0.0.1:7947")
+        self.addCleanup(connection.close)
+
+        def has_grown() -> bool:
+            for _ in range(1000):
+                connection.request("PUT", "/v1/entries/key", b"x" * 8000)
+                connection.getresponse().read()
+            return private_mebibytes() > idle + 24
+
+        until(has_grown, pause=0)
+        busy = private_mebibytes()
+        until(lambda: private_mebibytes() < busy - 12)
+
     def test_arguments_that_look_like_options_of_the_runtime_reach_the_command(self) -> None:
         self.agent(self.native, "dev", "1")
         words = "-Dx=1", "-Xmx1m", "-Xss1", "-XX:+PrintGC", "-XX:Unknown=1", "@file", ""
@@ -253,4 +288,5 @@ class NativeTest(WorkspaceTest):
 
         for options, mebibytes in ("-Xmx64m", 64), ("-Dunused=1 -Xmn8m -Xmx1g", 1024):
             self.assertTrue(mebibytes / 3 < limit(options) <= mebibytes, options)
-        self.assertLessEqual(limit(""), 256)
+        self.assertLessEqual(limit(""), 192)
+        self.assertLess(limit("-XX:MaxRAMPercentage=0"), 16)

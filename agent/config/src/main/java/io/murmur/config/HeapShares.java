@@ -65,10 +65,14 @@ public record HeapShares(long heapBytes, Limits entries, Limits home, long conte
     public String capacity() {
         return String.format(
                 Locale.ROOT,
-                "a heap of %d MiB fits %d MiB of entries and %d MiB of large values",
+                "a heap of %d MiB fits %s of entries and %s of large values",
                 Math.round(heapBytes * Platform.CURRENT.objectScale() / MEBI),
-                Math.min(entries.memoryBytesMax(), entries.stateBytesMax()) / MEBI,
-                contentBytes / MEBI);
+                size(Math.min(entries.memoryBytesMax(), entries.stateBytesMax())),
+                size(contentBytes));
+    }
+
+    private static String size(long bytes) {
+        return bytes < MEBI ? bytes / 1024 + " KiB" : bytes / MEBI + " MiB";
     }
 
     /** Describes the capacity, and how to raise it. */

@@ -38,8 +38,8 @@ final class Jvm implements Platform {
     }
 
     @Override
-    public boolean trimsHeap() {
-        return true;
+    public boolean trimsItsHeap() {
+        return false;
     }
 
     @Override

@@ -28,8 +28,8 @@ public interface Platform {
     /** Returns whether it can load code that is chosen at run time: users' jars, and optional libraries. */
     boolean loadsCode();
 
-    /** Returns whether its collector is HotSpot's, whose options can be changed to return unused heap. */
-    boolean trimsHeap();
+    /** Returns whether it returns unused heap after a load by itself. */
+    boolean trimsItsHeap();
 
     /** Returns the heap that objects take for each byte that they take on a JVM, for which limits are calibrated. */
     double objectScale();

@@ -45,5 +45,6 @@ class HeapSharesTest {
         HeapShares shares = HeapShares.of(Config.DEFAULT, 64 * MEBI);
         assertTrue(shares.isTooSmallFor(Config.DEFAULT));
         assertTrue(shares.toString().startsWith("a heap of 64 MiB fits 12 MiB of entries and 6 MiB"), shares::toString);
+        assertTrue(HeapShares.of(Config.DEFAULT, 16 * MEBI).capacity().endsWith("512 KiB of large values"));
     }
 }

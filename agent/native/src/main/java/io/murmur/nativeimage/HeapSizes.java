@@ -14,8 +14,10 @@ record HeapSizes(long maxBytes, long youngBytes, long busyYoungBytes) {
 
     private static final long BYTES_MIN = 32 * MEBI;
 
-    private static final long IDLE_YOUNG_BYTES = 6 * MEBI;
-    private static final long BUSY_YOUNG_BYTES = 32 * MEBI;
+    /** The runtime's minimum: three spaces of 4 MiB, of which an idle agent uses little more than one. */
+    static final long YOUNG_BYTES_MIN = 12 * MEBI;
+
+    private static final long BUSY_YOUNG_BYTES_MAX = 40 * MEBI;
 
     /** Returns the default maximum for a command, with the memory of the machine or container. */
     static long maxBytes(String command, long memoryBytes) {
@@ -29,8 +31,11 @@ record HeapSizes(long maxBytes, long youngBytes, long busyYoungBytes) {
 
     /** The young generation leaves room for the five eighths that are budgeted. Its size is fixed unless it is 0. */
     static HeapSizes of(long maxBytes, long youngBytes) {
-        long young = Math.min(youngBytes == 0 ? IDLE_YOUNG_BYTES : youngBytes, maxBytes / 4);
-        return new HeapSizes(
-                maxBytes, young, youngBytes == 0 ? Math.clamp(maxBytes / 6, young, BUSY_YOUNG_BYTES) : young);
+        if (youngBytes == 0) {
+            return new HeapSizes(
+                    maxBytes, YOUNG_BYTES_MIN, Math.clamp(maxBytes / 5, YOUNG_BYTES_MIN, BUSY_YOUNG_BYTES_MAX));
+        }
+        long fixed = Math.max(YOUNG_BYTES_MIN, Math.min(youngBytes, maxBytes / 4));
+        return new HeapSizes(maxBytes, fixed, fixed);
     }
 }

@@ -12,17 +12,16 @@ import java.util.regex.Pattern;
  * The options of {@code MURMUR_JAVA_OPTS}, in a JVM's syntax.
  *
  * @param properties the system properties
- * @param flags the other {@code -XX:} options, which the runtime may or may not know
+ * @param flags the options that log collections
  * @param ignored options that only a JVM has
  */
-record JavaOptions(HeapSizes heap, Map<String, String> properties, Map<String, String> flags, List<String> ignored) {
+record JavaOptions(HeapSizes heap, Map<String, String> properties, Map<String, Boolean> flags, List<String> ignored) {
     private static final Pattern OPTION =
-            Pattern.compile("(-Xm[xn]|-D(?=[^=])|-XX:[+-]|-XX:\\w+=)(.*)", Pattern.DOTALL);
+            Pattern.compile("(-Xm[xn]|-D(?=[^=])|-XX:[+-](?=(?:Print|Verbose)GC$)|-XX:\\w+=)(.*)");
     private static final Pattern SIZE = Pattern.compile("(\\d{1,13})([kmgt]?)");
     private static final Pattern PERCENTAGE = Pattern.compile("100(\\.0*)?|\\d\\d?(\\.\\d*)?");
 
-    private static final long HEAP_BYTES_MIN = 8 << 20;
-    private static final long YOUNG_BYTES_MIN = 2 << 20;
+    private static final long HEAP_BYTES_MIN = 16 << 20;
     private static final long BYTES_MAX = 1L << 40;
 
     /**
@@ -34,7 +33,7 @@ record JavaOptions(HeapSizes heap, Map<String, String> properties, Map<String, S
         long maxBytes = HeapSizes.maxBytes(command, memoryBytes);
         long youngBytes = 0;
         Map<String, String> properties = new LinkedHashMap<>();
-        Map<String, String> flags = new LinkedHashMap<>();
+        Map<String, Boolean> flags = new LinkedHashMap<>();
         List<String> ignored = new ArrayList<>();
         for (String option : text.isBlank() ? new String[0] : text.strip().split("\\s+", -1)) {
             Matcher parts = OPTION.matcher(option);
@@ -46,7 +45,7 @@ record JavaOptions(HeapSizes heap, Map<String, String> properties, Map<String, S
             String value = parts.group(2);
             switch (kind) {
                 case "-Xmx", "-XX:MaxHeapSize=" -> maxBytes = size(option, value, HEAP_BYTES_MIN);
-                case "-Xmn", "-XX:MaxNewSize=" -> youngBytes = size(option, value, YOUNG_BYTES_MIN);
+                case "-Xmn", "-XX:MaxNewSize=" -> youngBytes = size(option, value, 1 << 20);
                 case "-XX:MaxRAMPercentage=" -> {
                     if (!PERCENTAGE.matcher(value).matches()) {
                         throw new IllegalArgumentException(option + " needs a number from 0 to 100");
@@ -57,8 +56,8 @@ record JavaOptions(HeapSizes heap, Map<String, String> properties, Map<String, S
                     String[] property = value.split("=", 2);
                     properties.put(property[0], property.length == 2 ? property[1] : "");
                 }
-                case "-XX:+", "-XX:-" -> flags.put(value, Boolean.toString(kind.endsWith("+")));
-                default -> flags.put(kind.substring("-XX:".length(), kind.length() - 1), value);
+                case "-XX:+", "-XX:-" -> flags.put(value, kind.endsWith("+"));
+                default -> ignored.add(option);
             }
         }
         return new JavaOptions(HeapSizes.of(maxBytes, youngBytes), properties, flags, ignored);

@@ -9,7 +9,6 @@ import io.murmur.sidecar.os.process.Watchdog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.graalvm.nativeimage.ProcessProperties;
 import org.graalvm.nativeimage.RuntimeOptions;
@@ -67,32 +66,12 @@ public final class NativeMain {
         String text = System.getenv().getOrDefault(NativePlatform.OPTIONS_VARIABLE, "");
         try {
             JavaOptions options = JavaOptions.parse(text, command, memoryBytes);
-            sizeHeap(options.heap());
+            HeapSizer.start(options.heap());
             options.properties().forEach(System::setProperty);
-            options.flags().forEach(NativeMain::applyFlag);
+            options.flags().forEach(RuntimeOptions::set);
             options.ignored().forEach(NativeMain::ignore);
         } catch (IllegalArgumentException e) {
             refuse(NativePlatform.OPTIONS_VARIABLE + ": " + e.getMessage());
-        }
-    }
-
-    private static void sizeHeap(HeapSizes sizes) {
-        RuntimeOptions.set("MaxNewSize", sizes.youngBytes());
-        RuntimeOptions.set("MaxHeapSize", sizes.maxBytes());
-        YoungGeneration young = new YoungGeneration(sizes, System.nanoTime());
-        AfterCollections.run(() -> {
-            if (young.onCollection(System.nanoTime())) {
-                RuntimeOptions.set("MaxNewSize", young.bytes());
-            }
-        });
-    }
-
-    private static void applyFlag(String name, String value) {
-        // The others are fixed by now, or would break the sizes above.
-        if (List.of("PrintGC", "VerboseGC").contains(name)) {
-            RuntimeOptions.set(name, Boolean.valueOf(value));
-        } else {
-            ignore("-XX:" + name);
         }
     }
 

@@ -33,8 +33,8 @@ public final class NativePlatform implements Platform {
     }
 
     @Override
-    public boolean trimsHeap() {
-        return false;
+    public boolean trimsItsHeap() {
+        return true;
     }
 
     /** References take 8 bytes instead of 4. */

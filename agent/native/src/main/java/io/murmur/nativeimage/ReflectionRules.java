@@ -101,7 +101,8 @@ public final class ReflectionRules implements Feature {
             RuntimeReflection.register(methods);
             Stream.of(fields).map(Field::getType).forEach(this::visit);
         }
-        if (type.getAnnotation(Command.class) instanceof Command command) {
+        Command command = type.getAnnotation(Command.class);
+        if (command != null) {
             Stream.of(command.subcommands()).forEach(this::visit);
         }
     }

@@ -37,13 +37,13 @@ class JavaOptionsTest {
     @Test
     void theYoungGenerationLeavesRoomForTheBudgetedData() {
         assertEquals(
-                new HeapSizes(192 * MEBI, 6 * MEBI, 32 * MEBI), parse("", 4_096).heap());
+                new HeapSizes(160 * MEBI, 12 * MEBI, 32 * MEBI), parse("", 640).heap());
         assertEquals(
                 new HeapSizes(192 * MEBI, 16 * MEBI, 16 * MEBI),
                 parse("-Xmn16m", 4_096).heap());
         assertEquals(
-                new HeapSizes(16 * MEBI, 4 * MEBI, 4 * MEBI),
-                parse("-Xmx16m", 4_096).heap());
+                new HeapSizes(64 * MEBI, 16 * MEBI, 16 * MEBI),
+                parse("-Xmx64m -Xmn64m", 4_096).heap());
     }
 
     @Test
@@ -67,7 +67,7 @@ class JavaOptionsTest {
     void otherOptionsAreSortedByKind() {
         JavaOptions options = parse("-Da=b=c -Dflag -XX:+PrintGC -XX:-UseG1GC -XX:Tier=1 -Xss1m -D=x word", 4_096);
         assertEquals(Map.of("a", "b=c", "flag", ""), options.properties());
-        assertEquals(Map.of("PrintGC", "true", "UseG1GC", "false", "Tier", "1"), options.flags());
-        assertEquals(List.of("-Xss1m", "-D=x", "word"), options.ignored());
+        assertEquals(Map.of("PrintGC", true), options.flags());
+        assertEquals(List.of("-XX:-UseG1GC", "-XX:Tier=1", "-Xss1m", "-D=x", "word"), options.ignored());
     }
 }

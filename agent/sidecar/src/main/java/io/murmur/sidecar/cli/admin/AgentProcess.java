@@ -78,7 +78,7 @@ final class AgentProcess {
         } catch (OutputException e) {
             LOG.log(Logger.Level.WARNING, "cannot write to standard output: {0}", e.getMessage());
         }
-        if (Platform.CURRENT.trimsHeap()) {
+        if (!Platform.CURRENT.trimsItsHeap()) {
             sidecar.add(Feature.every(HeapTrimmer.CHECK_SECONDS, new HeapTrimmer()::check));
         }
         new CountDownLatch(1).await();
