@@ -4,7 +4,6 @@ import io.murmur.config.Platform;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
-import org.graalvm.nativeimage.RuntimeOptions;
 
 /**
  * Measures the old generation after each full collection. The runtime's pool has no limit, and its usage includes all
@@ -33,8 +32,7 @@ final class FullCollections {
     private FullCollections() {}
 
     static Platform.OldGeneration last() {
-        long youngBytes = RuntimeOptions.<Long>get("MaxNewSize");
-        return new Platform.OldGeneration(NAME, usedBytes, Runtime.getRuntime().maxMemory() - youngBytes);
+        return new Platform.OldGeneration(NAME, usedBytes, HeapSizer.oldBytesMax());
     }
 
     private static void onCollection() {

@@ -8,12 +8,16 @@ import org.graalvm.nativeimage.RuntimeOptions;
  * Under load, a small one promotes requests that are still in progress.
  */
 final class HeapSizer {
-    private static final String YOUNG = "MaxNewSize";
+    /** Unlike the size in bytes, which overrides it, this can change after the start. At 0, the minimum applies. */
+    private static final String YOUNG_PERCENT = "MaximumYoungGenerationSizePercent";
+
+    private static final String YOUNG_BYTES = "MaxNewSize";
 
     private HeapSizer() {}
 
     static void start(HeapSizes sizes) {
-        RuntimeOptions.set(YOUNG, sizes.youngBytes());
+        RuntimeOptions.set(YOUNG_PERCENT, 0);
+        RuntimeOptions.set(YOUNG_BYTES, sizes.fixedYoungBytes());
         RuntimeOptions.set("MaxHeapSize", sizes.maxBytes());
         HeapLoad load = new HeapLoad(System.nanoTime());
         AfterCollections.run(() -> {
@@ -23,12 +27,20 @@ final class HeapSizer {
         });
     }
 
+    /** Returns the present limit of the old generation. */
+    static long oldBytesMax() {
+        long heapBytes = Runtime.getRuntime().maxMemory();
+        long fixedBytes = RuntimeOptions.<Long>get(YOUNG_BYTES);
+        long sharedBytes = heapBytes / 100 * RuntimeOptions.<Integer>get(YOUNG_PERCENT);
+        return heapBytes - (fixedBytes != 0 ? fixedBytes : Math.max(sharedBytes, HeapSizes.YOUNG_BYTES_MIN));
+    }
+
     private static void follow(HeapLoad load, HeapSizes sizes) {
-        RuntimeOptions.set(YOUNG, sizes.busyYoungBytes());
+        RuntimeOptions.set(YOUNG_PERCENT, sizes.busyYoungPercent());
         while (!load.hasEnded(System.nanoTime())) {
             LockSupport.parkNanos(HeapLoad.IDLE.toNanos() / 2);
         }
-        RuntimeOptions.set(YOUNG, sizes.youngBytes());
+        RuntimeOptions.set(YOUNG_PERCENT, 0);
         System.gc(); // returns unused heap, which an idle agent would keep for minutes
     }
 }

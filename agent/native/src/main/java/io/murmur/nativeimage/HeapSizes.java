@@ -3,10 +3,9 @@ package io.murmur.nativeimage;
 /**
  * The sizes of the heap.
  *
- * @param youngBytes the young generation at rest
- * @param busyYoungBytes the young generation under load
+ * @param fixedYoungBytes the young generation that the user has set, or 0 if it follows the load
  */
-record HeapSizes(long maxBytes, long youngBytes, long busyYoungBytes) {
+record HeapSizes(long maxBytes, long fixedYoungBytes) {
     private static final long MEBI = 1 << 20;
 
     /** A full collection stops the agent. At this size, that of a full agent takes a fraction of the lease. */
@@ -29,13 +28,15 @@ record HeapSizes(long maxBytes, long youngBytes, long busyYoungBytes) {
         };
     }
 
-    /** The young generation leaves room for the five eighths that are budgeted. Its size is fixed unless it is 0. */
-    static HeapSizes of(long maxBytes, long youngBytes) {
-        if (youngBytes == 0) {
-            return new HeapSizes(
-                    maxBytes, YOUNG_BYTES_MIN, Math.clamp(maxBytes / 5, YOUNG_BYTES_MIN, BUSY_YOUNG_BYTES_MAX));
+    HeapSizes {
+        // The young generation leaves room for the five eighths that are budgeted.
+        if (fixedYoungBytes != 0) {
+            fixedYoungBytes = Math.max(YOUNG_BYTES_MIN, Math.min(fixedYoungBytes, maxBytes / 4));
         }
-        long fixed = Math.max(YOUNG_BYTES_MIN, Math.min(youngBytes, maxBytes / 4));
-        return new HeapSizes(maxBytes, fixed, fixed);
+    }
+
+    /** Returns the young generation's share of the heap under load. */
+    int busyYoungPercent() {
+        return Math.clamp(100 * BUSY_YOUNG_BYTES_MAX / maxBytes, 1, 20);
     }
 }

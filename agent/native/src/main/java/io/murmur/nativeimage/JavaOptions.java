@@ -60,7 +60,7 @@ record JavaOptions(HeapSizes heap, Map<String, String> properties, Map<String, B
                 default -> ignored.add(option);
             }
         }
-        return new JavaOptions(HeapSizes.of(maxBytes, youngBytes), properties, flags, ignored);
+        return new JavaOptions(new HeapSizes(maxBytes, youngBytes), properties, flags, ignored);
     }
 
     private static long size(String option, String value, long bytesMin) {

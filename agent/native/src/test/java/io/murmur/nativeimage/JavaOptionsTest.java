@@ -36,14 +36,11 @@ class JavaOptionsTest {
 
     @Test
     void theYoungGenerationLeavesRoomForTheBudgetedData() {
-        assertEquals(
-                new HeapSizes(160 * MEBI, 12 * MEBI, 32 * MEBI), parse("", 640).heap());
-        assertEquals(
-                new HeapSizes(192 * MEBI, 16 * MEBI, 16 * MEBI),
-                parse("-Xmn16m", 4_096).heap());
-        assertEquals(
-                new HeapSizes(64 * MEBI, 16 * MEBI, 16 * MEBI),
-                parse("-Xmx64m -Xmn64m", 4_096).heap());
+        assertEquals(20, parse("", 640).heap().busyYoungPercent());
+        assertEquals(4, parse("-Xmx1000m", 4_096).heap().busyYoungPercent());
+        assertEquals(0, parse("", 4_096).heap().fixedYoungBytes());
+        assertEquals(20 * MEBI, parse("-Xmn20m", 4_096).heap().fixedYoungBytes());
+        assertEquals(16 * MEBI, parse("-Xmx64m -Xmn64m", 4_096).heap().fixedYoungBytes());
     }
 
     @Test
