@@ -2,7 +2,7 @@ package io.murmur.nativeimage;
 
 import java.time.Duration;
 
-/** Tells from the times of collections when a load begins and ends. Thread-safe. */
+/** Detects from the times of collections when a load begins and ends. Thread-safe. */
 final class HeapLoad {
     /** A load has ended after this time without a collection. */
     static final Duration IDLE = Duration.ofSeconds(10);
