@@ -131,9 +131,9 @@ class MetadataTest {
     /** Returns the sources of the other modules that the executable may contain. */
     private static List<Path> mainSources() throws IOException {
         List<Path> sources = new ArrayList<>();
-        try (Stream<Path> modules =
-                Stream.concat(Files.list(Path.of("..")), Stream.of(Path.of("../../hierarchical")))) {
-            for (Path module : modules.toList()) {
+        try (Stream<Path> modules = Files.list(Path.of(".."))) {
+            for (Path module : Stream.concat(modules, Stream.of(Path.of("../../hierarchical")))
+                    .toList()) {
                 Path root = module.resolve("src/main/java");
                 if (Files.isDirectory(root) && !module.endsWith("native") && !module.endsWith("client")) {
                     try (Stream<Path> files = Files.walk(root)) {
