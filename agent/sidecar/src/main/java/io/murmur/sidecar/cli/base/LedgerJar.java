@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.base;
 
+import io.murmur.config.Platform;
 import java.util.List;
 
 /**
@@ -12,6 +13,8 @@ import java.util.List;
 public final class LedgerJar {
     /** The program that starts that JVM, and its first argument, separated by a colon. The launcher sets it. */
     private static final String COMMAND = "murmur.withLedger";
+
+    private static final String CONTENT = "io/murmur/ledger/node/LedgerNode.class";
 
     private LedgerJar() {}
 
@@ -27,9 +30,8 @@ public final class LedgerJar {
     public static void require() {
         SlimImage.refuse("ledger");
         load();
-        try {
-            Class.forName("io.murmur.ledger.node.LedgerNode", false, LedgerJar.class.getClassLoader());
-        } catch (ClassNotFoundException | LinkageError _) {
+        // The AOT cache has the class even without its jar, so look for the file.
+        if (Platform.CURRENT.loadsCode() && LedgerJar.class.getClassLoader().getResource(CONTENT) == null) {
             throw new Failure(
                     Failure.MISUSE, "the ledger needs lib/ledger.jar, which is missing or damaged; reinstall Murmur");
         }
