@@ -377,6 +377,13 @@ attributes:
     stability: development
     brief: The entry's key without its writers, or the name of its counter, set or map; at most 128 characters.
     examples: ["config/colour"]
+  - key: murmur.entry.scope
+    stability: development
+    brief: Which agents have the entry, unless all do.
+    type:
+      members:
+        - {id: group, value: group, brief: The writer's group., stability: development}
+        - {id: agent, value: agent, brief: Only the writer., stability: development}
   - key: murmur.entry.version
     type: int
     stability: development

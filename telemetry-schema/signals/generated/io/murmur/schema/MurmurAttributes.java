@@ -149,6 +149,9 @@ public final class MurmurAttributes {
     /** The ID of the agent that wrote the entry, 64 bits in hexadecimal. */
     public static final AttributeKey<String> ENTRY_OWNER_ID = AttributeKey.stringKey("murmur.entry.owner.id");
 
+    /** Which agents have the entry, unless all do. */
+    public static final AttributeKey<String> ENTRY_SCOPE = AttributeKey.stringKey("murmur.entry.scope");
+
     /** The entry's version, a timestamp from its owner's hybrid logical clock. */
     public static final AttributeKey<Long> ENTRY_VERSION = AttributeKey.longKey("murmur.entry.version");
 
@@ -897,6 +900,25 @@ public final class MurmurAttributes {
         private final String value;
 
         ElectionStep(String value) {
+            this.value = value;
+        }
+
+        /** Returns the exported value. */
+        public String value() {
+            return value;
+        }
+    }
+
+    /** Which agents have the entry, unless all do. */
+    public enum EntryScope {
+        /** The writer's group. */
+        GROUP("group"),
+        /** Only the writer. */
+        AGENT("agent");
+
+        private final String value;
+
+        EntryScope(String value) {
             this.value = value;
         }
 
@@ -2007,6 +2029,7 @@ public final class MurmurAttributes {
         static final Attribute ENTRY_DELAY = new Attribute(MurmurAttributes.ENTRY_DELAY, List.of(), Stability.DEVELOPMENT);
         static final Attribute ENTRY_KEY = new Attribute(MurmurAttributes.ENTRY_KEY, List.of(), Stability.DEVELOPMENT);
         static final Attribute ENTRY_OWNER_ID = new Attribute(MurmurAttributes.ENTRY_OWNER_ID, List.of(), Stability.DEVELOPMENT);
+        static final Attribute ENTRY_SCOPE = new Attribute(MurmurAttributes.ENTRY_SCOPE, List.of("group", "agent"), Stability.DEVELOPMENT);
         static final Attribute ENTRY_VERSION = new Attribute(MurmurAttributes.ENTRY_VERSION, List.of(), Stability.DEVELOPMENT);
         static final Attribute EXCHANGE_AGREEMENT = new Attribute(MurmurAttributes.EXCHANGE_AGREEMENT, List.of("same", "different"), Stability.DEVELOPMENT);
         static final Attribute EXCHANGE_COUNT = new Attribute(MurmurAttributes.EXCHANGE_COUNT, List.of(), Stability.DEVELOPMENT);

@@ -95,7 +95,7 @@ public final class MurmurSpans {
             "An application's write, which creates an entry.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
-            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.ENTRY_KEY, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.ENTRY_OWNER_ID, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.ENTRY_VERSION, Requirement.CONDITIONALLY_REQUIRED)));
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.ENTRY_KEY, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.ENTRY_OWNER_ID, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.ENTRY_SCOPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.ENTRY_VERSION, Requirement.CONDITIONALLY_REQUIRED)));
 
     /** The time from learning of a question to learning of its result; a child of the span in which the agent learned of the question. */
     public static final Signal.Span DECISION_INTERNAL = new Signal.Span(

@@ -23,6 +23,7 @@ import io.murmur.telemetry.trace.TraceAdmission;
  * @param rollup whose leader exports the agent's metrics
  * @param followCeiling the limit on other agents' traces, as a multiple of {@code followsPerSecond}
  * @param variables whether the {@code OTEL_*} variables apply
+ * @param traceBuffer the memory for recent spans; 0 keeps none
  */
 public record TelemetryConfig(
         String endpoint,
@@ -36,7 +37,8 @@ public record TelemetryConfig(
         int followHops,
         RollupLevel rollup,
         int followCeiling,
-        boolean variables)
+        boolean variables,
+        Size traceBuffer)
         implements Config.Section {
     static final String PORT = "(\\d{1,4}|[1-5]\\d{4}|6[0-4]\\d{3}|65[0-4]\\d\\d|655[0-2]\\d|6553[0-5])";
     /** An at sign in the path is most likely the end of a password with a slash, which would then be shown. */
@@ -51,6 +53,7 @@ public record TelemetryConfig(
         Check.that(spanShare >= 0 && spanShare <= 1, "spanShare must be 0 to 1");
         Check.that(followShare >= 0 && followShare <= 1, "followShare must be 0 to 1");
         Check.that(followsPerSecond >= 0 && followsPerSecond <= 1e6, "followsPerSecond must be 0 to 1000000");
+        Check.that(traceBuffer.bytes() <= 16 << 20, "traceBuffer must be 0 to 16MiB");
         Check.that(followCeiling >= 1 && followCeiling <= 1000, "followCeiling must be 1 to 1000");
         Check.that(
                 followHops >= 1 && followHops <= CreationContext.BUDGET_MAX,
@@ -86,7 +89,8 @@ public record TelemetryConfig(
                 followHops,
                 RollupLevel.NONE,
                 TraceAdmission.CEILING,
-                true);
+                true,
+                new Size(1 << 20));
     }
 
     /** Omits the endpoint's user and password. */

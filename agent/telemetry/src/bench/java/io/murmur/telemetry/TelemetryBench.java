@@ -6,6 +6,7 @@ import io.murmur.telemetry.metric.EventCounts;
 import io.murmur.telemetry.trace.DerivedIds;
 import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;
+import io.murmur.telemetry.trace.SpanSink;
 import io.murmur.telemetry.trace.Spans;
 import io.murmur.telemetry.trace.TraceAdmission;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
@@ -46,7 +47,8 @@ public class TelemetryBench {
     private final Telemetry off = Telemetry.of(sdk, SpanPolicy.off(), 1);
     private final Telemetry all = Telemetry.of(sdk, SpanPolicy.all(), 1);
     private final TraceAdmission admission = new TraceAdmission(FollowSettings.NONE, counts);
-    private final Spans unsampled = new Spans(sdk.getTracer("bench"), SpanPolicy.share(1e-12), 1, admission);
+    private final Spans unsampled =
+            new Spans(SpanSink.exporting(sdk.getTracer("bench"), null), SpanPolicy.share(1e-12), 1, admission);
     private final Event traced = new Event.EntryApplied(
             EventSamples.entry(3, 6), 9, 4, 1_000_000, new CreationContext(1, 2, 3, CreationContext.SAMPLED, 4));
     /** The event types that dominate a run, in roughly their real proportions. */

@@ -20,22 +20,21 @@ import io.murmur.schema.MurmurAttributes.QueryOutcome;
 import io.murmur.schema.MurmurAttributes.QueryResponder;
 import io.murmur.schema.MurmurAttributes.ServiceHealth;
 import io.murmur.schema.MurmurAttributes.StreamKind;
-import io.murmur.schema.MurmurMetrics;
 import io.murmur.schema.MurmurSpans;
+import io.murmur.telemetry.FeatureSignals.HandlerRun;
 import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.trace.Caller;
 import io.murmur.telemetry.trace.DerivedIds;
 import io.murmur.telemetry.trace.EntrySpans;
 import io.murmur.telemetry.trace.SpanPolicy;
+import io.murmur.telemetry.trace.SpanSink;
+import io.murmur.telemetry.trace.Spans;
 import io.murmur.telemetry.trace.TraceAdmission;
+import io.murmur.telemetry.trace.TraceIds;
 import io.murmur.telemetry.vocabulary.Instrumentation;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.common.AttributesBuilder;
-import io.opentelemetry.api.metrics.DoubleHistogram;
-import io.opentelemetry.api.metrics.DoubleHistogramBuilder;
-import io.opentelemetry.api.metrics.LongCounter;
-import io.opentelemetry.api.metrics.Meter;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;
 import io.opentelemetry.api.trace.SpanContext;
@@ -45,11 +44,10 @@ import io.opentelemetry.api.trace.TraceState;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.context.Scope;
-import java.time.Instant;
-import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,40 +55,13 @@ import org.jspecify.annotations.Nullable;
  * its cause has one, so traces are complete. The policy samples the others, such as periodic checks.
  */
 public final class FeatureRecorder implements FeatureSignals {
-    /** The upper bound on the number of series. A change of keys has at most five kinds of error. */
-    public static final int SERIES = CheckKind.values().length * ServiceHealth.values().length
-            + HandlerTrigger.values().length
-            + MergingKind.values().length * MergingOutcome.values().length
-            + QueryOutcome.values().length
-            + QueryResponder.values().length
-            + CallSide.values().length * CallOutcome.values().length
-            + LockOutcome.values().length
-            + 1 // both operations on a lock can fail
-            + AggregateOperation.values().length * 4
-            + CensusOutcome.values().length
-            + CensusRejection.values().length
-            + KeyringStep.values().length * 6;
-
-    /** Ranges from a check on loopback to a long wait for a lock. */
-    private static final List<Double> SECONDS = List.of(.001, .005, .025, .1, .25, 1., 2.5, 10., 60.);
-
     private static final double NANOS_PER_SECOND = 1e9;
 
-    /** By side and outcome. Built once, because an agent makes tens of thousands of calls a second. */
-    private static final Attributes[][] CALLS = Stream.of(CallSide.values())
-            .map(side -> Stream.of(CallOutcome.values())
-                    .map(outcome -> Attributes.of(
-                            MurmurAttributes.CALL_SIDE, side.value(), MurmurAttributes.CALL_OUTCOME, outcome.value()))
-                    .toArray(Attributes[]::new))
-            .toArray(Attributes[][]::new);
+    /** Null without these metrics. */
+    private final @Nullable FeatureInstruments instruments;
 
-    /** Ranges from a call on loopback to the longest deadline. */
-    private static final List<Double> CALL_SECONDS =
-            List.of(.00025, .001, .005, .025, .1, .5, 2.5, 10., 60., 600., 3600.);
-
-    private final Instruments instruments;
     private final TraceAdmission admission;
-    private final Tracer tracer;
+    private final SpanSink sink;
     private final SpanPolicy policy;
     private final EntrySpans entries;
 
@@ -106,40 +77,6 @@ public final class FeatureRecorder implements FeatureSignals {
     /** Shared by all entries without a span, and by all operations that are not sampled. */
     private final FeatureRecorder untraced;
 
-    private record Instruments(
-            DoubleHistogram checks,
-            DoubleHistogram handlers,
-            DoubleHistogram queries,
-            DoubleHistogram responses,
-            DoubleHistogram calls,
-            DoubleHistogram locks,
-            LongCounter censuses,
-            LongCounter censusRejections,
-            LongCounter merges,
-            DoubleHistogram aggregates,
-            DoubleHistogram keys) {
-        Instruments(Meter meter) {
-            this(
-                    seconds(MurmurMetrics.checkDuration(meter)),
-                    seconds(MurmurMetrics.handlerDuration(meter)),
-                    seconds(MurmurMetrics.queryDuration(meter)),
-                    seconds(MurmurMetrics.queryResponseDuration(meter)),
-                    MurmurMetrics.callDuration(meter)
-                            .setExplicitBucketBoundariesAdvice(CALL_SECONDS)
-                            .build(),
-                    seconds(MurmurMetrics.lockDuration(meter)),
-                    MurmurMetrics.censusResults(meter).build(),
-                    MurmurMetrics.censusRejections(meter).build(),
-                    MurmurMetrics.mergingChanges(meter).build(),
-                    seconds(MurmurMetrics.aggregateDuration(meter)),
-                    seconds(MurmurMetrics.keyringChangeDuration(meter)));
-        }
-
-        private static DoubleHistogram seconds(DoubleHistogramBuilder builder) {
-            return builder.setExplicitBucketBoundariesAdvice(SECONDS).build();
-        }
-    }
-
     /**
      * Creates the instrumentation.
      *
@@ -147,11 +84,22 @@ public final class FeatureRecorder implements FeatureSignals {
      * @param telemetry the agent's telemetry, which traces its entries
      */
     public FeatureRecorder(OpenTelemetry openTelemetry, MetricSet set, Telemetry telemetry, SpanPolicy policy) {
-        instruments =
-                new Instruments(Instrumentation.meter(set == MetricSet.ALL ? openTelemetry : OpenTelemetry.noop()));
-        tracer = Instrumentation.tracer(openTelemetry);
-        entries = telemetry.spans().entries();
-        admission = telemetry.admission();
+        this(
+                set == MetricSet.ALL ? new FeatureInstruments(Instrumentation.meter(openTelemetry)) : null,
+                telemetry.spans(),
+                policy);
+    }
+
+    /** Creates an instrumentation without metrics, which only continues traces. */
+    public FeatureRecorder(Spans spans) {
+        this(null, spans, SpanPolicy.off());
+    }
+
+    private FeatureRecorder(@Nullable FeatureInstruments instruments, Spans spans, SpanPolicy policy) {
+        this.instruments = instruments;
+        sink = spans.sink();
+        entries = spans.entries();
+        admission = spans.admission();
         cause = null;
         begun = null;
         sinceNanos = 0;
@@ -161,7 +109,7 @@ public final class FeatureRecorder implements FeatureSignals {
 
     private FeatureRecorder(FeatureRecorder base, @Nullable SpanContext cause, @Nullable SpanContext begun) {
         instruments = base.instruments;
-        tracer = base.tracer;
+        sink = base.sink;
         entries = base.entries;
         admission = base.admission;
         policy = base.policy;
@@ -194,12 +142,16 @@ public final class FeatureRecorder implements FeatureSignals {
     }
 
     @Override
-    public FeatureSignals causedByPeer(String traceparent) {
+    public FeatureSignals causedByPeer(String traceparent, long privateSpan) {
         SpanContext span = parse(traceparent);
         boolean followed = span.isValid()
                 && span.isSampled()
                 && admission.follows(TraceAdmission.context(span, 1), RequestSignals.nowNanos());
-        return followed ? new FeatureRecorder(this, span, null) : untraced;
+        if (!followed) {
+            return untraced;
+        }
+        return new FeatureRecorder(
+                this, privateSpan != 0 && sink.isPrivate(span) ? TraceIds.child(span, privateSpan) : span, null);
     }
 
     private static SpanContext parse(String traceparent) {
@@ -215,10 +167,22 @@ public final class FeatureRecorder implements FeatureSignals {
     @Override
     public FeatureSignals begin() {
         if (cause != null) {
-            return cause.isValid() ? new FeatureRecorder(this, cause, DerivedIds.child(cause)) : untraced;
+            return cause.isValid() ? new FeatureRecorder(this, cause, TraceIds.child(cause)) : untraced;
         }
         long trace = ThreadLocalRandom.current().nextLong();
-        return policy.samples(trace) ? new FeatureRecorder(this, null, DerivedIds.root(trace)) : untraced;
+        return policy.samples(trace) ? new FeatureRecorder(this, null, TraceIds.root(trace)) : untraced;
+    }
+
+    @Override
+    public FeatureSignals begin(long span) {
+        return cause != null && cause.isValid()
+                ? new FeatureRecorder(this, cause, TraceIds.child(cause, span))
+                : begin();
+    }
+
+    @Override
+    public boolean isPrivate() {
+        return cause != null && cause.isValid() && sink.isPrivate(cause);
     }
 
     @Override
@@ -247,40 +211,44 @@ public final class FeatureRecorder implements FeatureSignals {
             return null;
         }
         long nanos = System.nanoTime() - sinceNanos;
-        Context span = trace(ofCause(), () -> MurmurSpans.deliverProducer(tracer, stream), "", nanos);
-        return traceparent(Span.fromContext(span).getSpanContext());
+        Context span = trace(ofCause(), tracer -> MurmurSpans.deliverProducer(tracer, stream), "", nanos);
+        return isPrivate() ? null : traceparent(Span.fromContext(span).getSpanContext());
     }
 
     @Override
     public void resolved(DnsOutcome outcome, @Nullable String name) {
         if (begun != null) {
-            SpanBuilder span = MurmurSpans.dnsServer(tracer, outcome);
-            if (name != null) {
-                span.setAttribute(MurmurAttributes.DNS_NAME, name);
-            }
-            var _ = trace(ofCause(), () -> span, "", System.nanoTime() - sinceNanos);
+            var _ = trace(ofCause(), tracer -> dnsSpan(tracer, outcome, name), "", System.nanoTime() - sinceNanos);
         }
+    }
+
+    private static SpanBuilder dnsSpan(Tracer tracer, DnsOutcome outcome, @Nullable String name) {
+        SpanBuilder span = MurmurSpans.dnsServer(tracer, outcome);
+        return name == null ? span : span.setAttribute(MurmurAttributes.DNS_NAME, name);
     }
 
     @Override
     public void checked(CheckKind kind, String service, String error, long nanos) {
         ServiceHealth health = error.isEmpty() ? ServiceHealth.HEALTHY : ServiceHealth.UNHEALTHY;
-        Context span = trace(ofCause(), () -> MurmurSpans.checkInternal(tracer, kind, health, service), error, nanos);
-        Attributes series = Attributes.of(
-                MurmurAttributes.CHECK_KIND, kind.value(), MurmurAttributes.SERVICE_HEALTH, health.value());
-        instruments.checks.record(nanos / NANOS_PER_SECOND, series, span);
+        Context span =
+                trace(ofCause(), tracer -> MurmurSpans.checkInternal(tracer, kind, health, service), error, nanos);
+        if (instruments != null) {
+            Attributes series = Attributes.of(
+                    MurmurAttributes.CHECK_KIND, kind.value(), MurmurAttributes.SERVICE_HEALTH, health.value());
+            instruments.checks().record(nanos / NANOS_PER_SECOND, series, span);
+        }
     }
 
     @Override
     public void handled(HandlerTrigger trigger, HandlerRun run, long nanos) {
-        Context span = trace(ofCause(), () -> handlerSpan(trigger, run), run.error(), nanos);
-        if (run.outcome() != HandlerOutcome.DROPPED) {
+        Context span = trace(ofCause(), tracer -> handlerSpan(tracer, trigger, run), run.error(), nanos);
+        if (instruments != null && run.outcome() != HandlerOutcome.DROPPED) {
             Attributes series = Attributes.of(MurmurAttributes.HANDLER_TRIGGER, trigger.value());
-            instruments.handlers.record(nanos / NANOS_PER_SECOND, series, span);
+            instruments.handlers().record(nanos / NANOS_PER_SECOND, series, span);
         }
     }
 
-    private SpanBuilder handlerSpan(HandlerTrigger trigger, HandlerRun run) {
+    private static SpanBuilder handlerSpan(Tracer tracer, HandlerTrigger trigger, HandlerRun run) {
         SpanBuilder span = MurmurSpans.handlerInternal(tracer, run.outcome(), trigger);
         return run.exitCode() < 0 ? span : span.setAttribute(MurmurAttributes.HANDLER_EXIT_CODE, (long) run.exitCode());
     }
@@ -290,32 +258,45 @@ public final class FeatureRecorder implements FeatureSignals {
     public void queried(QueryOutcome outcome, int responses, long nanos) {
         Context request = ofRequest();
         String error = outcome == QueryOutcome.INCOMPLETE ? outcome.value() : "";
-        Context span = trace(request == null ? ofCause() : request, () -> querySpan(outcome, responses), error, nanos);
-        Attributes series = Attributes.of(MurmurAttributes.QUERY_OUTCOME, outcome.value());
-        instruments.queries.record(nanos / NANOS_PER_SECOND, series, span);
+        Context span = trace(
+                request == null ? ofCause() : request, tracer -> querySpan(tracer, outcome, responses), error, nanos);
+        if (instruments != null) {
+            Attributes series = Attributes.of(MurmurAttributes.QUERY_OUTCOME, outcome.value());
+            instruments.queries().record(nanos / NANOS_PER_SECOND, series, span);
+        }
     }
 
-    private SpanBuilder querySpan(QueryOutcome outcome, int responses) {
+    private SpanBuilder querySpan(Tracer tracer, QueryOutcome outcome, int responses) {
         SpanBuilder span = MurmurSpans.queryClient(tracer, outcome, responses);
         return cause != null && cause.isValid() ? span.addLink(cause) : span;
     }
 
     @Override
     public void responded(QueryResponder responder, long nanos) {
-        Context span = trace(ofCause(), () -> MurmurSpans.queryServer(tracer, responder), "", nanos);
-        Attributes series = Attributes.of(MurmurAttributes.QUERY_RESPONDER, responder.value());
-        instruments.responses.record(nanos / NANOS_PER_SECOND, series, span);
+        Context span = trace(ofCause(), tracer -> MurmurSpans.queryServer(tracer, responder), "", nanos);
+        if (instruments != null) {
+            Attributes series = Attributes.of(MurmurAttributes.QUERY_RESPONDER, responder.value());
+            instruments.responses().record(nanos / NANOS_PER_SECOND, series, span);
+        }
     }
 
     @Override
     @SuppressWarnings("EnumOrdinal") // never persisted
     public void called(CallSide side, String service, CallOutcome outcome, String error, long nanos) {
-        Context span =
-                begun == null ? Context.root() : trace(ofCause(), () -> callSpan(side, service, outcome), error, nanos);
-        instruments.calls.record(nanos / NANOS_PER_SECOND, CALLS[side.ordinal()][outcome.ordinal()], span);
+        Context span = begun == null
+                ? Context.root()
+                : trace(ofCause(), tracer -> callSpan(tracer, side, service, outcome), error, nanos);
+        if (instruments != null) {
+            instruments
+                    .calls()
+                    .record(
+                            nanos / NANOS_PER_SECOND,
+                            FeatureInstruments.CALLS[side.ordinal()][outcome.ordinal()],
+                            span);
+        }
     }
 
-    private SpanBuilder callSpan(CallSide side, String service, CallOutcome outcome) {
+    private static SpanBuilder callSpan(Tracer tracer, CallSide side, String service, CallOutcome outcome) {
         SpanBuilder span = side == CallSide.CALLER
                 ? MurmurSpans.callClient(tracer, outcome)
                 : MurmurSpans.callServer(tracer, outcome);
@@ -324,56 +305,71 @@ public final class FeatureRecorder implements FeatureSignals {
 
     @Override
     public void locked(LockOperation operation, LockOutcome outcome, String error, long nanos) {
-        Context span = trace(ofRequest(), () -> MurmurSpans.lockClient(tracer, operation, outcome), error, nanos);
-        Attributes series = Attributes.of(
-                MurmurAttributes.LOCK_OPERATION, operation.value(), MurmurAttributes.LOCK_OUTCOME, outcome.value());
-        instruments.locks.record(nanos / NANOS_PER_SECOND, series, span);
+        Context span = trace(ofRequest(), tracer -> MurmurSpans.lockClient(tracer, operation, outcome), error, nanos);
+        if (instruments != null) {
+            Attributes series = Attributes.of(
+                    MurmurAttributes.LOCK_OPERATION, operation.value(), MurmurAttributes.LOCK_OUTCOME, outcome.value());
+            instruments.locks().record(nanos / NANOS_PER_SECOND, series, span);
+        }
     }
 
     @Override
     public void administered(String error, long nanos) {
-        var _ = trace(ofRequest(), () -> MurmurSpans.ledgerAdministerClient(tracer), error, nanos);
+        var _ = trace(ofRequest(), tracer -> MurmurSpans.ledgerAdministerClient(tracer), error, nanos);
     }
 
     @Override
     public void keysChanged(KeyringStep step, String error, long nanos) {
-        Context span = trace(ofRequest(), () -> MurmurSpans.keyringInternal(tracer, step), error, nanos);
-        AttributesBuilder series = Attributes.builder().put(MurmurAttributes.KEYRING_STEP, step.value());
-        if (!error.isEmpty()) {
-            series.put(MurmurAttributes.ERROR_TYPE, error);
+        Context span = trace(ofRequest(), tracer -> MurmurSpans.keyringInternal(tracer, step), error, nanos);
+        if (instruments != null) {
+            AttributesBuilder series = Attributes.builder().put(MurmurAttributes.KEYRING_STEP, step.value());
+            if (!error.isEmpty()) {
+                series.put(MurmurAttributes.ERROR_TYPE, error);
+            }
+            instruments.keys().record(nanos / NANOS_PER_SECOND, series.build(), span);
         }
-        instruments.keys.record(nanos / NANOS_PER_SECOND, series.build(), span);
     }
 
     /** The request and the gather have the spans. */
     @Override
     public void aggregated(AggregateOperation operation, String error, long nanos) {
-        AttributesBuilder series = Attributes.builder().put(MurmurAttributes.AGGREGATE_OPERATION, operation.value());
-        if (!error.isEmpty()) {
-            series.put(MurmurAttributes.ERROR_TYPE, error);
+        if (instruments != null) {
+            AttributesBuilder series =
+                    Attributes.builder().put(MurmurAttributes.AGGREGATE_OPERATION, operation.value());
+            if (!error.isEmpty()) {
+                series.put(MurmurAttributes.ERROR_TYPE, error);
+            }
+            instruments.aggregates().record(nanos / NANOS_PER_SECOND, series.build());
         }
-        instruments.aggregates.record(nanos / NANOS_PER_SECOND, series.build());
     }
 
     @Override
     public void merged(MergingKind kind, MergingOutcome outcome) {
-        instruments.merges.add(
-                1,
-                Attributes.of(
-                        MurmurAttributes.MERGING_KIND,
-                        kind.value(),
-                        MurmurAttributes.MERGING_OUTCOME,
-                        outcome.value()));
+        if (instruments != null) {
+            instruments
+                    .merges()
+                    .add(
+                            1,
+                            Attributes.of(
+                                    MurmurAttributes.MERGING_KIND,
+                                    kind.value(),
+                                    MurmurAttributes.MERGING_OUTCOME,
+                                    outcome.value()));
+        }
     }
 
     @Override
     public void censusClosed(CensusOutcome outcome) {
-        instruments.censuses.add(1, Attributes.of(MurmurAttributes.CENSUS_OUTCOME, outcome.value()));
+        if (instruments != null) {
+            instruments.censuses().add(1, Attributes.of(MurmurAttributes.CENSUS_OUTCOME, outcome.value()));
+        }
     }
 
     @Override
     public void censusRejected(CensusRejection reason) {
-        instruments.censusRejections.add(1, Attributes.of(MurmurAttributes.CENSUS_REJECTION, reason.value()));
+        if (instruments != null) {
+            instruments.censusRejections().add(1, Attributes.of(MurmurAttributes.CENSUS_REJECTION, reason.value()));
+        }
     }
 
     /** Returns the parent under the causing entry or, without one, a new trace. Null if it is not sampled. */
@@ -390,17 +386,26 @@ public final class FeatureRecorder implements FeatureSignals {
     }
 
     /** Records a span that ends now, unless {@code parent} is null. Returns the context for an exemplar. */
-    private Context trace(@Nullable Context parent, Supplier<SpanBuilder> builder, String error, long nanos) {
+    private Context trace(@Nullable Context parent, Function<Tracer, SpanBuilder> builder, String error, long nanos) {
         if (parent == null) {
             return Context.root();
         }
-        Instant now = Instant.now();
-        SpanBuilder ready = builder.get().setParent(parent).setStartTimestamp(now.minusNanos(nanos));
-        Span span = begun == null ? ready.startSpan() : DerivedIds.start(ready, begun);
-        if (!error.isEmpty()) {
-            span.setAttribute(MurmurAttributes.ERROR_TYPE, error).setStatus(StatusCode.ERROR);
-        }
-        span.end(now);
-        return Context.root().with(span);
+        long nowNanos = SpanSink.nowNanos();
+        SpanContext above = Span.fromContext(parent).getSpanContext();
+        SpanContext ids = begun != null
+                ? begun
+                : above.isValid()
+                        ? TraceIds.child(above)
+                        : TraceIds.root(ThreadLocalRandom.current().nextLong());
+        return Context.root().with(Span.wrap(sink.record(ids, tracer -> {
+            Span span = DerivedIds.start(
+                    builder.apply(tracer).setParent(parent).setStartTimestamp(nowNanos - nanos, TimeUnit.NANOSECONDS),
+                    ids);
+            if (!error.isEmpty()) {
+                span.setAttribute(MurmurAttributes.ERROR_TYPE, error).setStatus(StatusCode.ERROR);
+            }
+            span.end(nowNanos, TimeUnit.NANOSECONDS);
+            return span;
+        })));
     }
 }

@@ -56,8 +56,9 @@ public interface FeatureSignals {
      * Returns signals for work that another agent requests.
      *
      * @param traceparent that of its span, well-formed; empty if it has none, and then this work has none either
+     * @param privateSpan the id of its span if that {@link #isPrivate}, and the context is therefore its parent's; else 0
      */
-    default FeatureSignals causedByPeer(String traceparent) {
+    default FeatureSignals causedByPeer(String traceparent, long privateSpan) {
         return this;
     }
 
@@ -67,6 +68,16 @@ public interface FeatureSignals {
      */
     default FeatureSignals begin() {
         return this;
+    }
+
+    /** Begins an operation whose span has this id, if its cause is traced. */
+    default FeatureSignals begin(long span) {
+        return this;
+    }
+
+    /** Returns whether this work is in an application's trace but not exported, so that no program may continue it. */
+    default boolean isPrivate() {
+        return false;
     }
 
     /** Returns the W3C {@code traceparent} of the operation that has begun, or null if it is not traced. */

@@ -4,6 +4,9 @@ import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.schema.MurmurSpans;
 import io.murmur.telemetry.metric.LedgerGauges;
+import io.murmur.telemetry.trace.DerivedIds;
+import io.murmur.telemetry.trace.SpanSink;
+import io.murmur.telemetry.trace.TraceIds;
 import io.murmur.telemetry.vocabulary.Instrumentation;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.common.Attributes;
@@ -17,11 +20,13 @@ import io.opentelemetry.api.trace.TraceFlags;
 import io.opentelemetry.api.trace.TraceState;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
-import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Records the metrics and spans of an agent's ledger. Exists only if the ledger is enabled. Thread-safe. */
 public final class LedgerSignals {
@@ -30,8 +35,7 @@ public final class LedgerSignals {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final Meter meter;
-    private final Tracer tracer;
-    private final boolean traces;
+    private final @Nullable SpanSink sink;
     private final DoubleHistogram requests;
     private final DoubleHistogram commits;
     private final LongCounter leaders;
@@ -48,12 +52,11 @@ public final class LedgerSignals {
     /**
      * Creates the instruments.
      *
-     * @param traces whether to record spans
+     * @param sink null to record no spans
      */
-    public LedgerSignals(OpenTelemetry openTelemetry, boolean traces) {
-        this.traces = traces;
+    public LedgerSignals(OpenTelemetry openTelemetry, @Nullable SpanSink sink) {
+        this.sink = sink;
         meter = Instrumentation.meter(openTelemetry);
-        tracer = Instrumentation.tracer(openTelemetry);
         requests = MurmurMetrics.ledgerRequestDuration(meter)
                 .setExplicitBucketBoundariesAdvice(SECONDS)
                 .build();
@@ -103,26 +106,31 @@ public final class LedgerSignals {
     /** Records that the leader has replicated an entry. */
     public void committed(Work work) {
         commits.record(work.nanos / NANOS_PER_SECOND, LedgerGauges.of(work.shard));
-        trace(work, () -> MurmurSpans.ledgerReplicateInternal(tracer, work.index, work.shard));
+        trace(work, tracer -> MurmurSpans.ledgerReplicateInternal(tracer, work.index, work.shard));
     }
 
     /** Records that a replica has applied an entry. */
     public void applied(Work work) {
-        trace(work, () -> MurmurSpans.ledgerApplyInternal(tracer, work.index, work.shard));
+        trace(work, tracer -> MurmurSpans.ledgerApplyInternal(tracer, work.index, work.shard));
     }
 
-    private void trace(Work work, Supplier<SpanBuilder> span) {
+    private void trace(Work work, Function<Tracer, SpanBuilder> builder) {
         for (String traceparent : work.traceparents) {
             Matcher ids = TRACEPARENT.matcher(traceparent);
-            if (traces && ids.matches()) {
+            if (sink != null && ids.matches()) {
                 SpanContext request = SpanContext.createFromRemoteParent(
                         ids.group(1), ids.group(2), TraceFlags.getSampled(), TraceState.getDefault());
-                Instant now = Instant.now();
-                span.get()
-                        .setParent(Context.root().with(Span.wrap(request)))
-                        .setStartTimestamp(now.minusNanos(work.nanos))
-                        .startSpan()
-                        .end(now);
+                SpanContext own = TraceIds.child(request);
+                long nowNanos = SpanSink.nowNanos();
+                var _ = sink.record(own, tracer -> {
+                    Span span = DerivedIds.start(
+                            builder.apply(tracer)
+                                    .setParent(Context.root().with(Span.wrap(request)))
+                                    .setStartTimestamp(nowNanos - work.nanos, TimeUnit.NANOSECONDS),
+                            own);
+                    span.end(nowNanos, TimeUnit.NANOSECONDS);
+                    return span;
+                });
             }
         }
     }

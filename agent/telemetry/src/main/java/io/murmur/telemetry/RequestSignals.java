@@ -1,21 +1,19 @@
 package io.murmur.telemetry;
 
 import io.murmur.schema.MurmurAttributes;
-import io.murmur.schema.MurmurMetrics;
+import io.murmur.schema.MurmurAttributes.TraceContextOutcome;
 import io.murmur.schema.MurmurSpans;
 import io.murmur.telemetry.export.Pipeline;
-import io.murmur.telemetry.metric.EmptyHistograms.Placeholder;
 import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.trace.Caller;
 import io.murmur.telemetry.trace.DerivedIds;
 import io.murmur.telemetry.trace.SpanPolicy;
+import io.murmur.telemetry.trace.SpanSink;
+import io.murmur.telemetry.trace.Spans;
 import io.murmur.telemetry.trace.TraceAdmission;
-import io.murmur.telemetry.vocabulary.Instrumentation;
-import io.opentelemetry.api.OpenTelemetry;
+import io.murmur.telemetry.trace.TraceIds;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.common.AttributesBuilder;
-import io.opentelemetry.api.metrics.DoubleHistogram;
-import io.opentelemetry.api.metrics.Meter;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;
 import io.opentelemetry.api.trace.SpanContext;
@@ -25,10 +23,10 @@ import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.context.propagation.TextMapGetter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,30 +35,16 @@ import org.jspecify.annotations.Nullable;
  * limits of {@link TraceAdmission}. All requests must start on one thread, but may end on any.
  */
 public final class RequestSignals {
-    private static final String OTHER = "_OTHER";
-    private static final String PARENT = "traceparent";
+    static final String OTHER = "_OTHER";
+    public static final String PARENT = "traceparent";
     private static final double NANOS_PER_SECOND = 1e9;
     private static final Set<String> METHODS =
             Set.of("CONNECT", "DELETE", "GET", "HEAD", "OPTIONS", "PATCH", "POST", "PUT", "TRACE");
-    /** The bucket boundaries that the conventions recommend. */
-    private static final List<Double> SECONDS =
-            List.of(.005, .01, .025, .05, .075, .1, .25, .5, .75, 1., 2.5, 5., 7.5, 10.);
+    /** Null without metrics. */
+    private final @Nullable RequestDurations durations;
 
-    /** The basic set has one series for all successful requests of a scheme. */
-    private static final Attributes BASIC_HTTP = attributes(false, OTHER, null);
-
-    private static final Attributes BASIC_HTTPS = attributes(true, OTHER, null);
-
-    private final DoubleHistogram durations;
-    private final Tracer tracer;
+    private final SpanSink sink;
     private final TraceAdmission admission;
-    private final MetricSet set;
-    /**
-     * The empty series exported until the first successful request. Null with the full metric set, whose series are not
-     * known in advance.
-     */
-    private final @Nullable Placeholder placeholder;
-
     private final SpanPolicy policy;
 
     /**
@@ -71,19 +55,24 @@ public final class RequestSignals {
      * @param policy samples the requests that arrive without a trace context
      */
     public RequestSignals(Pipeline pipeline, MetricSet set, Telemetry telemetry, SpanPolicy policy) {
-        OpenTelemetry openTelemetry = pipeline.openTelemetry();
-        this.set = set;
-        this.placeholder = set == MetricSet.ALL
-                ? null
-                : pipeline.emptyHistograms()
-                        .register(MurmurMetrics.HTTP_SERVER_REQUEST_DURATION, BASIC_HTTP, List.of());
-        Meter meter = Instrumentation.meter(openTelemetry);
-        this.durations = MurmurMetrics.httpServerRequestDuration(meter)
-                .setExplicitBucketBoundariesAdvice(set == MetricSet.ALL ? SECONDS : List.of())
-                .build();
-        this.tracer = Instrumentation.tracer(openTelemetry);
-        this.admission = telemetry.admission();
+        this(new RequestDurations(pipeline, set), telemetry.spans(), policy);
+    }
+
+    /** Creates an instrumentation without metrics, which only continues traces. */
+    public RequestSignals(Spans spans) {
+        this(null, spans, SpanPolicy.off());
+    }
+
+    private RequestSignals(@Nullable RequestDurations durations, Spans spans, SpanPolicy policy) {
+        this.durations = durations;
+        this.sink = spans.sink();
+        this.admission = spans.admission();
         this.policy = policy;
+    }
+
+    /** Returns whether requests without a trace context have signals too. */
+    public boolean coversAll() {
+        return durations != null;
     }
 
     /**
@@ -102,26 +91,26 @@ public final class RequestSignals {
                 : W3CTraceContextPropagator.getInstance().extract(Context.root(), headers, GETTER);
         SpanContext application = Span.fromContext(extracted).getSpanContext();
         boolean writing = !method.equals("GET") && !method.equals("HEAD");
+        Request request = new Request(tls, method, route);
         if (application.isValid()) {
-            return application.isSampled() && admission.admits(application, writing, nowNanos())
-                    ? new Request(
-                            tls,
-                            method,
-                            route,
-                            span(tls, method, path, query, route, extracted).startSpan(),
-                            true)
-                    : new Request(tls, method, route, null, false);
+            if (application.isSampled() && admission.admits(application, writing, nowNanos())) {
+                request.trace(path, query, extracted, TraceIds.child(application), true);
+            } else if (application.isSampled()) {
+                request.refusal = admission.picks(TraceAdmission.traceLow(application))
+                        ? TraceContextOutcome.LIMITED
+                        : TraceContextOutcome.NOT_PICKED;
+            }
+            return request;
         }
         long trace = ThreadLocalRandom.current().nextLong();
         boolean followed = admission.picks(trace);
-        if (!policy.samples(trace) || (followed && writing && !admission.hasRoom(nowNanos()))) {
-            return new Request(tls, method, route, null, false);
+        if (policy.samples(trace) && !(followed && writing && !admission.hasRoom(nowNanos()))) {
+            request.trace(path, query, Context.root(), TraceIds.root(trace), followed);
         }
-        SpanBuilder span = span(tls, method, path, query, route, Context.root());
-        return new Request(tls, method, route, DerivedIds.start(span, DerivedIds.root(trace)), followed);
+        return request;
     }
 
-    private static String scheme(boolean tls) {
+    static String scheme(boolean tls) {
         return tls ? "https" : "http";
     }
 
@@ -129,70 +118,73 @@ public final class RequestSignals {
         return METHODS.contains(method) ? method : OTHER;
     }
 
-    private static Attributes attributes(boolean tls, String method, @Nullable String route) {
-        AttributesBuilder attributes = Attributes.builder()
-                .put(MurmurAttributes.HTTP_REQUEST_METHOD, method)
-                .put(MurmurAttributes.URL_SCHEME, scheme(tls));
-        if (route != null) {
-            attributes.put(MurmurAttributes.HTTP_ROUTE, route);
-        }
-        return attributes.build();
-    }
-
-    private Attributes metricAttributes(Attributes complete) {
-        if (set == MetricSet.ALL) {
-            return complete;
-        }
-        AttributesBuilder kept = complete.toBuilder();
-        kept.put(MurmurAttributes.HTTP_REQUEST_METHOD, OTHER);
-        kept.remove(MurmurAttributes.HTTP_ROUTE);
-        kept.remove(MurmurAttributes.HTTP_RESPONSE_STATUS_CODE);
-        return kept.build();
-    }
-
     /** Returns the time by the clock of the agent's events. */
     static long nowNanos() {
         return TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
     }
 
-    private SpanBuilder span(
-            boolean tls, String method, String path, @Nullable String query, @Nullable String route, Context parent) {
-        String known = known(method);
-        String verb = known.equals(OTHER) ? "HTTP" : known;
-        String title = route == null ? verb : verb + " " + route;
-        SpanBuilder builder =
-                MurmurSpans.httpServer(tracer, title, known, path, scheme(tls)).setParent(parent);
-        if (route != null) {
-            builder.setAttribute(MurmurAttributes.HTTP_ROUTE, route);
+    static Attributes outcome(int status, boolean failed) {
+        AttributesBuilder outcome = Attributes.builder().put(MurmurAttributes.HTTP_RESPONSE_STATUS_CODE, (long) status);
+        if (failed) {
+            outcome.put(MurmurAttributes.ERROR_TYPE, Integer.toString(status));
         }
-        if (known.equals(OTHER)) {
-            builder.setAttribute(MurmurAttributes.HTTP_REQUEST_METHOD_ORIGINAL, method);
-        }
-        if (query != null) {
-            builder.setAttribute(MurmurAttributes.URL_QUERY, query);
-        }
-        return builder;
+        return outcome.build();
     }
 
     /** A request in progress. */
     public final class Request {
+
         private final boolean tls;
         private final String method;
         private final @Nullable String route;
-        private final Context context;
-        private final @Nullable Span span;
         private final long startNanos = System.nanoTime();
+        private Context context = Context.root();
+        private @Nullable TraceContextOutcome refusal;
+        /** Returns the started span. Null unless the request is sampled. */
+        private @Nullable Function<Tracer, Span> span;
+        /** What makes a time of {@link System#nanoTime} that of a span. */
+        private long epochNanos;
 
-        private Request(boolean tls, String method, @Nullable String route, @Nullable Span span, boolean followed) {
+        private Request(boolean tls, String method, @Nullable String route) {
             this.tls = tls;
             this.method = method;
             this.route = route;
-            this.context = span == null ? Context.root() : Caller.of(span, followed);
-            this.span = span;
+        }
+
+        private void trace(String path, @Nullable String query, Context parent, SpanContext ids, boolean followed) {
+            epochNanos = SpanSink.nowNanos() - System.nanoTime();
+            Function<Tracer, Span> start =
+                    tracer -> DerivedIds.start(builder(tracer, path, query).setParent(parent), ids);
+            Span started = sink.startUnlessDeferred(start);
+            span = started == null ? start : _ -> started;
+            context = Caller.of(started == null ? Span.wrap(ids) : started, followed);
+        }
+
+        private SpanBuilder builder(Tracer tracer, String path, @Nullable String query) {
+            String known = known(method);
+            String verb = known.equals(OTHER) ? "HTTP" : known;
+            String title = route == null ? verb : verb + " " + route;
+            SpanBuilder builder = MurmurSpans.httpServer(tracer, title, known, path, scheme(tls))
+                    .setStartTimestamp(epochNanos + startNanos, TimeUnit.NANOSECONDS);
+            if (route != null) {
+                builder.setAttribute(MurmurAttributes.HTTP_ROUTE, route);
+            }
+            if (known.equals(OTHER)) {
+                builder.setAttribute(MurmurAttributes.HTTP_REQUEST_METHOD_ORIGINAL, method);
+            }
+            if (query != null) {
+                builder.setAttribute(MurmurAttributes.URL_QUERY, query);
+            }
+            return builder;
         }
 
         public boolean isSampled() {
             return span != null;
+        }
+
+        /** Returns why the request has no span although its caller has sampled it, or null. */
+        public @Nullable String refusal() {
+            return refusal == null ? null : refusal.value();
         }
 
         /** Returns the context in which to handle the request. It contains the request's span, if that is sampled. */
@@ -207,30 +199,21 @@ public final class RequestSignals {
          *     response to a readiness probe of an agent that is not ready
          */
         public void end(int status, boolean failed) {
-            double seconds = (System.nanoTime() - startNanos) / NANOS_PER_SECOND;
-            if (placeholder != null && !failed) {
-                placeholder.retire();
-                if (span == null) { // nearly every request, so it builds no attributes
-                    durations.record(seconds, tls ? BASIC_HTTPS : BASIC_HTTP, context);
-                    return;
-                }
+            long endNanos = System.nanoTime();
+            if (durations != null) {
+                durations.record(
+                        tls, known(method), route, status, failed, (endNanos - startNanos) / NANOS_PER_SECOND, context);
             }
-            AttributesBuilder outcome =
-                    Attributes.builder().put(MurmurAttributes.HTTP_RESPONSE_STATUS_CODE, (long) status);
-            if (failed) {
-                outcome.put(MurmurAttributes.ERROR_TYPE, String.format(Locale.ROOT, "%d", status));
-            }
-            Attributes more = outcome.build();
-            Attributes complete = attributes(tls, known(method), route).toBuilder()
-                    .putAll(more)
-                    .build();
-            durations.record(seconds, metricAttributes(complete), context());
-            if (span != null) {
-                span.setAllAttributes(more); // the SDK counts an attribute that is set twice as dropped
-                if (failed) {
-                    span.setStatus(StatusCode.ERROR);
-                }
-                span.end();
+            Function<Tracer, Span> started = span;
+            if (started != null) {
+                var _ = sink.record(Span.fromContext(context).getSpanContext(), tracer -> {
+                    Span ended = started.apply(tracer).setAllAttributes(outcome(status, failed));
+                    if (failed) {
+                        ended.setStatus(StatusCode.ERROR);
+                    }
+                    ended.end(epochNanos + endNanos, TimeUnit.NANOSECONDS);
+                    return ended;
+                });
             }
         }
     }

@@ -25,6 +25,7 @@ import io.murmur.telemetry.metric.SwarmGauges;
 import io.murmur.telemetry.metric.ThreadHistograms;
 import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;
+import io.murmur.telemetry.trace.SpanSink;
 import io.murmur.telemetry.trace.Spans;
 import io.murmur.telemetry.trace.TraceAdmission;
 import io.murmur.telemetry.vocabulary.Build;
@@ -33,7 +34,6 @@ import io.murmur.voting.chain.DecisionView;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.logs.Logger;
 import io.opentelemetry.api.metrics.Meter;
-import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
 import java.util.List;
 import java.util.Set;
@@ -53,7 +53,6 @@ import java.util.stream.Stream;
  */
 public final class Telemetry implements AutoCloseable {
     private final EventCounts counts;
-    private final TraceAdmission admission;
     private final Spans spans;
     private final Distributions distributions;
     private final Shared shared;
@@ -70,8 +69,13 @@ public final class Telemetry implements AutoCloseable {
             PatternSignals patterns,
             Function<TraceAdmission, Spans> spans,
             ChangeLogger changeLogger) {
-        Shared(OpenTelemetry openTelemetry, MetricSet set, List<EventCounts> perThread, SpanPolicy policy, long seed) {
-            Tracer tracer = Instrumentation.tracer(openTelemetry);
+        Shared(
+                OpenTelemetry openTelemetry,
+                MetricSet set,
+                List<EventCounts> perThread,
+                SpanSink sink,
+                SpanPolicy policy,
+                long seed) {
             Logger logger = openTelemetry
                     .getLogsBridge()
                     .loggerBuilder(Build.SCOPE)
@@ -87,14 +91,13 @@ public final class Telemetry implements AutoCloseable {
                     new DecisionGauges(meter),
                     new PassportGauge(meter),
                     new PatternSignals(meter, logger),
-                    admission -> new Spans(tracer, policy, seed, admission),
+                    admission -> new Spans(sink, policy, seed, admission),
                     new ChangeLogger(logger));
         }
     }
 
     private Telemetry(EventCounts counts, TraceAdmission admission, Histograms histograms, Shared shared) {
         this.counts = counts;
-        this.admission = admission;
         this.spans = shared.spans().apply(admission);
         this.distributions = new Distributions(histograms);
         this.shared = shared;
@@ -125,24 +128,30 @@ public final class Telemetry implements AutoCloseable {
 
     /** Creates the telemetry of a single-threaded host that also continues propagated traces. */
     public static Telemetry of(OpenTelemetry openTelemetry, SpanPolicy policy, FollowSettings following, long seed) {
-        return of(openTelemetry, new EmptyHistograms(), MetricSet.ALL, policy, following, seed);
+        return of(
+                openTelemetry, new EmptyHistograms(), MetricSet.ALL, exporting(openTelemetry), policy, following, seed);
     }
 
     /** Creates telemetry that exports a metric set, with every series present from the start. */
     public static Telemetry of(
-            Pipeline pipeline, MetricSet set, SpanPolicy policy, FollowSettings following, long seed) {
-        return of(pipeline.openTelemetry(), pipeline.emptyHistograms(), set, policy, following, seed);
+            Pipeline pipeline, MetricSet set, SpanSink sink, SpanPolicy policy, FollowSettings following, long seed) {
+        return of(pipeline.openTelemetry(), pipeline.emptyHistograms(), set, sink, policy, following, seed);
+    }
+
+    private static SpanSink exporting(OpenTelemetry openTelemetry) {
+        return SpanSink.exporting(Instrumentation.tracer(openTelemetry), null);
     }
 
     private static Telemetry of(
             OpenTelemetry openTelemetry,
             EmptyHistograms emptyHistograms,
             MetricSet set,
+            SpanSink sink,
             SpanPolicy policy,
             FollowSettings following,
             long seed) {
         EventCounts counts = new EventCounts();
-        Shared shared = new Shared(openTelemetry, set, List.of(counts), policy, seed);
+        Shared shared = new Shared(openTelemetry, set, List.of(counts), sink, policy, seed);
         SdkHistograms histograms = new SdkHistograms(Instrumentation.meter(openTelemetry), set, emptyHistograms);
         return new Telemetry(counts, new TraceAdmission(following, counts), histograms, shared);
     }
@@ -157,7 +166,7 @@ public final class Telemetry implements AutoCloseable {
         List<Buckets> buckets = histograms.threads();
         List<EventCounts> perThread =
                 Stream.generate(EventCounts::new).limit(buckets.size()).toList();
-        Shared shared = new Shared(openTelemetry, MetricSet.ALL, perThread, policy, seed);
+        Shared shared = new Shared(openTelemetry, MetricSet.ALL, perThread, exporting(openTelemetry), policy, seed);
         return IntStream.range(0, perThread.size())
                 .mapToObj(thread -> new Telemetry(
                         perThread.get(thread),
@@ -205,10 +214,6 @@ public final class Telemetry implements AutoCloseable {
     /** Returns the event counts, to which the host adds its datagrams and bytes. */
     public EventCounts counts() {
         return counts;
-    }
-
-    TraceAdmission admission() {
-        return admission;
     }
 
     /** Dates the log events of all threads this much later, for a host with a simulated clock. */

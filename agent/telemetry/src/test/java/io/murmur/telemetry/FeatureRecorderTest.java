@@ -195,8 +195,8 @@ class FeatureRecorderTest {
                 Telemetry.of(live.openTelemetry(), SpanPolicy.off(), new FollowSettings(1, 10, 8), 42)) {
             FeatureSignals signals = signals(telemetry, MetricSet.ALL, SpanPolicy.off());
             assertNull(signals.causedByApplication(parent + "-00").begin().traceparent());
-            assertNull(signals.causedByPeer(parent + "-00").begin().traceparent());
-            assertNull(signals.causedByPeer("").begin().traceparent());
+            assertNull(signals.causedByPeer(parent + "-00", 0).begin().traceparent());
+            assertNull(signals.causedByPeer("", 0).begin().traceparent());
             for (int i = 0; i < 4_000; i++) {
                 signals.causedByApplication(parent + "-01")
                         .begin()

@@ -11,8 +11,10 @@ import io.murmur.telemetry.metric.EventCounts;
 import io.murmur.telemetry.trace.DerivedIds;
 import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;
+import io.murmur.telemetry.trace.SpanSink;
 import io.murmur.telemetry.trace.Spans;
 import io.murmur.telemetry.trace.TraceAdmission;
+import io.murmur.telemetry.trace.TraceIds;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.TraceFlags;
 import io.opentelemetry.api.trace.TraceState;
@@ -110,7 +112,7 @@ class FollowingProperties {
                 .addSpanProcessor(SimpleSpanProcessor.create(spans))
                 .build();
         TraceAdmission admission = new TraceAdmission(FollowSettings.NONE, new EventCounts());
-        Spans recorder = new Spans(provider.get("test"), SpanPolicy.all(), seed, admission);
+        Spans recorder = new Spans(SpanSink.exporting(provider.get("test"), null), SpanPolicy.all(), seed, admission);
         for (int i = 0; i < 100; i++) {
             Event event = new Event.EntryApplied(EventSamples.entry(3, 1 + i), 3, 1, 1, forged(random));
             recorder.record(AGENT, START + i * SECOND, event);
@@ -129,7 +131,7 @@ class FollowingProperties {
         int traced = 0;
         for (long now = START; now < START + 5 * SECOND; now += SECOND / 100 / size) {
             TraceAdmission writer = agents.get(random.nextInt(size));
-            if (writer.admits(DerivedIds.root(1), true, now)) {
+            if (writer.admits(TraceIds.root(1), true, now)) {
                 traced++;
                 for (TraceAdmission agent : agents) {
                     assertTrue(agent.equals(writer) || agent.follows(forged(random), now));

@@ -6,6 +6,8 @@ import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurAttributes.LedgerCause;
 import io.murmur.schema.testing.LiveCheck;
 import io.murmur.telemetry.metric.LedgerGauges;
+import io.murmur.telemetry.trace.SpanSink;
+import io.murmur.telemetry.vocabulary.Instrumentation;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +23,9 @@ class LedgerSignalsTest {
 
     /** Emits every signal of the ledger. */
     static void exercise(LiveCheck live, boolean traces) {
-        LedgerSignals signals = new LedgerSignals(live.openTelemetry(), traces);
+        LedgerSignals signals = new LedgerSignals(
+                live.openTelemetry(),
+                traces ? SpanSink.exporting(Instrumentation.tracer(live.openTelemetry()), null) : null);
         var work = new LedgerSignals.Work(2, 70, 5_000, List.of("00-" + TRACE + "-" + REQUEST + "-01", "no context"));
         signals.requested(1_000, "");
         signals.requested(1_000, "unavailable");

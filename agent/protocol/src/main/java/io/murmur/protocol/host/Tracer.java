@@ -17,6 +17,11 @@ public interface Tracer {
         return null;
     }
 
+    /** Returns whether the host keeps a span of a trace. */
+    default boolean hasSpans(long traceHigh, long traceLow) {
+        return false;
+    }
+
     /** Returns whether the current input is a command of a traced caller. */
     default boolean hasCaller() {
         return false;

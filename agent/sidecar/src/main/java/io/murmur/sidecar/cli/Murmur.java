@@ -14,6 +14,7 @@ import io.murmur.sidecar.cli.admin.TokenCommand;
 import io.murmur.sidecar.cli.admin.VersionCommand;
 import io.murmur.sidecar.cli.aggregate.AggregateCommand;
 import io.murmur.sidecar.cli.aggregate.ReportCommand;
+import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.cli.base.Output;
@@ -51,6 +52,7 @@ import io.murmur.sidecar.cli.swarm.LeaderCommand;
 import io.murmur.sidecar.cli.swarm.MembersCommand;
 import io.murmur.sidecar.cli.swarm.PatternsCommand;
 import io.murmur.sidecar.cli.swarm.TreeCommand;
+import io.murmur.sidecar.cli.trace.TraceCommand;
 import io.murmur.sidecar.cli.voting.AttestationCommand;
 import io.murmur.sidecar.cli.voting.CaCommand;
 import io.murmur.sidecar.cli.voting.CancelCommand;
@@ -163,6 +165,7 @@ public final class Murmur implements Runnable {
             RequestCommand.class,
             HealthCommand.class,
             PatternsCommand.class,
+            TraceCommand.class,
             ReloadCommand.class,
             KeysCommand.class,
             DoctorCommand.class,
@@ -240,7 +243,7 @@ public final class Murmur implements Runnable {
     }
 
     private static int parseAndRun(Output out, Output err, boolean ownsProcess, String[] arguments) {
-        return IntegerConverters.register(commandLineFor(arguments))
+        CommandLine line = IntegerConverters.register(commandLineFor(arguments))
                 .registerConverter(Path.class, InputFile::path)
                 .setOut(out)
                 .setErr(err)
@@ -271,8 +274,14 @@ public final class Murmur implements Runnable {
                                         "the response is not from a Murmur agent: " + e.getMessage()));
                     case OutputException e -> unwritable(err, e);
                     default -> throw exception;
-                })
-                .execute(arguments);
+                });
+        int code = line.execute(arguments);
+        for (ParseResult parsed = line.getParseResult(); parsed != null; parsed = parsed.subcommand()) {
+            if (parsed.commandSpec().userObject() instanceof ApiCommand command) {
+                command.printTrace(err);
+            }
+        }
+        return code;
     }
 
     private static boolean isWatch(ParseResult parsed) {

@@ -69,7 +69,10 @@ import io.murmur.sidecar.feature.swarm.Counts;
 import io.murmur.sidecar.feature.swarm.MemberRoutes;
 import io.murmur.sidecar.feature.swarm.SwarmRoutes;
 import io.murmur.sidecar.feature.swarm.TreeTroubles;
+import io.murmur.sidecar.feature.telemetry.AgentSignals;
 import io.murmur.sidecar.feature.telemetry.AgentTelemetry;
+import io.murmur.sidecar.feature.trace.RecentSpans;
+import io.murmur.sidecar.feature.trace.TraceRoutes;
 import io.murmur.sidecar.feature.voting.DecisionBoard;
 import io.murmur.sidecar.feature.voting.DecisionRoutes;
 import io.murmur.sidecar.feature.voting.PostQuantumRoutes;
@@ -89,6 +92,7 @@ import io.murmur.sidecar.host.store.Store;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.trust.security.Keyring;
 import io.murmur.telemetry.FeatureSignals;
+import io.murmur.telemetry.recent.SpanBuffer;
 import java.net.UnknownHostException;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -125,6 +129,7 @@ final class Features {
     private final RevocationEntries revocationEntries;
     private final AuthorityEntries authorityEntries;
     private final @Nullable LedgerGossip ledgerGossip;
+    private @Nullable List<Route> routes;
 
     /** The started features that the command line, programs and tests call directly. */
     record Handles(
@@ -177,9 +182,11 @@ final class Features {
             Keyring keyring,
             ConfigSource source,
             String version,
-            @Nullable AgentTelemetry telemetry)
+            AgentSignals instruments,
+            @Nullable SpanBuffer spans)
             throws UnknownHostException, InterruptedException {
-        FeatureSignals signals = telemetry == null ? FeatureSignals.NONE : telemetry.features();
+        AgentTelemetry telemetry = instruments instanceof AgentTelemetry exporting ? exporting : null;
+        FeatureSignals signals = instruments.features();
         Voting voting = new Voting(node, decisions, admission.authorities());
         Entries entries = new Entries(node);
         RequestKeys keys = new RequestKeys(node);
@@ -204,13 +211,15 @@ final class Features {
         add(new SwarmRoutes(node, counts, keys));
         add(new MemberRoutes(node, catalogue));
         startTrust(voting, entries, store);
-        LedgerHost ledger = startLedger(node, store, operations, telemetry);
+        LedgerHost ledger = startLedger(node, store, operations, instruments);
         add(new LedgerRoutes(node, ledger));
         add(EventRoutes.of(node, entries, counts, watches, tags, signals));
         add(new ResponderRoutes(node, handlers.programs()));
         add(CallRoutes.start(node, services, registrations, openCalls, workers, signals));
         workers.serve(ProofSigner.SERVICE, new ProofSigner(node, store.owner(), admission::credential));
         add(new ProofRoutes(new Signers(node, openCalls, admission), entries, keys, signals));
+        add(new TraceRoutes(
+                node, openCalls, workers, add(new RecentSpans(node, spans, instruments::flush)), this::routes));
         add(new AggregateRoutes(node, entries, signals));
         ReportRoutes reports = add(new ReportRoutes(node, entries, applications, signals));
         add(new ChoiceRoutes(node, tags));
@@ -288,8 +297,7 @@ final class Features {
         add(new CounterRoutes(requests, watches));
     }
 
-    private @Nullable LedgerHost startLedger(
-            Node node, Store store, Operations operations, @Nullable AgentTelemetry telemetry) {
+    private @Nullable LedgerHost startLedger(Node node, Store store, Operations operations, AgentSignals signals) {
         if (ledgerGossip == null) {
             return null;
         }
@@ -299,8 +307,8 @@ final class Features {
                 operations.keys()::ring,
                 store.owner(),
                 admission,
-                telemetry == null ? null : telemetry.ledger(),
-                telemetry == null ? FeatureSignals.NONE : telemetry.features());
+                signals.ledger(),
+                signals.features());
     }
 
     private void startVoting(Voting voting, Store store, @Nullable AgentTelemetry telemetry) {
@@ -343,7 +351,11 @@ final class Features {
         return all;
     }
 
-    List<Route> routes() {
-        return all.stream().flatMap(feature -> feature.routes().stream()).toList();
+    /** Built on first use, because an agent without an API needs none. Features that are added later have no routes. */
+    synchronized List<Route> routes() {
+        if (routes == null) {
+            routes = all.stream().flatMap(feature -> feature.routes().stream()).toList();
+        }
+        return routes;
     }
 }

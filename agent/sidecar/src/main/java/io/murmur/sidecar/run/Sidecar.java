@@ -19,17 +19,20 @@ import io.murmur.sidecar.feature.ledger.LedgerHost;
 import io.murmur.sidecar.feature.service.Catalogue;
 import io.murmur.sidecar.feature.service.Registrations;
 import io.murmur.sidecar.feature.service.Services;
+import io.murmur.sidecar.feature.telemetry.AgentSignals;
 import io.murmur.sidecar.feature.telemetry.AgentTelemetry;
+import io.murmur.sidecar.feature.telemetry.LocalTracing;
+import io.murmur.sidecar.feature.trace.RecentSpans;
 import io.murmur.sidecar.feature.voting.Voting;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
-import io.murmur.sidecar.host.node.Traces;
 import io.murmur.sidecar.host.store.DiskStore;
 import io.murmur.sidecar.host.store.EphemeralStore;
 import io.murmur.sidecar.host.store.Store;
 import io.murmur.sidecar.host.store.StoreException;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.trust.security.Keyring;
+import io.murmur.telemetry.recent.SpanBuffer;
 import java.lang.System.Logger;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -40,6 +43,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One deployed agent: its event loop, store, features, HTTP servers and telemetry. */
@@ -115,15 +119,25 @@ public final class Sidecar implements AutoCloseable {
         Node node = null;
         Sidecar sidecar = null;
         try {
-            telemetry = startTelemetry(config, store.owner().id(), version, troubles);
-            if (telemetry != null) {
-                all.addFirst(telemetry); // an event's span must exist before its handlers look for it
-            }
-            Traces traces = telemetry == null ? Traces.NONE : telemetry.traces();
+            long id = store.owner().id();
+            SpanBuffer spans = RecentSpans.buffer(config);
+            telemetry = startTelemetry(config, id, version, troubles, spans);
+            AgentSignals signals = telemetry != null
+                    ? telemetry
+                    : spans != null ? new LocalTracing(config, id, version, spans) : AgentSignals.NONE;
+            all.addFirst(signals); // an event's span must exist before its handlers look for it
             node = Node.start(
-                    config, keyring, store, threads.loop(), all, troubles, admission, features.protocols(), traces);
-            Features.Handles handles = features.start(node, store, keyring, source, version, telemetry);
-            Servers servers = serve(node, features, telemetry);
+                    config,
+                    keyring,
+                    store,
+                    threads.loop(),
+                    all,
+                    troubles,
+                    admission,
+                    features.protocols(),
+                    signals.traces());
+            Features.Handles handles = features.start(node, store, keyring, source, version, signals, spans);
+            Servers servers = Servers.start(node, features::routes, healthRoutes(node), signals.requests());
             if (telemetry != null) {
                 telemetry.start(node, handles.voting().board()::view);
             }
@@ -139,12 +153,12 @@ public final class Sidecar implements AutoCloseable {
     }
 
     private static @Nullable AgentTelemetry startTelemetry(
-            Config config, long agent, String version, Troubles troubles) {
+            Config config, long agent, String version, Troubles troubles, @Nullable SpanBuffer spans) {
         AgentTelemetry telemetry = null;
         String effect = config.destinations().effect();
         if (config.destinations().enabled()) {
             telemetry = AgentTelemetry.create(
-                    config, agent, version, troubles, line -> LOG.log(Logger.Level.WARNING, line));
+                    config, agent, version, troubles, spans, line -> LOG.log(Logger.Level.WARNING, line));
             effect = telemetry == null ? "" : telemetry.destinations().effect();
         }
         if (!effect.isEmpty()) {
@@ -153,13 +167,8 @@ public final class Sidecar implements AutoCloseable {
         return telemetry;
     }
 
-    private static Servers serve(Node node, Features features, @Nullable AgentTelemetry telemetry)
-            throws UnknownHostException, InterruptedException {
-        return Servers.start(
-                node,
-                features::routes,
-                () -> new HealthRoutes(node).routes(false),
-                telemetry == null ? null : telemetry.requests());
+    private static Supplier<List<Route>> healthRoutes(Node node) {
+        return () -> new HealthRoutes(node).routes(false);
     }
 
     private static HeapShares heap(Config config) {

@@ -4,9 +4,7 @@ import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanId;
-import io.opentelemetry.api.trace.TraceFlags;
 import io.opentelemetry.api.trace.TraceId;
-import io.opentelemetry.api.trace.TraceState;
 import io.opentelemetry.sdk.trace.IdGenerator;
 import java.util.HexFormat;
 
@@ -30,25 +28,7 @@ public final class DerivedIds implements IdGenerator {
         pending.span = span;
     }
 
-    /** Returns ids for a child span that is recorded later. */
-    public static SpanContext child(SpanContext parent) {
-        return SpanContext.create(
-                parent.getTraceId(),
-                IdGenerator.random().generateSpanId(),
-                parent.getTraceFlags(),
-                parent.getTraceState());
-    }
-
-    /** Returns the ids of the first span in the trace whose id has this lower half. */
-    public static SpanContext root(long traceLow) {
-        return SpanContext.create(
-                TraceId.fromLongs(Operation.traceHigh(traceLow), traceLow),
-                SpanId.fromLong(Operation.root(traceLow)),
-                TraceFlags.getSampled(),
-                TraceState.getDefault());
-    }
-
-    /** Starts a span with ids from {@link #child} or {@link #root}. */
+    /** Starts a span with ids from {@link TraceIds}. */
     public static Span start(SpanBuilder span, SpanContext ids) {
         return start(span, TraceAdmission.traceLow(ids), HexFormat.fromHexDigitsToLong(ids.getSpanId()));
     }

@@ -47,6 +47,10 @@ record Place(long traceLow, long id, @Nullable SpanContext parent, long duration
                 TraceState.getDefault());
     }
 
+    SpanContext ids() {
+        return parent == null ? remote(origin(traceLow).withSpan(id)) : TraceIds.child(parent, id);
+    }
+
     Place lasting(long nanos) {
         return new Place(traceLow, id, parent, nanos);
     }

@@ -19,9 +19,11 @@ import io.murmur.protocol.host.Spread;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedName;
+import io.murmur.protocol.state.Scope;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurAttributes.ContentFetchOutcome;
 import io.murmur.schema.MurmurAttributes.CountOutcome;
+import io.murmur.schema.MurmurAttributes.EntryScope;
 import io.murmur.schema.MurmurAttributes.ExchangeOutcome;
 import io.murmur.schema.MurmurAttributes.GatherOutcome;
 import io.murmur.schema.MurmurAttributes.LookupOutcome;
@@ -70,7 +72,8 @@ final class Recording {
         this.durationNanos = place.durationNanos() > 0 ? place.durationNanos() : inputNanos;
     }
 
-    Context of(Event event) {
+    /** Returns the ended span, or an invalid one if the event has none. */
+    Span of(Event event) {
         switch (event) {
             case Event.ExchangeCompleted e -> exchange(e);
             case Event.DigestHandled e -> respond(e);
@@ -124,7 +127,7 @@ final class Recording {
                 start(MurmurSpans.censusInternal(
                         tracer, TreeVocabulary.of(e.result()), e.census().hex()));
             case Event.EntryExpired _, Event.EntryRevived _, Event.Extended _ -> {
-                return Context.root(); // expiry has no duration; other extensions are unknown
+                return Span.getInvalid(); // expiry has no duration; other extensions are unknown
             }
         }
         return end();
@@ -354,6 +357,11 @@ final class Recording {
                     .forEach(at -> shown.appendCodePoint(Character.isISOControl(at) ? '?' : at));
             put(MurmurAttributes.ENTRY_KEY, shown.toString());
         }
+        if (entry.scope() != Scope.SWARM) {
+            put(
+                    MurmurAttributes.ENTRY_SCOPE,
+                    (entry.scope() == Scope.GROUP ? EntryScope.GROUP : EntryScope.AGENT).value());
+        }
         return put(MurmurAttributes.ENTRY_OWNER_ID, Vocabulary.id(entry.owner()))
                 .put(MurmurAttributes.ENTRY_VERSION, entry.version());
     }
@@ -363,13 +371,13 @@ final class Recording {
         return put(MurmurAttributes.ERROR_TYPE, type);
     }
 
-    private Context end() {
+    private Span end() {
         builder().setStartTimestamp(nowNanos - durationNanos, TimeUnit.NANOSECONDS);
         Span span = DerivedIds.start(builder(), place.traceLow(), place.id());
         if (error != null) {
             span.setStatus(StatusCode.ERROR);
         }
         span.end(nowNanos, TimeUnit.NANOSECONDS);
-        return Context.root().with(span);
+        return span;
     }
 }

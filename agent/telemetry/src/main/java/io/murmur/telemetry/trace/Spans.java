@@ -21,6 +21,7 @@ import io.murmur.voting.census.CensusEvent;
 import io.murmur.voting.chain.DecisionEvent;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
+import io.opentelemetry.api.trace.TraceId;
 import io.opentelemetry.context.Context;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,7 @@ public final class Spans implements Tracer {
     /** Distinguishes the traces that the kernel starts from those of events. */
     private static final long STARTED = 19;
 
-    private final io.opentelemetry.api.trace.Tracer tracer;
+    private final SpanSink sink;
     private final SpanPolicy policy;
     private final long seed;
     private final TraceAdmission admission;
@@ -47,8 +48,8 @@ public final class Spans implements Tracer {
     /** When the current input began, by {@link System#nanoTime}; 0 between inputs, and in virtual time. */
     private long inputNanos;
 
-    public Spans(io.opentelemetry.api.trace.Tracer tracer, SpanPolicy policy, long seed, TraceAdmission admission) {
-        this.tracer = tracer;
+    public Spans(SpanSink sink, SpanPolicy policy, long seed, TraceAdmission admission) {
+        this.sink = sink;
         this.policy = policy;
         this.seed = seed;
         this.admission = admission;
@@ -61,6 +62,14 @@ public final class Spans implements Tracer {
             case DecisionEvent _, CensusEvent _, CallEvent _ -> true;
             default -> false;
         };
+    }
+
+    public SpanSink sink() {
+        return sink;
+    }
+
+    public TraceAdmission admission() {
+        return admission;
     }
 
     public EntrySpans entries() {
@@ -84,25 +93,30 @@ public final class Spans implements Tracer {
         if (place == null) {
             return Context.root();
         }
-        Context recorded =
-                new Recording(tracer, place, nowNanos, inputNanos == 0 ? 0 : System.nanoTime() - inputNanos).of(event);
-        Entry entry = switch (event) {
-            case Event.EntryApplied e -> e.entry();
-            case Event.EntryWritten e -> e.entry();
-            default -> null;
-        };
-        SpanContext span = Span.fromContext(recorded).getSpanContext();
-        if (entry != null && span.isSampled()) { // a configured sampler may have dropped it
-            entries.recorded(agent, entry, span);
-            questions.recorded(agent, nowNanos, entry, span);
-            entryContext = budget == 0 ? null : TraceAdmission.context(span, budget);
+        long workedNanos = inputNanos == 0 ? 0 : System.nanoTime() - inputNanos;
+        SpanContext span =
+                sink.record(place.ids(), tracer -> new Recording(tracer, place, nowNanos, workedNanos).of(event));
+        if (span.isSampled()) { // a configured sampler may have dropped it
+            if (event instanceof Event.EntryWritten written) {
+                remember(agent, nowNanos, written.entry(), span);
+            } else if (event instanceof Event.EntryApplied applied) {
+                budget = sink.isPrivate(span) ? 0 : budget; // the kernel then forwards the context that it received
+                remember(agent, nowNanos, applied.entry(), span);
+            }
         }
-        return recorded;
+        return span.isValid() ? Context.root().with(Span.wrap(span)) : Context.root();
+    }
+
+    private void remember(long agent, long nowNanos, Entry entry, SpanContext span) {
+        entries.recorded(agent, entry, span);
+        questions.recorded(agent, nowNanos, entry, span);
+        entryContext = budget == 0 ? null : TraceAdmission.context(span, budget);
     }
 
     private @Nullable Place place(long agent, long nowNanos, Event event) {
         return switch (event) {
-            case Event.DigestHandled e -> derived(Operation.trace(seed, agent, nowNanos, e), agent, nowNanos, e.peer());
+            case Event.DigestHandled e
+            when policy.active() -> derived(Operation.trace(seed, agent, nowNanos, e), agent, nowNanos, e.peer());
             case Event.EntryApplied e -> applied(agent, nowNanos, e);
             case Event.EntryIgnored e ->
                 e.context() == null && derives(e.crossesGroups())
@@ -125,7 +139,8 @@ public final class Spans implements Tracer {
             case SpreadEvent.JobReceived e -> multicast(agent, nowNanos, e.entry(), event);
             case SpreadEvent.Announced e -> multicast(agent, nowNanos, e.entry(), event);
             case SpreadEvent.Abandoned e -> multicast(agent, nowNanos, e.entry(), event);
-            case TreeEvent.Elected(int _, long _, ElectionEvent.Followed led) ->
+            case TreeEvent.Elected(int _, long _, ElectionEvent.Followed led)
+            when policy.active() ->
                 derived(Operation.trace(seed, agent, nowNanos, event), agent, nowNanos, led.leader());
             case DecisionEvent.Voted e
             when hasCaller() -> ofCaller(agent, nowNanos, e.question().prefix());
@@ -219,6 +234,11 @@ public final class Spans implements Tracer {
     @Override
     public @Nullable CreationContext entryContext() {
         return entryContext;
+    }
+
+    @Override
+    public boolean hasSpans(long traceHigh, long traceLow) {
+        return sink.has(TraceId.fromLongs(traceHigh, traceLow));
     }
 
     @Override

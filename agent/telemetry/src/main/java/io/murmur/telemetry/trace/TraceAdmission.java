@@ -6,6 +6,7 @@ import io.murmur.telemetry.metric.Cells;
 import io.murmur.telemetry.metric.EventCounts;
 import io.opentelemetry.api.trace.SpanContext;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which traces to follow, and counts each decision. Only the agent that receives an application's request
@@ -30,17 +31,20 @@ public final class TraceAdmission {
     private final int hops;
     private final TokenBucket reads;
     private final TokenBucket writes;
+    private final TokenBucket commands;
     private final TokenBucket swarm;
     private final TokenBucket kept;
     private final TokenBucket peers;
-    private final EventCounts counts;
+    private final @Nullable EventCounts counts;
 
-    public TraceAdmission(FollowSettings settings, EventCounts counts) {
+    /** @param counts null without metrics */
+    public TraceAdmission(FollowSettings settings, @Nullable EventCounts counts) {
         this.share = SpanPolicy.share(settings.share());
         this.enabled = settings.perSecond() > 0;
         this.hops = settings.hops();
         this.reads = new TokenBucket(settings.perSecond());
         this.writes = new TokenBucket(settings.perSecond());
+        this.commands = new TokenBucket(settings.perSecond());
         this.swarm = new TokenBucket(SWARM_RATES * settings.perSecond());
         this.kept = new TokenBucket(KEPT * settings.perSecond());
         this.peers = new TokenBucket(settings.ceiling() * settings.perSecond());
@@ -54,6 +58,10 @@ public final class TraceAdmission {
      */
     public synchronized boolean admits(SpanContext request, boolean writing, long nowNanos) {
         boolean picked = share.samples(traceLow(request));
+        if (TraceIds.isOfCommand(
+                request.getTraceId())) { // an operator must get a trace while applications use the rate
+            return count(picked, picked && commands.tryAcquire(nowNanos));
+        }
         return count(
                 picked,
                 picked
@@ -89,7 +97,7 @@ public final class TraceAdmission {
     }
 
     /** Returns the lower half of a trace id. */
-    static long traceLow(SpanContext span) {
+    public static long traceLow(SpanContext span) {
         return HexFormat.fromHexDigitsToLong(span.getTraceId(), HALF, 2 * HALF);
     }
 
@@ -108,7 +116,9 @@ public final class TraceAdmission {
         TraceContextOutcome outcome = !picked
                 ? TraceContextOutcome.NOT_PICKED
                 : followed ? TraceContextOutcome.FOLLOWED : TraceContextOutcome.LIMITED;
-        counts.add(Cells.CONTEXTS + outcome.ordinal(), 1);
+        if (counts != null) {
+            counts.add(Cells.CONTEXTS + outcome.ordinal(), 1);
+        }
         return followed;
     }
 }

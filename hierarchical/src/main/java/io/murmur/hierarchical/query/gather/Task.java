@@ -99,7 +99,7 @@ final class Task<A> {
                         context.local().roster(),
                         Facts.NONE,
                         context.local().state());
-                add(query.answer(own), new Coverage(1, 0, 0, 0, false));
+                add(query.answer(own, context.local()), new Coverage(1, 0, 0, 0, false));
             } else if (level > 0 && canCover(context, new Subtree(level - 1, id, List.of())) && isUpToDate(level - 1)) {
                 cover(new Subtree(level - 1, id, List.of()), allowance(bytes, 1, ids.size(), level == 1));
             } else if (child == null) {
@@ -124,7 +124,7 @@ final class Task<A> {
         GroupState group = context.group();
         int live = group.roster().live();
         add(
-                query.answer(group),
+                query.answer(group, context.local()),
                 query.asksEveryAgent() ? new Coverage(1, 1, 0, Math.max(0, live - 1), false) : Coverage.ofGroup(live));
         query.claims(group).forEach(context.local()::claim);
     }

@@ -38,6 +38,7 @@ public enum ProblemKind {
     NO_AUTHORITY(404, "Voting is not configured", "`security.authority` is not set."),
     NOT_AN_ISSUER(404, "The agent issues no passports", "`security.delegation` is not set, or its file is not valid."),
     NO_LEDGER(404, "This agent has no ledger", "`ledger.bind` is not set."),
+    NO_TRACES(404, "This agent keeps no traces", "`telemetry.traceBuffer` is 0."),
     NO_SESSION(
             404, "The session has ended", "The session was closed or revoked, or has expired. Its holder must stop."),
     NO_APPLICATION(
@@ -119,6 +120,7 @@ public enum ProblemKind {
             429,
             "Too many connections",
             "1,024 connections are open. The request had no effect. Retry after `Retry-After`."),
+    TRACES(429, "Too many traces at once", "This agent is already collecting four traces."),
     WATCHERS(429, "Too many watches", "`api.watchersMax` watches are already open."),
     CONTENDED(
             429,

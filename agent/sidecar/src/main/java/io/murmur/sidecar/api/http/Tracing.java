@@ -3,21 +3,22 @@ package io.murmur.sidecar.api.http;
 import io.murmur.telemetry.RequestSignals;
 import io.murmur.telemetry.RequestSignals.Request;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
 import io.opentelemetry.context.Scope;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The telemetry of one request. With telemetry off it does nothing and loads no telemetry classes.
+ * The telemetry of one request.
  *
- * @param request null if telemetry is off
+ * @param request null if the request has no signals
  */
 record Tracing(@Nullable Request request) {
     private static final Tracing NONE = new Tracing(null);
 
     static Tracing start(ServerContext server, boolean tls, HttpRequest request, Target target) {
         RequestSignals signals = server.signals();
-        return signals == null
+        return signals == null || !(signals.coversAll() || request.headers().contains(RequestSignals.PARENT))
                 ? NONE
                 : new Tracing(signals.start(
                         tls,
@@ -42,6 +43,14 @@ record Tracing(@Nullable Request request) {
     @Nullable
     PendingResponse start(RouteTable routes, ApiRequest started) {
         return request == null || !request.isSampled() ? routes.start(started) : within(() -> routes.start(started));
+    }
+
+    /** Says why a request has no span although its caller has sampled it. */
+    void addHeader(HttpResponse response) {
+        String refusal = request == null ? null : request.refusal();
+        if (refusal != null) {
+            response.headers().set("Murmur-Trace", refusal);
+        }
     }
 
     void end(ApiResponse response) {

@@ -43,6 +43,14 @@ public abstract class ApiCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print the API's JSON response.")
     private boolean json;
 
+    @Option(names = "--trace", description = "Print the trace of the command's requests to standard error.")
+    private boolean traced;
+
+    /** Null until a command with {@code --trace} has a client. */
+    private @Nullable CommandTrace trace;
+
+    private @Nullable Client tracedClient;
+
     /** Returns the API address to use without {@code --api}. */
     public static String address(Map<String, String> environment) {
         return environment.getOrDefault("MURMUR_API", DEFAULT_ADDRESS);
@@ -63,8 +71,20 @@ public abstract class ApiCommand implements Callable<Integer> {
         return client(api);
     }
 
-    private Client client(String address) {
-        return new Client(address, token(), authorities == null ? authorities(System.getenv()) : authorities);
+    private synchronized Client client(String address) {
+        Client client = new Client(address, token(), authorities == null ? authorities(System.getenv()) : authorities);
+        if (traced) {
+            trace = trace == null ? CommandTrace.start(System.getenv()) : trace;
+            tracedClient = client;
+        }
+        return client.tracedBy(trace);
+    }
+
+    /** Prints the trace that {@code --trace} asks for, after the command has succeeded or failed. */
+    public synchronized void printTrace(PrintWriter err) {
+        if (trace != null && tracedClient != null && trace.hasResponses()) {
+            trace.print(tracedClient, err);
+        }
     }
 
     /** Returns a client for {@code address}, unless {@code --api} or {@code MURMUR_API} overrides it. */

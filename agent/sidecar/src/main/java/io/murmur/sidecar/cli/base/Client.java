@@ -43,6 +43,7 @@ public final class Client {
     private final ApiTransport transport;
     private final String base;
     private final String token;
+    private final @Nullable CommandTrace trace;
 
     /**
      * Creates a client for one agent.
@@ -61,6 +62,19 @@ public final class Client {
                     "a token cannot contain whitespace; is this the agent's tokens file rather than your token?");
         }
         this.token = token;
+        this.trace = null;
+    }
+
+    private Client(Client other, @Nullable CommandTrace trace) {
+        this.base = other.base;
+        this.transport = other.transport;
+        this.token = other.token;
+        this.trace = trace;
+    }
+
+    /** Returns a client whose requests are in a trace. With null, they continue that of the environment, if any. */
+    public Client tracedBy(@Nullable CommandTrace other) {
+        return new Client(this, other);
     }
 
     /** Percent-encodes a path segment or a query parameter. */
@@ -203,22 +217,27 @@ public final class Client {
     private Response send(
             String method, String path, byte @Nullable [] body, Map<String, String> headers, Duration timeout) {
         Map<String, String> all = new LinkedHashMap<>(headers);
-        all.putAll(TraceVariables.headers(System.getenv()));
+        all.putAll(trace == null ? TraceVariables.headers(System.getenv()) : trace.headers());
         if (!token.isEmpty()) {
             all.put("Authorization", "Bearer " + token);
         }
         try {
             Response response =
                     transport.send(new Request(method, path, body == null ? null : Bytes.of(body), all, timeout));
+            if (trace != null) {
+                trace.onResponse(response.header("Murmur-Trace"));
+            }
             if (response.status() != 403) {
                 return response;
             }
             Failure refusal = failure(response.status(), read(response));
-            Client owner = refusal.is("role") && !path.equals(ACCESS) && !path.equals(VERSION) ? throughSocket() : null;
+            Client owner = refusal.is("role") && !path.equals(ACCESS) && !path.equals(VERSION)
+                    ? tracedBy(null).throughSocket()
+                    : null;
             if (owner == null) {
                 throw refusal;
             }
-            return owner.send(method, path, body, headers, timeout);
+            return owner.tracedBy(trace).send(method, path, body, headers, timeout);
         } catch (IOException e) {
             throw failure(e);
         } catch (IllegalArgumentException e) {

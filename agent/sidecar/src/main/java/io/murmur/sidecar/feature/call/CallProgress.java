@@ -178,7 +178,7 @@ final class CallProgress {
                                 Math.clamp(leftNanos(), 1, CallRequest.TIMEOUT_NANOS_MAX),
                                 runsLeft,
                                 reader != null,
-                                signals.forCallee(spec.traceparent())));
+                                signals.forCallee()));
             }
         });
     }

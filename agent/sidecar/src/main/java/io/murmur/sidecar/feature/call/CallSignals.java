@@ -1,35 +1,65 @@
 package io.murmur.sidecar.feature.call;
 
 import io.murmur.protocol.call.CallEvent.Received;
+import io.murmur.protocol.random.SplitMix64;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.schema.MurmurAttributes.CallOutcome;
 import io.murmur.schema.MurmurAttributes.CallSide;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.telemetry.FeatureSignals;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /** The span and the duration of one call, at its caller or at a callee. */
 final class CallSignals {
     /**
-     * Follows the context in a request if it is that of the calling agent's span. A callee traces no other call, so
-     * that only the caller's agent sheds, and a trace is complete or absent.
+     * Marks a call that has a span at the calling agent. A callee traces no other call, so that only the caller's agent
+     * sheds, and a trace is complete or absent. At the end of a context, the mark says that the context is that span's.
+     *
+     * <p>A {@linkplain FeatureSignals#isPrivate private} span must not become the worker's parent. The context then
+     * stays the application's, with the mark at a random position inside it, from which both agents derive the span's id.
      */
     private static final String RECORDED = "+";
 
     private final FeatureSignals signals;
     private final String service;
+    /** The context to send to the callee. */
+    private final String context;
+
     private final long startNanos = System.nanoTime();
     private boolean cancelled;
 
-    CallSignals(FeatureSignals cause, String service) {
-        this.signals = cause.begin();
+    private CallSignals(FeatureSignals begun, String service, String context) {
+        this.signals = begun;
         this.service = service;
+        this.context = context;
+    }
+
+    /** @param application its context; may be empty */
+    static CallSignals calling(FeatureSignals cause, String service, String application, Bytes body) {
+        if (cause.isPrivate() && !application.isEmpty()) {
+            int position = ThreadLocalRandom.current().nextInt(application.length());
+            String marked =
+                    new StringBuilder(application).insert(position, RECORDED).toString();
+            return new CallSignals(cause.begin(privateSpan(marked, body)), service, marked);
+        }
+        FeatureSignals begun = cause.begin();
+        String own = begun.traceparent();
+        return new CallSignals(begun, service, own == null ? application : own + RECORDED);
     }
 
     static CallSignals serving(FeatureSignals recorder, Received call) {
-        return new CallSignals(
-                recorder.causedByPeer(call.traceparent().endsWith(RECORDED) ? context(call) : ""), call.service());
+        String marked = call.traceparent();
+        FeatureSignals cause = marked.contains(RECORDED)
+                ? recorder.causedByPeer(context(call), marked.endsWith(RECORDED) ? 0 : privateSpan(marked, call.body()))
+                : recorder.causedByPeer("", 0);
+        return new CallSignals(cause.begin(), call.service(), "");
+    }
+
+    private static long privateSpan(String marked, Bytes body) {
+        return SplitMix64.mix(marked.hashCode(), body.hashCode()) | 1;
     }
 
     private static String context(Received call) {
@@ -37,14 +67,13 @@ final class CallSignals {
     }
 
     /** Returns the context to send to the callee. */
-    String forCallee(String application) {
-        String own = signals.traceparent();
-        return own == null ? application : own + RECORDED;
+    String forCallee() {
+        return context;
     }
 
     /** Returns a call with the context that its worker continues. */
     Received forWorker(Received call) {
-        String own = signals.traceparent();
+        String own = signals.isPrivate() ? null : signals.traceparent();
         return call.traceparent().isEmpty() ? call : call.with(own == null ? context(call) : own, call.timeoutNanos());
     }
 

@@ -77,15 +77,20 @@ final class Callees {
         return member == null || !member.status().live() ? null : only(member);
     }
 
+    /** @param agent its name or id */
+    void remember(String agent, Member member) {
+        if (agents.size() >= AGENTS_MAX) {
+            agents.clear();
+        }
+        agents.put(agent, member);
+    }
+
     /** Returns the candidates that have not been tried. Only a named agent can leave none. May block. */
     Candidates find(CallSpec call, Set<Callee> tried) throws ApiException {
         if (!call.agent().isEmpty()) {
             agents.remove(call.agent());
             Member member = member(call.agent());
-            if (agents.size() >= AGENTS_MAX) {
-                agents.clear();
-            }
-            agents.put(call.agent(), member);
+            remember(call.agent(), member);
             Candidates only = only(member);
             return tried.containsAll(only.callees) ? new Candidates(List.of(), Map.of(), false) : only;
         }

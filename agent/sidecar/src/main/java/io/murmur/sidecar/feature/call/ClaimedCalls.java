@@ -2,6 +2,7 @@ package io.murmur.sidecar.feature.call;
 
 import io.murmur.protocol.call.CallEvent;
 import io.murmur.protocol.call.CallOutcome;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.telemetry.FeatureSignals;
 import java.util.HashMap;
@@ -22,9 +23,9 @@ public final class ClaimedCalls {
 
     /** Begins a call, and returns the trace context for its request. */
     public String calling(long number) {
-        CallSignals signals = new CallSignals(recorder, service);
+        CallSignals signals = CallSignals.calling(recorder, service, "", Bytes.NONE);
         made.put(number, signals);
-        return signals.forCallee("");
+        return signals.forCallee();
     }
 
     public void responded(long call, CallOutcome outcome) {

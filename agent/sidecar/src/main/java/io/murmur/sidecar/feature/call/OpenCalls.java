@@ -5,9 +5,11 @@ import io.murmur.protocol.call.CallEvent.Completed;
 import io.murmur.protocol.call.StreamPart;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.host.node.Node;
@@ -60,7 +62,8 @@ public final class OpenCalls implements Observer {
      * @param reader takes the response part by part, and must not block; null for a joined response
      */
     CallProgress call(CallSpec spec, FeatureSignals cause, @Nullable Consumer<StreamPart> reader) throws ApiException {
-        CallSignals signals = new CallSignals(cause, spec.service());
+        CallSignals signals = CallSignals.calling(
+                cause, spec.service(), spec.traceparent(), spec.body().get());
         try {
             return open(spec, signals, reader);
         } catch (ApiException e) {
@@ -74,6 +77,14 @@ public final class OpenCalls implements Observer {
             String service, String agent, Bytes body, Duration timeout, FeatureSignals cause) throws ApiException {
         CallSpec spec = new CallSpec(service, agent, List.of(), timeout, false, false, "", new AtomicReference<>(body));
         return call(spec, cause, null).result;
+    }
+
+    /** Calls a built-in service at a member, which therefore needs no search. The call is not traced or measured. */
+    public CompletableFuture<Response> call(String service, Member agent, Bytes body, Duration timeout)
+            throws ApiException {
+        String id = Encodings.hex(agent.id());
+        Objects.requireNonNull(started).callees.remember(id, agent);
+        return call(service, id, body, timeout, FeatureSignals.NONE);
     }
 
     private CallProgress open(CallSpec spec, CallSignals signals, @Nullable Consumer<StreamPart> reader)

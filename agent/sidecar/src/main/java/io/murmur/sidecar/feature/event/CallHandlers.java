@@ -52,7 +52,7 @@ public final class CallHandlers implements Feature {
         this.configured = others::configured;
         this.workers = workers;
         this.runs = others.runner();
-        this.signals = signals.causedByPeer(""); // only metrics, because the call has the span
+        this.signals = signals.causedByPeer("", 0); // only metrics, because the call has the span
     }
 
     /** Drains first, so that a changed handler keeps the id by which other agents know its instance. */

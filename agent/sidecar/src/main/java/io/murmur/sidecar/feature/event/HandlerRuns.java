@@ -34,7 +34,8 @@ final class HandlerRuns {
         FeatureSignals signals = cause.begin();
         long startNanos = System.nanoTime();
         try {
-            CommandRun.Result result = CommandRun.of(handler, occurrence, signals.traceparent());
+            CommandRun.Result result =
+                    CommandRun.of(handler, occurrence, signals.isPrivate() ? null : signals.traceparent());
             if (!result.timedOut() && result.code() <= codeMax) {
                 record(handler, signals, new HandlerRun(HandlerOutcome.SUCCEEDED, result.code(), ""), startNanos);
                 LOG.log(Level.DEBUG, "{0} exited with {1}{2}", title(handler), result.code(), outputSuffix(result));

@@ -2,11 +2,13 @@ package io.murmur.sidecar.feature.ledger;
 
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
+import io.murmur.sidecar.api.http.ApiResponse;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.ledger.BackupDocuments.ErasureDocument;
 import io.murmur.sidecar.feature.ledger.BackupDocuments.RestoreDocument;
 import io.murmur.sidecar.feature.ledger.BackupDocuments.RestoreRequestDocument;
+import io.murmur.sidecar.feature.trace.RecentSpans;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.trust.access.AccessRole;
 import java.util.List;
@@ -53,15 +55,19 @@ record BackupRoutes(Node node, @Nullable LedgerHost host) {
                                 .summary("Finishes a restore, so that the ledger serves keys again.")
                                 .responds(204, "", null)
                                 .problems(ProblemKind.OUTCOME_UNKNOWN, ProblemKind.CONTENDED),
-                        Route.post(
-                                        "/v1/ledger-erasures",
-                                        request -> requests(request)
-                                                .erase(node.config().ledger().deadline()))
+                        Route.post("/v1/ledger-erasures", this::erase)
                                 .summary("Makes all replicas remove deleted and overwritten values from their files.")
                                 .parameters(LedgerRoutes.DEADLINE)
-                                .responds(ErasureDocument.class))
+                                .responds(ErasureDocument.class)
+                                .writesEntries())
                 .map(route -> route.role(AccessRole.ADMIN).problems(ProblemKind.NO_LEDGER, ProblemKind.NO_QUORUM))
                 .toList();
+    }
+
+    private ApiResponse erase(ApiRequest request) throws ApiException {
+        ApiResponse report = requests(request).erase(node.config().ledger().deadline());
+        RecentSpans.eraseEverywhere(node);
+        return report;
     }
 
     private BackupRequests requests(ApiRequest request) throws ApiException {

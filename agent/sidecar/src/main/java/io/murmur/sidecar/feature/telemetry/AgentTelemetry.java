@@ -11,7 +11,6 @@ import io.murmur.sidecar.feature.dns.DnsServer;
 import io.murmur.sidecar.feature.event.Handlers;
 import io.murmur.sidecar.feature.service.Registrations;
 import io.murmur.sidecar.host.node.Node;
-import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.host.node.PatternWatch;
 import io.murmur.sidecar.host.node.Traces;
 import io.murmur.sidecar.host.node.View;
@@ -30,14 +29,16 @@ import io.murmur.telemetry.metric.ApplicationCounts;
 import io.murmur.telemetry.metric.FaultyGauge;
 import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.metric.SwarmGauges;
+import io.murmur.telemetry.recent.SpanBuffer;
 import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;
+import io.murmur.telemetry.trace.SpanSink;
+import io.murmur.telemetry.vocabulary.Instrumentation;
 import io.murmur.telemetry.vocabulary.Loss;
 import io.murmur.voting.chain.DecisionView;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.instrumentation.runtimetelemetry.RuntimeTelemetry;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  * Exports the metrics, traces and logs of the agent, its API and its JVM. Created only if the configuration has a
  * destination for them.
  */
-public final class AgentTelemetry implements Observer, AutoCloseable {
+public final class AgentTelemetry implements AgentSignals, AutoCloseable {
     private final long agent;
     private final Troubles troubles;
     private final boolean traces;
@@ -68,25 +69,33 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
     private final LogBridge log;
     private volatile Supplier<Config> current;
 
-    /** Returns null if only unusable variables name a destination. */
+    /**
+     * Returns null if only unusable variables name a destination.
+     *
+     * @param buffer also gets the spans, unless it is null
+     */
     public static @Nullable AgentTelemetry create(
-            Config config, long agent, String version, Troubles troubles, Consumer<String> warnings) {
+            Config config,
+            long agent,
+            String version,
+            Troubles troubles,
+            @Nullable SpanBuffer buffer,
+            Consumer<String> warnings) {
         return Pipelines.withUsableVariables(
                         config,
                         warnings,
                         usable -> usable.destinations().enabled()
-                                ? Optional.of(new AgentTelemetry(usable, agent, version, troubles))
+                                ? Optional.of(new AgentTelemetry(usable, agent, version, troubles, buffer))
                                 : Optional.<AgentTelemetry>empty())
                 .orElse(null);
     }
 
-    private AgentTelemetry(Config config, long agent, String version, Troubles troubles) {
+    private AgentTelemetry(Config config, long agent, String version, Troubles troubles, @Nullable SpanBuffer buffer) {
         TelemetryConfig settings = config.telemetry();
         this.agent = agent;
         this.troubles = troubles;
         String swarm = config.swarm().id();
-        AgentResource resource = new AgentResource(
-                agent, Node.name(config), swarm, config.agent().zone(), version);
+        AgentResource resource = resource(config, agent, version);
         this.rollup = settings.rollup() == RollupLevel.NONE ? null : new RollupExport(config, resource);
         this.current = () -> config;
         Supplier<List<String>> hosts = () -> current.get().api().hosts();
@@ -94,10 +103,14 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
                 ? Pipelines.start(config, resource, troubles, UnaryOperator.identity(), _ -> {}, hosts)
                 : Pipelines.start(config, resource, troubles, rollup::wrap, rollup::exported, hosts);
         this.destinations = config.destinations();
-        this.traces = config.destinations().traces();
-        SpanPolicy policy = traces ? SpanPolicy.share(settings.spanShare()) : SpanPolicy.off();
+        boolean exports = destinations.traces();
+        this.traces = exports || buffer != null;
+        SpanPolicy policy = exports ? SpanPolicy.share(settings.spanShare()) : SpanPolicy.off();
         FollowSettings following = traces ? settings.following() : FollowSettings.NONE;
-        this.telemetry = Telemetry.of(pipeline, settings.metrics(), policy, following, swarm.hashCode());
+        SpanSink sink = exports || buffer == null
+                ? SpanSink.exporting(Instrumentation.tracer(pipeline.openTelemetry()), buffer)
+                : LocalTracing.sink(config, agent, version, buffer);
+        this.telemetry = Telemetry.of(pipeline, settings.metrics(), sink, policy, following, swarm.hashCode());
         telemetry.observeTroubles(() -> kinds(troubles));
         OpenTelemetry openTelemetry = pipeline.openTelemetry();
         this.requests = new RequestSignals(pipeline, settings.metrics(), telemetry, policy);
@@ -113,29 +126,40 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
         this.log = LogBridge.install(openTelemetry);
     }
 
+    static AgentResource resource(Config config, long agent, String version) {
+        return new AgentResource(
+                agent, Node.name(config), config.swarm().id(), config.agent().zone(), version);
+    }
+
     /** Returns the destinations in use. */
     public Destinations destinations() {
         return destinations;
     }
 
-    /** Returns what the node needs to trace its inputs. */
+    @Override
     public Traces traces() {
         return new NodeTraces(telemetry.spans());
     }
 
-    /** Returns the instrumentation for API requests. */
+    @Override
     public RequestSignals requests() {
         return requests;
     }
 
-    /** Returns the instrumentation for checks, handlers, queries, calls, locks and changes of keys. */
+    @Override
     public FeatureSignals features() {
         return features;
     }
 
-    /** Creates the instrumentation for the agent's ledger. */
+    @Override
     public LedgerSignals ledger() {
-        return new LedgerSignals(pipeline.openTelemetry(), traces);
+        return new LedgerSignals(
+                pipeline.openTelemetry(), traces ? telemetry.spans().sink() : null);
+    }
+
+    @Override
+    public void flush() {
+        telemetry.spans().sink().flush();
     }
 
     /** Starts reporting the node's state, members, lost groups, decisions and swarm patterns. */
@@ -158,7 +182,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
         PatternWatch watch = node.patterns();
         telemetry.observePatterns(() ->
                 watch.current().stream().map(PatternWatch.Current::pattern).toList());
-        watch.addListener(pattern -> telemetry.patternDetected(now(), pattern));
+        watch.addListener(pattern -> telemetry.patternDetected(SpanSink.nowNanos(), pattern));
     }
 
     /** Called when the agent is about to leave the swarm. */
@@ -224,13 +248,8 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
     @Override
     public void event(Event event) {
         if (!(event instanceof CallEvent)) { // their feature records them, and they are too many to look at twice
-            telemetry.record(agent, now(), event);
+            telemetry.record(agent, SpanSink.nowNanos(), event);
         }
-    }
-
-    private static long now() {
-        Instant now = Instant.now();
-        return now.getEpochSecond() * 1_000_000_000L + now.getNano();
     }
 
     @Override

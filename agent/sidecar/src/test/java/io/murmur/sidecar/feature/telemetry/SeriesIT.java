@@ -18,7 +18,7 @@ import io.murmur.sidecar.feature.ledger.LocalLedger;
 import io.murmur.sidecar.feature.telemetry.OtlpReceiver.Mode;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.PlainHttp;
-import io.murmur.telemetry.FeatureRecorder;
+import io.murmur.telemetry.FeatureInstruments;
 import io.murmur.telemetry.Telemetry;
 import io.murmur.telemetry.export.AgentResource;
 import io.murmur.telemetry.export.Components;
@@ -96,7 +96,8 @@ class SeriesIT {
                 int others = all.stream()
                         .mapToInt(metric -> metric.getData().getPoints().size())
                         .sum();
-                int worstCase = Telemetry.seriesMax() + FeatureRecorder.SERIES + others + (failing ? 0 : OF_FAILURES);
+                int worstCase =
+                        Telemetry.seriesMax() + FeatureInstruments.SERIES + others + (failing ? 0 : OF_FAILURES);
                 assertTrue(worstCase <= SERIES_MAX, worstCase + ", of which JVM and SDK " + others + ": " + names(all));
                 assertEquals(
                         Set.of("jvm", "otel"),

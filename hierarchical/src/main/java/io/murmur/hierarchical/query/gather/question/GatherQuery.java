@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.query.gather.question;
 
+import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
@@ -18,6 +19,11 @@ public interface GatherQuery<A> {
 
     /** Returns the answer for one group or, if {@link #asksEveryAgent}, for the agent that has this state. */
     A answer(GroupState group);
+
+    /** Returns an agent's answer, which may also depend on its host if the query {@link #asksEveryAgent}. */
+    default A answer(GroupState group, AgentContext agent) {
+        return answer(group);
+    }
 
     /** Combines the answers of disjoint parts of the swarm. Associative and commutative. */
     A merge(A one, A other);

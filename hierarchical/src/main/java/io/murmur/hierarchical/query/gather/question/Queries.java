@@ -15,6 +15,7 @@ public final class Queries {
     static final int AGGREGATE = 8;
     static final int UNIT = 9;
     static final int AGENT_SERVICES = 10;
+    static final int TRACE = 11;
 
     private Queries() {}
 
@@ -36,6 +37,7 @@ public final class Queries {
             case AGGREGATE -> new AggregateQuery(Definition.read(from), from.u64());
             case UNIT -> new UnitQuery(from.u64());
             case AGENT_SERVICES -> new ServiceQuery(Fields.text(from), from.u16(), from.u64());
+            case TRACE -> new TraceQuery(from.u64(), from.u64(), from.u16());
             default -> throw new IllegalArgumentException("unknown kind of query: " + code);
         };
     }

@@ -1,0 +1,149 @@
+package io.murmur.sidecar.feature.trace;
+
+import io.murmur.hierarchical.query.gather.question.Fields;
+import io.murmur.protocol.call.CallOutcome;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.RecordWriter;
+import io.murmur.sidecar.api.gather.RateLimit;
+import io.murmur.sidecar.api.gather.RecentGathers;
+import io.murmur.sidecar.api.http.Route;
+import io.murmur.sidecar.feature.call.Workers;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.os.process.TaskThreads;
+import io.murmur.sidecar.trust.access.AccessRole;
+import io.murmur.telemetry.recent.BufferedSpan;
+import io.murmur.telemetry.recent.SpanBuffer;
+import io.murmur.telemetry.trace.SpanSink;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Gives this agent's spans of a trace to any member that asks. Thread-safe. */
+final class SpanService implements Workers.BuiltIn {
+
+    static final String NAME = "murmur/spans";
+    /** Leaves room in a response for the resource. */
+    static final int BYTES_MAX = 768 << 10;
+
+    private static final int PER_SECOND = 50;
+
+    private final Node node;
+    private final RecentSpans recent;
+    private final Supplier<List<Route>> routes;
+    private final RateLimit limit = new RateLimit(PER_SECOND);
+
+    /** @param group that of the requester; 0 in a flat swarm */
+    record Request(String trace, AccessRole role, long group, int bytesMax) {
+
+        Bytes encode() {
+            return new RecordWriter()
+                    .text(trace)
+                    .u8(role.includes(AccessRole.WRITE) ? 1 : 0) // an admin there is none here
+                    .u64(group)
+                    .u32(bytesMax)
+                    .toBytes();
+        }
+
+        /** Later releases may append fields. A malformed request asks for no spans. */
+        static Request decode(Bytes bytes) {
+            RecordReader from = new RecordReader(bytes);
+            return new Request(
+                    from.text(32), from.u8() == 1 ? AccessRole.WRITE : AccessRole.READ, from.u64(), from.u32());
+        }
+    }
+
+    /**
+     * An agent's part of a trace. Times are by its clock, since the Unix epoch.
+     *
+     * @param completeSinceNanos the agent has lost no span that ended later
+     * @param omitted the spans that did not fit
+     */
+    record Response(
+            long receivedNanos,
+            long sentNanos,
+            long completeSinceNanos,
+            long group,
+            int omitted,
+            Map<String, Object> resource,
+            List<BufferedSpan> spans) {
+
+        Bytes encode() {
+            RecordWriter to =
+                    new RecordWriter().u64(receivedNanos).u64(sentNanos).u64(completeSinceNanos);
+            BufferedSpan.write(to.u64(group).u32(omitted), resource).u16(spans.size());
+            spans.forEach(span -> span.write(to));
+            return to.toBytes();
+        }
+
+        /** Returns null if the response is malformed. */
+        static @Nullable Response decode(Bytes bytes) {
+            RecordReader from = new RecordReader(bytes);
+            Response response = new Response(
+                    time(from),
+                    time(from),
+                    time(from),
+                    from.u64(),
+                    Fields.count(from),
+                    BufferedSpan.readAttributes(from),
+                    from.list(from.u16(), BufferedSpan::read));
+            var _ = from.bytes(from.remaining()); // later releases may append fields
+            return from.isComplete() ? response : null;
+        }
+
+        private static long time(RecordReader from) {
+            return Math.clamp(from.u64(), 0, BufferedSpan.NANOS_MAX);
+        }
+    }
+
+    SpanService(Node node, RecentSpans recent, Supplier<List<Route>> routes) {
+        this.node = node;
+        this.recent = recent;
+        this.routes = routes;
+    }
+
+    /** An empty response means that the buffer is off. */
+    @Override
+    public void serve(Bytes body, BiConsumer<CallOutcome, Bytes> respond) {
+        long receivedNanos = SpanSink.nowNanos();
+        if (!limit.tryAcquire(node.nowNanos())) {
+            respond.accept(CallOutcome.BUSY, Bytes.NONE);
+            return;
+        }
+        TaskThreads.start(() -> {
+            Response response = read(Request.decode(body), false, receivedNanos);
+            respond.accept(CallOutcome.OK, response == null ? Bytes.NONE : response.encode());
+        });
+    }
+
+    /** Returns null if the buffer is off. May block. */
+    @Nullable
+    Response read(Request request, boolean local, long receivedNanos) {
+        SpanBuffer buffer = recent.current();
+        if (buffer == null) {
+            return null;
+        }
+        long group = RecentGathers.groupOf(node);
+        List<BufferedSpan> all =
+                redact(buffer.spans(request.trace), new SpanReader(request.role, local, request.group == group));
+        RecordWriter size = new RecordWriter();
+        List<BufferedSpan> fitting = all.stream()
+                .takeWhile(span -> span.write(size).length() <= Math.min(request.bytesMax, BYTES_MAX))
+                .toList();
+        long nowNanos = SpanSink.nowNanos();
+        return new Response(
+                receivedNanos,
+                nowNanos,
+                nowNanos - buffer.completeForNanos(),
+                group,
+                all.size() - fitting.size(),
+                fitting.isEmpty() ? Map.of() : buffer.resource(),
+                fitting);
+    }
+
+    List<BufferedSpan> redact(List<BufferedSpan> spans, SpanReader reader) {
+        return spans.stream().map(span -> reader.redact(span, routes)).toList();
+    }
+}
