@@ -36,6 +36,10 @@
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-exporter-otlp</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-exporter-logging</artifactId>
+    </dependency>
     <!-- Reads the response to an export. -->
     <dependency>
       <groupId>io.opentelemetry</groupId>

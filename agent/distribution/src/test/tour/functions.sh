@@ -40,3 +40,8 @@ id_of() {
 accepted() {
     curl -fsS 127.0.0.1:8888/metrics | grep -c "^otelcol_receiver_accepted.*otlp/$1.*transport=\"$2\".* [1-9]"
 }
+
+# Succeeds if the process $1 has printed a span, a metric and a log record.
+printed() {
+    grep -cF '[tracer: ' "$1.log" && grep -c '^metric: ' "$1.log" && grep -cF '[scopeInfo: ' "$1.log"
+}

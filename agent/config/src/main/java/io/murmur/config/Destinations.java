@@ -9,14 +9,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Where an agent's telemetry goes: its settings, and the {@code OTEL_*} variables for whatever those leave open.
  *
  * @param file a declarative configuration file; empty for none
  * @param prometheus the host:port of the Prometheus endpoint; empty for none
- * @param variables the variables for the SDK, in which each signal's exporter is {@code otlp} or {@code none}; empty
- *     if nothing is exported, or a file configures the SDK
+ * @param variables the variables for the SDK, in which each signal's exporter is {@code otlp}, {@code console},
+ *     both or {@code none}; empty if nothing is exported, or a file configures the SDK
  * @param used the names of the variables that take effect, sorted
  * @param ignored the reason for each variable that has no effect
  */
@@ -141,9 +142,10 @@ public record Destinations(
     private static void chooseExporter(String signal, Map<String, String> variables) {
         boolean hasEndpoint =
                 variables.containsKey(OTLP + "ENDPOINT") || variables.containsKey(OTLP + signal + "_ENDPOINT");
-        variables.compute(
-                exporter(signal),
-                (_, given) -> (given == null ? hasEndpoint : given.contains("otlp")) ? "otlp" : "none");
+        String given = variables.getOrDefault(exporter(signal), hasEndpoint ? "otlp" : "none");
+        List<String> chosen =
+                Stream.of("otlp", "console").filter(given::contains).toList();
+        variables.put(exporter(signal), chosen.isEmpty() ? "none" : String.join(",", chosen));
     }
 
     private static String exporter(String signal) {
@@ -157,11 +159,14 @@ public record Destinations(
         }
         StringJoiner exports =
                 new StringJoiner(", ").setEmptyValue(file.isEmpty() ? "nothing" : "as " + file + " says");
-        OtelVariables.SIGNALS.stream().filter(this::usesOtlp).forEach(signal -> {
+        OtelVariables.SIGNALS.stream().filter(signal -> uses(signal, "otlp")).forEach(signal -> {
             String url = variables.getOrDefault(
                     OTLP + signal + "_ENDPOINT", variables.getOrDefault(OTLP + "ENDPOINT", "localhost"));
             exports.add(signal.toLowerCase(Locale.ROOT) + " to " + Endpoint.withoutCredentials(url));
         });
+        OtelVariables.SIGNALS.stream()
+                .filter(signal -> uses(signal, "console"))
+                .forEach(signal -> exports.add(signal.toLowerCase(Locale.ROOT) + " to the console"));
         if (!prometheus.isEmpty()) {
             exports.add("metrics at " + prometheus);
         }
@@ -172,16 +177,20 @@ public record Destinations(
     public boolean enabled() {
         return !file.isEmpty()
                 || !prometheus.isEmpty()
-                || OtelVariables.SIGNALS.stream().anyMatch(this::usesOtlp);
+                || OtelVariables.SIGNALS.stream().anyMatch(this::pushes);
     }
 
     /** Returns whether spans are exported. */
     public boolean traces() {
-        return !file.isEmpty() || usesOtlp("TRACES");
+        return !file.isEmpty() || pushes("TRACES");
     }
 
-    private boolean usesOtlp(String signal) {
-        return "otlp".equals(variables.get(exporter(signal)));
+    private boolean pushes(String signal) {
+        return uses(signal, "otlp") || uses(signal, "console");
+    }
+
+    private boolean uses(String signal, String name) {
+        return variables.getOrDefault(exporter(signal), "").contains(name);
     }
 
     /** Omits the variables, which can hold credentials. */

@@ -152,6 +152,14 @@ public final class OtelVariables implements Config.Section {
             return new Format("(?i)" + String.join("|", words), "one of " + String.join(", ", words), true);
         }
 
+        private static Format exporters(String... names) {
+            String name = "(" + String.join("|", names) + ")";
+            return new Format(
+                    "(?i)none|" + name + "(\\s*,\\s*" + name + ")*+",
+                    "none, or one or more of " + String.join(", ", names),
+                    true);
+        }
+
         private static Format pairs(String key, String valueCharacter) {
             String pair = "\\s*(" + key + "\\s*=" + valueCharacter + "*+)?";
             return new Format(
@@ -200,14 +208,9 @@ public final class OtelVariables implements Config.Section {
         }
 
         private static void addExporters(Map<String, Format> all) {
-            all.put("OTEL_TRACES_EXPORTER", words("otlp", "none"));
-            all.put("OTEL_LOGS_EXPORTER", words("otlp", "none"));
-            all.put(
-                    "OTEL_METRICS_EXPORTER",
-                    new Format(
-                            "(?i)none|(otlp|prometheus)(\\s*,\\s*(otlp|prometheus))?",
-                            "otlp, prometheus, both or none",
-                            true));
+            all.put("OTEL_TRACES_EXPORTER", exporters("otlp", "console"));
+            all.put("OTEL_LOGS_EXPORTER", exporters("otlp", "console"));
+            all.put("OTEL_METRICS_EXPORTER", exporters("otlp", "console", "prometheus"));
             all.put("OTEL_EXPORTER_PROMETHEUS_HOST", new Format("[\\w.:-]+", "a host name or an IP address", false));
             all.put("OTEL_EXPORTER_PROMETHEUS_PORT", new Format(TelemetryConfig.PORT, "a port", false));
             for (String signal : List.of("", "TRACES_", "METRICS_", "LOGS_")) {

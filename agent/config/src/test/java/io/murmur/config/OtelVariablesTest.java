@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -115,6 +116,8 @@ class OtelVariablesTest {
                 "OTEL_EXPORTER_OTLP_PROTOCOL=http/json",
                 "OTEL_EXPORTER_OTLP_TIMEOUT=-1",
                 "OTEL_TRACES_EXPORTER=zipkin",
+                "OTEL_TRACES_EXPORTER=console,none",
+                "OTEL_LOGS_EXPORTER=console,prometheus",
                 "OTEL_TRACES_SAMPLER_ARG=1.5",
                 "OTEL_METRIC_EXPORT_INTERVAL=0",
                 "OTEL_RESOURCE_ATTRIBUTES=a=1,b",
@@ -208,6 +211,25 @@ class OtelVariablesTest {
                 "telemetry uses OTEL_SDK_DISABLED, and exports nothing",
                 read(yaml, "OTEL_SDK_DISABLED=true").destinations().effect());
         assertEquals("", read(yaml).destinations().effect());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            console           | OTEL_TRACES_EXPORTER  |                                    | traces to the console
+            Console , otlp    | OTEL_LOGS_EXPORTER    |                                    | logs to localhost, logs to the console
+            console,console   | OTEL_LOGS_EXPORTER    |                                    | logs to the console
+            prometheus,console| OTEL_METRICS_EXPORTER |                                    | metrics to the console, metrics at localhost:9464
+            otlp,console      | OTEL_TRACES_EXPORTER  | OTEL_EXPORTER_OTLP_ENDPOINT=vendor | traces to the console
+            console           | OTEL_TRACES_EXPORTER  | OTEL_SDK_DISABLED=true             | nothing
+            console           | OTEL_LOGS_EXPORTER    | MURMUR_TELEMETRY_ENDPOINT=http://localhost | traces to http://localhost, metrics to http://localhost, logs to the console
+            """)
+    void theConsoleIsADestinationAloneOrBesideOthers(String value, String name, @Nullable String other, String exports)
+            throws Exception {
+        Destinations destinations =
+                read("", name + "=" + value, other == null ? "A=b" : other).destinations();
+        assertEquals(exports, destinations.effect().replaceFirst(".*, and exports ", ""));
+        assertEquals(!exports.equals("nothing"), destinations.enabled());
+        assertEquals(exports.contains("traces"), destinations.traces());
     }
 
     @Test

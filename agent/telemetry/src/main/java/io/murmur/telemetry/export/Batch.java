@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * What an exporter is sending. Only the exporter knows that, and only its sender sees the response, so the exporter's
@@ -53,10 +54,11 @@ record Batch(Kind kind, int size) {
         }
     }
 
-    record Logs(LogRecordExporter delegate) implements LogRecordExporter {
+    record Logs(LogRecordExporter delegate, UnaryOperator<LogRecordData> mapping) implements LogRecordExporter {
         @Override
         public CompletableResultCode export(Collection<LogRecordData> logs) {
-            return new Batch(Kind.LOGS, logs.size()).export(() -> delegate.export(logs));
+            return new Batch(Kind.LOGS, logs.size())
+                    .export(() -> delegate.export(logs.stream().map(mapping).toList()));
         }
 
         @Override

@@ -1,6 +1,9 @@
 package io.murmur.telemetry.export;
 
 import io.opentelemetry.common.ComponentLoader;
+import io.opentelemetry.exporter.logging.LoggingMetricExporter;
+import io.opentelemetry.exporter.logging.LoggingSpanExporter;
+import io.opentelemetry.exporter.logging.SystemOutLogRecordExporter;
 import io.opentelemetry.sdk.common.export.GrpcSenderProvider;
 import io.opentelemetry.sdk.common.export.HttpSenderProvider;
 import io.opentelemetry.sdk.logs.export.LogRecordExporter;
@@ -25,6 +28,7 @@ public final class Components implements ComponentLoader {
     private final Senders senders;
     private final UnaryOperator<MetricReader> readers;
     private final Consumer<Boolean> accepted;
+    private final UnaryOperator<String> escape;
 
     /**
      * @param listener receives the outcome of each export
@@ -33,27 +37,42 @@ public final class Components implements ComponentLoader {
      */
     public Components(
             ExportListener listener, UnaryOperator<MetricReader> readers, Supplier<@Nullable SSLContext> defaultTls) {
-        this(listener, readers, defaultTls, _ -> {});
+        this(listener, readers, defaultTls, _ -> {}, UnaryOperator.identity());
     }
 
-    /** Also reports whether the receiver has accepted each export of metrics, if only in part. */
+    /**
+     * Creates the components of an agent.
+     *
+     * @param accepted learns whether the receiver has accepted each export of metrics, if only in part
+     * @param escape makes text safe to print as one line of the console
+     */
     public Components(
             ExportListener listener,
             UnaryOperator<MetricReader> readers,
             Supplier<@Nullable SSLContext> defaultTls,
-            Consumer<Boolean> accepted) {
-        this(new Senders(listener, defaultTls, false), readers, accepted);
+            Consumer<Boolean> accepted,
+            UnaryOperator<String> escape) {
+        this(new Senders(listener, defaultTls, false), readers, accepted, escape);
     }
 
-    private Components(Senders senders, UnaryOperator<MetricReader> readers, Consumer<Boolean> accepted) {
+    private Components(
+            Senders senders,
+            UnaryOperator<MetricReader> readers,
+            Consumer<Boolean> accepted,
+            UnaryOperator<String> escape) {
         this.senders = senders;
         this.readers = readers;
         this.accepted = accepted;
+        this.escape = escape;
     }
 
     /** Returns components for checking a configuration. They send nothing. */
     public static Components dryRun() {
-        return new Components(new Senders(ExportListener.NONE, () -> null, true), UnaryOperator.identity(), _ -> {});
+        return new Components(
+                new Senders(ExportListener.NONE, () -> null, true),
+                UnaryOperator.identity(),
+                _ -> {},
+                UnaryOperator.identity());
     }
 
     public boolean isDryRun() {
@@ -65,14 +84,28 @@ public final class Components implements ComponentLoader {
     }
 
     public SpanExporter wrap(SpanExporter exporter) {
+        if (exporter instanceof LoggingSpanExporter && !isDryRun()) {
+            ConsoleExporters.print(escape);
+        }
         return new Batch.Spans(exporter);
     }
 
     public LogRecordExporter wrap(LogRecordExporter exporter) {
-        return new Batch.Logs(exporter);
+        return new Batch.Logs(
+                exporter,
+                exporter instanceof SystemOutLogRecordExporter
+                        ? log -> ConsoleExporters.escaped(log, escape)
+                        : UnaryOperator.identity());
     }
 
-    public MetricExporter wrap(MetricExporter exporter) {
+    /** @param hasReceiver whether metrics also go to a receiver, whose outcomes count in place of the console's */
+    public MetricExporter wrap(MetricExporter exporter, boolean hasReceiver) {
+        if (exporter instanceof LoggingMetricExporter && !isDryRun()) {
+            ConsoleExporters.print(escape);
+            if (hasReceiver) {
+                return exporter;
+            }
+        }
         return new Batch.Metrics(exporter, senders.listener(), accepted);
     }
 

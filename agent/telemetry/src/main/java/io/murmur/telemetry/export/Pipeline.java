@@ -123,7 +123,10 @@ public final class Pipeline implements AutoCloseable {
                 .addTracerProviderCustomizer((traces, _) -> traces.setIdGenerator(new DerivedIds()))
                 .addSpanExporterCustomizer((exporter, _) -> components.wrap(exporter))
                 .addLogRecordExporterCustomizer((exporter, _) -> components.wrap(exporter))
-                .addMetricExporterCustomizer((exporter, _) -> components.wrap(exporter))
+                .addSpanProcessorCustomizer(ConsoleExporters::batched)
+                .addLogRecordProcessorCustomizer(ConsoleExporters::batched)
+                .addMetricExporterCustomizer((exporter, config) -> components.wrap(
+                        exporter, config.getList("otel.metrics.exporter").contains("otlp")))
                 .addMetricReaderCustomizer((reader, _) -> components.wrap(reader))
                 .addMeterProviderCustomizer((meters, _) -> {
                     readers.forEach(reader -> meters.registerMetricReader(components.wrap(reader), _ -> SERIES_MAX));

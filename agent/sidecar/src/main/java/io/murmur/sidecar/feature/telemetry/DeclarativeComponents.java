@@ -71,7 +71,7 @@ record DeclarativeComponents(Components components, Supplier<List<String>> hosts
             throw new DeclarativeConfigException("it needs a periodic reader");
         }
         PeriodicMetricReaderBuilder reader = PeriodicMetricReader.builder(
-                        components.wrap((MetricExporter) exporter.create(config)))
+                        components.wrap((MetricExporter) exporter.create(config), true))
                 .setInternalTelemetryVersion(InternalTelemetryVersion.LATEST)
                 .setInterval(Duration.ofMillis(settings.getInt("interval", 60_000)));
         Integer batchSize = settings.getInt("max_export_batch_size/development");

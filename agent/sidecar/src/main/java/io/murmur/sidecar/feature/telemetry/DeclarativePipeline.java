@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -43,6 +44,9 @@ final class DeclarativePipeline {
             traces.putObject("id_generator").putObject(DeclarativeComponents.IDS);
         }
         model.path("meter_provider").path("readers").forEach(reader -> adapt((ObjectNode) reader));
+        for (String provider : List.of("tracer_provider", "logger_provider")) {
+            model.path(provider).path("processors").forEach(DeclarativePipeline::batchConsole);
+        }
         ObjectNode sdk = model.withObjectProperty("instrumentation/development").withObject("/java/otel_sdk");
         sdk.putIfAbsent("internal_telemetry_version", sdk.textNode("latest"));
         return Pipeline.of(DeclarativeConfiguration.create(
@@ -62,6 +66,16 @@ final class DeclarativePipeline {
                 attributes.insertObject(0).put("name", key.getKey()).put("value", value.toString());
             }
         });
+    }
+
+    /** A simple processor would print on the event loop, which a full pipe would then block. */
+    private static void batchConsole(JsonNode node) {
+        if (node instanceof ObjectNode processor
+                && processor.size() == 1
+                && processor.at("/simple/exporter").has("console")) {
+            JsonNode exporter = processor.remove("simple").get("exporter");
+            processor.putObject("batch").put("schedule_delay", 100).set("exporter", exporter);
+        }
     }
 
     /**

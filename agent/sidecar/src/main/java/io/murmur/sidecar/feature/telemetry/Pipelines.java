@@ -4,6 +4,7 @@ import io.murmur.config.Config;
 import io.murmur.config.Destinations;
 import io.murmur.config.HostPort;
 import io.murmur.config.OtelVariables;
+import io.murmur.config.text.ControlCharacters;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.trust.access.TrustedCertificates;
@@ -82,7 +83,8 @@ public final class Pipelines {
         return build(
                 config,
                 agent,
-                new Components(health, readers, () -> defaultTls(config.destinations()), accepted),
+                new Components(
+                        health, readers, () -> defaultTls(config.destinations()), accepted, ControlCharacters::escape),
                 hosts);
     }
 
