@@ -4209,12 +4209,30 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Erasure"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
         "404":
           $ref: "#/components/responses/Problem"
           description: "`no-ledger`: This agent has no ledger."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: Precondition failed."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger is unavailable."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `no-quorum`: The ledger is unavailable."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`copies`: Fewer copies than requested."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
         default:
           $ref: "#/components/responses/Problem"
   /v1/sessions:
@@ -5344,6 +5362,145 @@ paths:
         "503":
           $ref: "#/components/responses/Problem"
           description: "`identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `signers`: Too few signers."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/traces:
+    get:
+      operationId: getTraces
+      summary: Lists the latest traces of which this agent keeps spans.
+      parameters:
+        - name: limit
+          in: query
+          required: false
+          description: How many traces to list.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 200
+            default: 20
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecentTraces"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-traces`: This agent keeps no traces."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/traces/{trace}:
+    get:
+      operationId: getTracesByTrace
+      summary: "Collects a recent trace from the swarm, as OTLP JSON. A field `gaps` says what it lacks."
+      parameters:
+        - name: trace
+          in: path
+          required: true
+          description: "The id of the trace: 32 hexadecimal digits."
+          schema:
+            type: string
+        - name: settle
+          in: query
+          required: false
+          description: "Whether to wait, for up to `within`, until the trace's writes have spread."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+        - name: within
+          in: query
+          required: false
+          description: How long to wait for each agent. At most `10s`.
+          schema:
+            type: string
+            default: 3s
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                type: object
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found. `no-traces`: This agent keeps no traces."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`traces`: Too many traces at once."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`not-running`: The agent is not responding."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/traces/{trace}/waterfall:
+    get:
+      operationId: getTracesByTraceWaterfall
+      summary: "Collects a recent trace from the swarm, and lays it out for reading."
+      parameters:
+        - name: trace
+          in: path
+          required: true
+          description: "The id of the trace: 32 hexadecimal digits."
+          schema:
+            type: string
+        - name: rows
+          in: query
+          required: false
+          description: "Folds the trace to this many rows, or to its slowest path if that has more."
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 5000
+            default: 24
+        - name: settle
+          in: query
+          required: false
+          description: "Whether to wait, for up to `within`, until the trace's writes have spread."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+        - name: within
+          in: query
+          required: false
+          description: How long to wait for each agent. At most `10s`.
+          schema:
+            type: string
+            default: 3s
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Waterfall"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: Not found. `no-traces`: This agent keeps no traces."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`traces`: Too many traces at once."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
   /v1/aggregates:
@@ -8164,6 +8321,24 @@ components:
           items:
             type: string
           description: passports that a former authority signed itself
+    Gap:
+      description: Something that a trace lacks.
+      type: object
+      required:
+        - kind
+        - agents
+        - text
+      properties:
+        kind:
+          type: string
+          description: "`silent`, `dead`, `busy`, `release`, `off`, `invalid`, `evicted`, `truncated`, `unreached`, `sampled`, `unasked` or `partial`"
+        agents:
+          type: integer
+          format: int32
+          description: how many agents it concerns; 0 if that is unknown
+        text:
+          type: string
+          description: a sentence that names some of them
     Group:
       description: "The agent's own group, or a group above it."
       type: object
@@ -9346,6 +9521,51 @@ components:
           items:
             $ref: "#/components/schemas/Question"
           description: "the open questions, then the most recent results"
+    RecentTrace:
+      description: This agent's part of a trace.
+      type: object
+      required:
+        - id
+        - name
+        - startMillis
+        - millis
+        - spans
+      properties:
+        id:
+          type: string
+          description: 32 hexadecimal digits
+        name:
+          type: string
+          description: "that of its first span; for a request, the method and the path"
+        subject:
+          type: string
+          description: the key or service of that span; absent if it has none
+        startMillis:
+          type: integer
+          format: int64
+          description: in Unix milliseconds
+        millis:
+          type: number
+          format: double
+          description: the time until its last span ended
+        spans:
+          type: integer
+          format: int32
+          description: the number of its spans
+        error:
+          type: string
+          description: why its first span failed; absent if it did not
+    RecentTraces:
+      description: The traces of which this agent keeps spans.
+      type: object
+      required:
+        - traces
+      properties:
+        traces:
+          type: array
+          items:
+            $ref: "#/components/schemas/RecentTrace"
+          description: the latest first
     Registration:
       description: A service to register.
       type: object
@@ -9749,6 +9969,57 @@ components:
           items:
             $ref: "#/components/schemas/ProofSigner"
           description: "the agents that were asked, but disagreed, refused or did not respond"
+    SpanRow:
+      description: "A span, or several that are folded."
+      type: object
+      required:
+        - depth
+        - agent
+        - name
+        - startMillis
+        - millis
+        - slowest
+        - folded
+      properties:
+        depth:
+          type: integer
+          format: int32
+          description: 0 if the trace lacks its parent
+        agent:
+          type: string
+          description: the agent's name; the number of agents for folded spans
+        name:
+          type: string
+          description: "the span's name; for a request, the method and the path"
+        subject:
+          type: string
+          description: its key or service; absent if it has none
+        startMillis:
+          type: number
+          format: double
+          description: the time since the start of the trace
+        millis:
+          type: number
+          format: double
+          description: its duration
+        error:
+          type: string
+          description: why it failed; absent if it did not
+        note:
+          type: string
+          description: "its peer, another group or a skewed clock; absent if there is nothing to note"
+        slowest:
+          type: boolean
+          description: whether it is on the path to the span that ended last
+        folded:
+          type: integer
+          format: int32
+          description: the number of spans that this row replaces; 0 for a span
+        attributes:
+          type: object
+          additionalProperties:
+            type: string
+          description: absent for folded spans
     Step:
       description: One step of a transaction.
       type: object
@@ -10310,6 +10581,49 @@ components:
         ifAbsent:
           type: boolean
           description: '`true` if the entry must not exist'
+    Waterfall:
+      description: "A trace, laid out for reading. Its times are corrected for the agents' clocks."
+      type: object
+      required:
+        - id
+        - startMillis
+        - millis
+        - spans
+        - summary
+        - gaps
+        - rows
+      properties:
+        id:
+          type: string
+          description: 32 hexadecimal digits
+        startMillis:
+          type: integer
+          format: int64
+          description: in Unix milliseconds
+        millis:
+          type: number
+          format: double
+          description: the time until its last span ended
+        spans:
+          type: integer
+          format: int32
+          description: "the number of its spans, including folded ones"
+        summary:
+          type: string
+          description: a sentence about its size and duration
+        slowest:
+          type: string
+          description: a sentence that names the longest step of the slowest path; absent for a single span
+        gaps:
+          type: array
+          items:
+            $ref: "#/components/schemas/Gap"
+          description: what it lacks
+        rows:
+          type: array
+          items:
+            $ref: "#/components/schemas/SpanRow"
+          description: each span is followed by its descendants
     Worker:
       description: A worker that takes calls.
       type: object

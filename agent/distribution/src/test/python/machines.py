@@ -115,6 +115,11 @@ class Machine:
     def murmur(self, *words: str, code: int = 0) -> str:
         return run(*self.enter, self.launcher, *words, env={"HOME": str(self.home)}, code=code)
 
+    def traced(self, *words: str) -> str:
+        """Runs a command with --trace, whatever its exit code, and returns its standard error."""
+        command = [*self.enter, str(self.launcher), *words, "--trace"]
+        return subprocess.run(command, env={**BARE, "HOME": str(self.home)}, capture_output=True, text=True).stderr
+
     def http(self, method: str, path: str, body: bytes | None = None) -> tuple[int, bytes]:
         def send() -> tuple[int, bytes]:
             with connect() as connection:

@@ -19,4 +19,5 @@ events:
     - {on: call, name: shout, run: [tr, a-z, A-Z]}
     - {on: call, name: fail, run: ["false"]}
 telemetry: {endpoint: "http://127.0.0.1:4318", interval: 5s, prometheus: "127.0.0.1:9464", metrics: all, spanShare: 1,
-  followShare: 0.9, followsPerSecond: 20, followHops: 4, followCeiling: 10, variables: false}
+  followShare: 0.9, followsPerSecond: 20, followHops: 4, followCeiling: 10, traceBuffer: 2MiB,
+  variables: false}

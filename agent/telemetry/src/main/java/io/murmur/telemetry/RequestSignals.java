@@ -96,9 +96,7 @@ public final class RequestSignals {
             if (application.isSampled() && admission.admits(application, writing, nowNanos())) {
                 request.trace(path, query, extracted, TraceIds.child(application), true);
             } else if (application.isSampled()) {
-                request.refusal = admission.picks(TraceAdmission.traceLow(application))
-                        ? TraceContextOutcome.LIMITED
-                        : TraceContextOutcome.NOT_PICKED;
+                request.refusal = admission.refusal(application);
             }
             return request;
         }

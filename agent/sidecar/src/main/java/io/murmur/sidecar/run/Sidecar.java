@@ -204,6 +204,15 @@ public final class Sidecar implements AutoCloseable {
         return features.add(feature);
     }
 
+    /** Returns the started feature of a class. */
+    public <F extends Feature> F feature(Class<F> type) {
+        return features.all().stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .findFirst()
+                .orElseThrow();
+    }
+
     public Node node() {
         return node;
     }

@@ -3,6 +3,7 @@ package io.murmur.sidecar.upgrade;
 import static io.murmur.sidecar.feature.call.Calling.awaitInstances;
 import static io.murmur.sidecar.feature.call.Calling.inBackground;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.sidecar.api.http.Events;
@@ -10,6 +11,7 @@ import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.feature.call.CallDocuments.IncomingCallDocument;
 import io.murmur.sidecar.feature.call.CallDocuments.WorkerDocument;
 import io.murmur.sidecar.feature.telemetry.OtlpReceiver;
+import io.murmur.sidecar.testing.CommandRun;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +74,15 @@ class EarlierCalleeIT {
         }
     }
 
+    private static void assertTraceSaysWhatItLacks(MixedAgents agents) {
+        String current = CommandRun.at("127.0.0.1:" + agents.api(1).address().getPort(), "put", "a", "b", "--trace")
+                .err();
+        assertTrue(current.contains("create a") && current.contains(": release 0.6 or earlier."), current);
+        CommandRun old = CommandRun.at("127.0.0.1:" + agents.api(0).address().getPort(), "put", "a", "c", "--trace");
+        old.expect(0);
+        assertTrue(old.err().contains("the agent runs release 0.6 or earlier"), old.err());
+    }
+
     private static void assertExchangesCalls(Path folder, String topology, int size) throws Exception {
         MixedAgents.oldClassPath();
         try (OtlpReceiver receiver = new OtlpReceiver();
@@ -97,6 +108,7 @@ class EarlierCalleeIT {
             }
             assertStreams(agents.api(0), agents.api(size - 1), "new-parts");
             assertStreams(agents.api(size - 1), agents.api(0), "old-parts");
+            assertTraceSaysWhatItLacks(agents);
             receiver.await(
                     "an export",
                     () -> !receiver.sum(MurmurMetrics.WIRE_REFUSALS.name()).isEmpty());

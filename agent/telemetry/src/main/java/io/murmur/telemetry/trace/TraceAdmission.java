@@ -75,6 +75,11 @@ public final class TraceAdmission {
         return enabled && share.samples(traceLow);
     }
 
+    /** Returns why {@link #admits} has refused a request. */
+    public TraceContextOutcome refusal(SpanContext request) {
+        return share.samples(traceLow(request)) ? TraceContextOutcome.LIMITED : TraceContextOutcome.NOT_PICKED;
+    }
+
     /** Returns whether the swarm has room for another traced write. */
     public synchronized boolean hasRoom(long nowNanos) {
         return swarm.hasToken(nowNanos) || kept.tryAcquire(nowNanos);
@@ -97,7 +102,7 @@ public final class TraceAdmission {
     }
 
     /** Returns the lower half of a trace id. */
-    public static long traceLow(SpanContext span) {
+    static long traceLow(SpanContext span) {
         return HexFormat.fromHexDigitsToLong(span.getTraceId(), HALF, 2 * HALF);
     }
 

@@ -37,6 +37,7 @@ import io.murmur.telemetry.vocabulary.Instrumentation;
 import io.murmur.telemetry.vocabulary.Loss;
 import io.murmur.voting.chain.DecisionView;
 import io.opentelemetry.api.OpenTelemetry;
+import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.instrumentation.runtimetelemetry.RuntimeTelemetry;
 import java.time.Duration;
 import java.util.List;
@@ -103,12 +104,13 @@ public final class AgentTelemetry implements AgentSignals, AutoCloseable {
                 ? Pipelines.start(config, resource, troubles, UnaryOperator.identity(), _ -> {}, hosts)
                 : Pipelines.start(config, resource, troubles, rollup::wrap, rollup::exported, hosts);
         this.destinations = config.destinations();
-        boolean exports = destinations.traces();
+        Tracer tracer = Instrumentation.tracer(pipeline.openTelemetry());
+        boolean exports = destinations.traces() && tracer.isEnabled(); // a declarative file may have no processor
         this.traces = exports || buffer != null;
         SpanPolicy policy = exports ? SpanPolicy.share(settings.spanShare()) : SpanPolicy.off();
         FollowSettings following = traces ? settings.following() : FollowSettings.NONE;
         SpanSink sink = exports || buffer == null
-                ? SpanSink.exporting(Instrumentation.tracer(pipeline.openTelemetry()), buffer)
+                ? SpanSink.exporting(tracer, buffer)
                 : LocalTracing.sink(config, agent, version, buffer);
         this.telemetry = Telemetry.of(pipeline, settings.metrics(), sink, policy, following, swarm.hashCode());
         telemetry.observeTroubles(() -> kinds(troubles));

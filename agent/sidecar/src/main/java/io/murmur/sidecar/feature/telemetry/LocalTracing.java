@@ -17,7 +17,11 @@ import io.murmur.telemetry.trace.TraceAdmission;
 import io.murmur.telemetry.vocabulary.Build;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.trace.Tracer;
+import io.opentelemetry.context.Context;
+import io.opentelemetry.sdk.trace.ReadWriteSpan;
+import io.opentelemetry.sdk.trace.ReadableSpan;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
+import io.opentelemetry.sdk.trace.SpanProcessor;
 import io.opentelemetry.sdk.trace.samplers.Sampler;
 
 /**
@@ -42,15 +46,35 @@ public final class LocalTracing implements AgentSignals {
         return SpanSink.deferred(() -> Sdk.tracer(config, agent, version), buffer);
     }
 
-    /** A class of its own, so that verifying the outer one loads nothing of the SDK. */
-    private static final class Sdk {
+    /**
+     * A class of its own, so that verifying the outer one loads nothing of the SDK. It is an empty processor, because the
+     * SDK records nothing without one.
+     */
+    private static final class Sdk implements SpanProcessor {
         static Tracer tracer(Config config, long agent, String version) {
             return SdkTracerProvider.builder()
                     .setResource(AgentTelemetry.resource(config, agent, version).resource())
                     .setSampler(Sampler.alwaysOn())
                     .setIdGenerator(new DerivedIds())
+                    .addSpanProcessor(new Sdk())
                     .build()
                     .get(Build.SCOPE);
+        }
+
+        @Override
+        public void onStart(Context parent, ReadWriteSpan span) {}
+
+        @Override
+        public boolean isStartRequired() {
+            return false;
+        }
+
+        @Override
+        public void onEnd(ReadableSpan span) {}
+
+        @Override
+        public boolean isEndRequired() {
+            return false;
         }
     }
 

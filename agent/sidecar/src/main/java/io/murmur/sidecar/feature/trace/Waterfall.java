@@ -180,7 +180,9 @@ final class Waterfall {
         NavigableMap<Long, String> steps = new TreeMap<>();
         for (int i = 0; i < slowest.size(); i++) {
             SpanNode node = slowest.get(i);
-            String work = "in " + SpanLabels.name(node.span) + " at " + node.agent.name();
+            String subject = SpanLabels.subject(node.span);
+            String work = "in " + SpanLabels.name(node.span) + (subject == null ? "" : " " + subject) + " at "
+                    + node.agent.name();
             SpanNode next = i + 1 < slowest.size() ? slowest.get(i + 1) : node;
             String sender = next.span.kind() == SpanKind.CONSUMER ? names.get(next.span.text("murmur.peer.id")) : null;
             boolean remote = next.agent.id() != node.agent.id();

@@ -185,6 +185,7 @@ final class OpenApi {
                     case "{element}", "{field}" -> "The " + name + ". A `/` in it may be literal or encoded as `%2F`.";
                     case "{aggregate}" ->
                         "The name of the aggregate or value: up to 48 bytes, with a `/` encoded as `%2F`.";
+                    case "{trace}" -> "The id of the trace: 32 hexadecimal digits.";
                     case "{tag}" -> "The name of the tag.";
                     case "{voter}" -> "The name or id of the voter.";
                     default -> throw new AssertionError("describe the parameter of " + route.path() + " here");
@@ -260,6 +261,9 @@ final class OpenApi {
         if (document != null) {
             Map<String, Object> one = schemas.reference(document);
             return Map.of("schema", declared.list() ? Ordered.map("type", "array", "items", one) : one);
+        }
+        if (declared.type().equals("application/json")) { // a format that others define
+            return Map.of("schema", Map.of("type", "object"));
         }
         return route.events().isEmpty()
                 ? BINARY

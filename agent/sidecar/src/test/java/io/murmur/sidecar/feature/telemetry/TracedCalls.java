@@ -1,8 +1,13 @@
 package io.murmur.sidecar.feature.telemetry;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.feature.telemetry.OtlpReceiver.ReceivedSpan;
 import io.murmur.sidecar.run.Sidecar;
+import io.opentelemetry.proto.common.v1.KeyValue;
+import io.opentelemetry.proto.trace.v1.Span;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -11,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Sends requests, each in a trace of its own, and checks those traces. */
 final class TracedCalls implements AutoCloseable {
@@ -21,7 +27,7 @@ final class TracedCalls implements AutoCloseable {
     private int sent;
 
     /** @param work the name of a span that {@code agents} agents must have */
-    private record Expected(String request, String trace, String work, int agents) {}
+    private record Expected(Sidecar agent, String request, String trace, String work, int agents) {}
 
     TracedCalls() throws IOException {}
 
@@ -49,7 +55,7 @@ final class TracedCalls implements AutoCloseable {
             throws IOException, InterruptedException {
         String trace = newTrace();
         HttpResponse<String> response = send(agent, request, body, trace);
-        expected.add(new Expected(request + " (" + response.statusCode() + ")", trace, work, agents));
+        expected.add(new Expected(agent, request + " (" + response.statusCode() + ")", trace, work, agents));
         return response.body();
     }
 
@@ -60,6 +66,61 @@ final class TracedCalls implements AutoCloseable {
         } catch (AssertionError e) {
             throw new AssertionError(String.join("\n", lacking()), e);
         }
+    }
+
+    /** Waits until the agents' buffers have the spans that the receiver has. */
+    void awaitFetched() throws Exception {
+        for (Expected each : expected) {
+            Eventually.until(() -> {
+                JsonNode fetched = new ObjectMapper()
+                        .readTree(Requests.to(each.agent)
+                                .get("/v1/traces/" + each.trace)
+                                .body());
+                return fetched.findParents("startTimeUnixNano").stream()
+                        .map(TracedCalls::describe)
+                        .collect(Collectors.toSet())
+                        .equals(traces().getOrDefault(each.trace, List.of()).stream()
+                                .map(TracedCalls::describe)
+                                .collect(Collectors.toSet()));
+            });
+        }
+    }
+
+    private static List<Object> describe(JsonNode span) {
+        return List.of(
+                Stream.of("spanId", "parentSpanId", "name", "kind", "startTimeUnixNano", "endTimeUnixNano")
+                        .map(field -> span.path(field).asText())
+                        .toList(),
+                span.path("status").path("code").asInt(),
+                span.path("attributes")
+                        .valueStream()
+                        .collect(Collectors.toMap(
+                                each -> each.path("key").asText(),
+                                each -> each.path("value").elements().next().asText())));
+    }
+
+    private static List<Object> describe(ReceivedSpan received) {
+        Span span = received.span();
+        return List.of(
+                Stream.of(
+                                received.id(),
+                                received.parent(),
+                                span.getName(),
+                                span.getKindValue(),
+                                span.getStartTimeUnixNano(),
+                                span.getEndTimeUnixNano())
+                        .map(String::valueOf)
+                        .toList(),
+                span.getStatus().getCodeValue(),
+                span.getAttributesList().stream()
+                        .collect(Collectors.toMap(
+                                KeyValue::getKey,
+                                each -> each.getValue()
+                                        .getAllFields()
+                                        .values()
+                                        .iterator()
+                                        .next()
+                                        .toString())));
     }
 
     private List<String> lacking() {

@@ -303,6 +303,7 @@ class TracedRoutesIT {
         swarm.awaitConvergence();
         send(follower, READ);
         calls.awaitAll();
+        calls.awaitFetched();
     }
 
     @Test
@@ -355,6 +356,7 @@ class TracedRoutesIT {
             swarm.awaitConvergence();
         }
         calls.awaitAll();
+        calls.awaitFetched();
         swarm.close(); // before its directories go
     }
 

@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.telemetry.recent;
+
+import org.jspecify.annotations.NullMarked;
