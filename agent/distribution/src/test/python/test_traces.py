@@ -65,14 +65,16 @@ def spans_of(otlp: Any) -> dict[str, set[str]]:
 
 class TracesTest(test_networks.InternetTest):
     def tree(self, servers: int, settings: str = "") -> tuple[list[Machine], Machine, Machine]:
-        """Returns the servers, a relayed laptop, and its router. Only the laptop has a slow worker."""
+        """Returns the servers, a relayed laptop, and its link to its NAT. Only the laptop has a slow worker."""
         echo = "{on: call, name: echo, run: [/usr/bin/cat]}"
         slow = "{on: call, name: slow, run: [/usr/bin/sleep, '0.8']}"
         config = write(Path("server.yaml"), f"{TREE}{settings}\nevents: {{handlers: [{echo}]}}")
         own = write(Path("laptop.yaml"), f"{TREE}{settings}\nevents: {{handlers: [{echo}, {slow}]}}")
         machines = [self.machine(f"server{n}").plug(self.internet, f"10.{n}.0.") for n in range(servers)]
         router = self.router(1)
-        laptop = self.machine("laptop").plug(router, "192.168.1.")
+        link = self.machine("link").plug(router, "192.168.9.")
+        router.sh("ip route add 192.168.1.0/24 via 192.168.9.2")
+        laptop = self.machine("laptop").plug(link, "192.168.1.")
         token = self.init(machines[0], "--config", str(config))
         for server in machines[1:]:
             server.start("join", token, "--config", config)
@@ -85,7 +87,7 @@ class TracesTest(test_networks.InternetTest):
             return not members["coverage"]["partial"] and len(members["members"]) == servers + 1
 
         until(lambda: all(map(lists_all, [*machines, laptop])))
-        return machines, laptop, router
+        return machines, laptop, link
 
     def assert_trace(self, machine: Machine, words: str, pattern: str) -> None:
         """Retries, because a cold agent on a busy machine can be the slowest step."""
@@ -101,13 +103,13 @@ class TracesTest(test_networks.InternetTest):
     def test_a_trace_points_to_a_slow_worker_a_delayed_link_and_a_paused_agent(self) -> None:
         if not Path("/dev/net/tun").exists():
             self.skipTest("needs /dev/net/tun")
-        servers, laptop, router = self.tree(5)
+        servers, laptop, link = self.tree(5)
         caller = next(server for server in servers if self.group(server) != self.group(laptop))
 
         self.assert_trace(laptop, "put greeting hello", r"(?s)another group.*at 6 of 6 agents")
         self.assert_trace(caller, "call slow x", r"Slowest step: \d{3,} ms in call slow at laptop")
 
-        router.degrade(0.2, 0)
+        link.degrade(0.2, 0)
         self.assert_trace(caller, "call echo x --agent laptop", rf"\d{{3,}} ms between {caller.name} and laptop")
         self.assert_trace(caller, "put greeting again", r"Slowest step: \d{3,} ms between server\d and laptop")
 
@@ -152,7 +154,7 @@ class TracesTest(test_networks.InternetTest):
         return trace
 
     def test_the_collector_gets_the_same_spans(self) -> None:
-        ports = ["--grpc-port=4401", "--http-port=4402", "--admin-port=4403", "--inactivity-timeout=0"]
+        ports = ["--grpc-port=4401", "--http-port=4402", "--admin-port=4403"]
         check = self.beside("live-check", str(MODULE.parents[1] / "murmur"), "schema", "live-check", *ports)
         exported = self.receive_spans()
         servers, laptop, _ = self.tree(9, "telemetry: {endpoint: 'http://198.18.1.1:4318', spanShare: 0}")

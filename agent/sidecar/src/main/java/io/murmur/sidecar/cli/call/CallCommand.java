@@ -109,7 +109,8 @@ public final class CallCommand extends ApiCommand {
                         + idempotent + callee() + Client.repeated("where", where) + (waits ? "&wait=true" : "");
         byte[] request = request();
         Client client = client();
-        var _ = client.get("/v1/access"); // an agent that is unreachable now has certainly not got the call
+        // an agent that is unreachable now has certainly not got the call
+        var _ = client.tracedBy(null).get("/v1/access");
         Map<String, String> headers = new HashMap<>(Map.of(AGENT_ID, "", AGENT_NAME, ""));
         try {
             if (streams) {

@@ -19,6 +19,8 @@ final class SpanNode {
     /** Bounds recursion, whatever parents other agents claim. Deeper spans become roots. */
     private static final int DEPTH_MAX = 64;
 
+    private static final String ANNOUNCED = "multicast announced";
+
     final BufferedSpan span;
     final AgentSpans agent;
     /** In the order of their starts. */
@@ -42,7 +44,9 @@ final class SpanNode {
     /** Returns the spans whose parents the trace lacks, such as those below an application's span. */
     static List<SpanNode> roots(List<AgentSpans> agents) {
         List<SpanNode> all = agents.stream()
-                .flatMap(agent -> agent.spans().stream().map(span -> new SpanNode(span, agent)))
+                .flatMap(agent -> agent.spans().stream()
+                        .filter(span -> !isAnnouncement(span, agent))
+                        .map(span -> new SpanNode(span, agent)))
                 .sorted(Comparator.comparingLong(node -> node.startNanos))
                 .toList();
         Set<Long> ids = all.stream().map(node -> node.span.id()).collect(Collectors.toSet());
@@ -59,6 +63,12 @@ final class SpanNode {
                 });
         roots.sort(Comparator.comparingLong(node -> node.startNanos));
         return roots;
+    }
+
+    /** An agent announces an entry up to a second after applying it, in case a member lacks it. That would hide the hops. */
+    private static boolean isAnnouncement(BufferedSpan span, AgentSpans agent) {
+        return span.name().equals(ANNOUNCED)
+                && agent.spans().stream().anyMatch(other -> !other.name().equals(ANNOUNCED));
     }
 
     private void place(Map<Long, Deque<SpanNode>> byParent, int depth) {

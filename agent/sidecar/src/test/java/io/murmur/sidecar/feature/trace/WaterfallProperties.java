@@ -121,6 +121,7 @@ class WaterfallProperties {
         add(0, 1, 0, "create", SpanKind.PRODUCER, 0, 1);
         IntStream.range(2, 200).forEach(id -> add(id, id, 1, "process", SpanKind.CONSUMER, 2, 1));
         add(200, 200, 199, "process", SpanKind.CONSUMER, 403, 1);
+        add(0, 201, 1, "multicast announced", SpanKind.INTERNAL, 900, 1);
 
         StringWriter text = new StringWriter();
         WaterfallText.print(layOut(5), new PrintWriter(text));
