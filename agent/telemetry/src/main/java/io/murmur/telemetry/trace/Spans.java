@@ -16,7 +16,6 @@ import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.CreationContext;
 import io.murmur.telemetry.trace.QuestionTraces.QuestionSpan;
-import io.murmur.telemetry.vocabulary.TreeChange;
 import io.murmur.voting.census.CensusEvent;
 import io.murmur.voting.chain.DecisionEvent;
 import io.opentelemetry.api.trace.Span;
@@ -136,9 +135,9 @@ public final class Spans implements Tracer {
             case IndexEvent.Answered e when !e.first() -> own(agent, nowNanos, e);
             case Traced e when e.span() != null -> Place.of(e.span());
             case Traced _ -> policy.isExhaustive() ? own(agent, nowNanos, event) : null; // it was sampled at its start
-            case SpreadEvent.JobReceived e -> multicast(agent, nowNanos, e.entry(), event);
-            case SpreadEvent.Announced e -> multicast(agent, nowNanos, e.entry(), event);
-            case SpreadEvent.Abandoned e -> multicast(agent, nowNanos, e.entry(), event);
+            case SpreadEvent.JobReceived e -> multicast(agent, nowNanos, e.entry(), event, e.from());
+            case SpreadEvent.Announced e -> multicast(agent, nowNanos, e.entry(), event, 0);
+            case SpreadEvent.Abandoned e -> multicast(agent, nowNanos, e.entry(), event, ~e.to());
             case TreeEvent.Elected(int _, long _, ElectionEvent.Followed led)
             when policy.active() ->
                 derived(Operation.trace(seed, agent, nowNanos, event), agent, nowNanos, led.leader());
@@ -187,17 +186,19 @@ public final class Spans implements Tracer {
         return !crossesGroups || policy.isExhaustive();
     }
 
-    private @Nullable Place multicast(long agent, long nowNanos, @Nullable Entry entry, Event.Extended event) {
+    /** @param subject distinguishes an agent's simultaneous steps */
+    private @Nullable Place multicast(
+            long agent, long nowNanos, @Nullable Entry entry, Event.Extended event, long subject) {
         SpanContext parent = entry == null ? null : entries.find(agent, entry);
         if (parent != null) {
-            return Place.under(parent, agent, nowNanos, TreeChange.discriminator(event));
+            return Place.under(parent, agent, nowNanos, subject);
         }
         if (!policy.isExhaustive()) {
             return null;
         }
         return entry == null
                 ? own(agent, nowNanos, event)
-                : derived(Operation.entry(seed, entry), agent, nowNanos, TreeChange.discriminator(event));
+                : derived(Operation.entry(seed, entry), agent, nowNanos, subject);
     }
 
     private @Nullable Place closed(long agent, long nowNanos, Hash question) {

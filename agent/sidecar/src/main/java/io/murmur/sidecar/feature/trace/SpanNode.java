@@ -19,8 +19,6 @@ final class SpanNode {
     /** Bounds recursion, whatever parents other agents claim. Deeper spans become roots. */
     private static final int DEPTH_MAX = 64;
 
-    private static final String ANNOUNCED = "multicast announced";
-
     final BufferedSpan span;
     final AgentSpans agent;
     /** In the order of their starts. */
@@ -43,9 +41,11 @@ final class SpanNode {
 
     /** Returns the spans whose parents the trace lacks, such as those below an application's span. */
     static List<SpanNode> roots(List<AgentSpans> agents) {
+        boolean onlyRoutine =
+                agents.stream().flatMap(agent -> agent.spans().stream()).allMatch(SpanNode::isRoutine);
         List<SpanNode> all = agents.stream()
                 .flatMap(agent -> agent.spans().stream()
-                        .filter(span -> !isAnnouncement(span, agent))
+                        .filter(span -> onlyRoutine || !isRoutine(span))
                         .map(span -> new SpanNode(span, agent)))
                 .sorted(Comparator.comparingLong(node -> node.startNanos))
                 .toList();
@@ -65,10 +65,12 @@ final class SpanNode {
         return roots;
     }
 
-    /** An agent announces an entry up to a second after applying it, in case a member lacks it. That would hide the hops. */
-    private static boolean isAnnouncement(BufferedSpan span, AgentSpans agent) {
-        return span.name().equals(ANNOUNCED)
-                && agent.spans().stream().anyMatch(other -> !other.name().equals(ANNOUNCED));
+    /**
+     * A step of a multicast repeats its {@code process} span, or follows it by up to a second in case a member lacks the
+     * entry. Either would hide the hops.
+     */
+    private static boolean isRoutine(BufferedSpan span) {
+        return span.name().startsWith("multicast ") && !span.failed();
     }
 
     private void place(Map<Long, Deque<SpanNode>> byParent, int depth) {
