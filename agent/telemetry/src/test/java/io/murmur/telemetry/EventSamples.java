@@ -29,8 +29,12 @@ public final class EventSamples {
     private EventSamples() {}
 
     static Entry entry(long owner, long version) {
+        return entry(owner, version, Scope.SWARM);
+    }
+
+    private static Entry entry(long owner, long version, Scope scope) {
         byte[] text = "cup".getBytes(StandardCharsets.UTF_8);
-        return Entry.put(new Origin(version, owner, Scope.SWARM), text, text, new Hasher());
+        return Entry.put(new Origin(version, owner, scope), text, text, new Hasher());
     }
 
     public static List<Event> all() {
@@ -41,6 +45,8 @@ public final class EventSamples {
                 new Event.ExchangesTimedOut(2),
                 new Event.RepairStarted(PEER),
                 new Event.EntryWritten(entry),
+                new Event.EntryWritten(entry(PEER, 78, Scope.GROUP)),
+                new Event.EntryWritten(entry(PEER, 79, Scope.AGENT)),
                 new Event.EntryApplied(entry, PEER, 4, 12_000_000),
                 new Event.TombstonesCollected(5, 70),
                 new Event.ContentFetched(CONTENT, Bytes.of(new byte[100])),
