@@ -14,6 +14,7 @@ import {Overview, Problems} from './overview.js';
 import {Card, Disabled, Heading} from './parts.js';
 import {Service, Services} from './services.js';
 import * as swarm from './swarm.js';
+import {Trace, Traces} from './traces.js';
 import {Tree} from './tree.js';
 import * as troubles from './troubles.js';
 import {KINDS, Value, Values} from './values.js';
@@ -23,7 +24,7 @@ import {html, useLayoutEffect, useRef, useState, useTopic} from './view.js';
 const HIDDEN_MILLIS = 5_000;
 
 const SECTIONS = {'': 'Overview', tree: 'Tree', agents: 'Agents', services: 'Services', keys: 'Keys', counters: 'Values',
-  ledger: 'Ledger', decisions: 'Decisions', events: 'Events'};
+  ledger: 'Ledger', decisions: 'Decisions', events: 'Events', traces: 'Traces'};
 
 /** By the first part of an address: the view, the view if the address has a subject, and the section if it differs. */
 const VIEWS = new Map(Object.entries({
@@ -42,6 +43,7 @@ const VIEWS = new Map(Object.entries({
   'ledger-key': {view: LedgerKeys, ofSubject: LedgerKey, section: 'ledger'},
   decisions: {view: Decisions, ofSubject: Decision},
   events: {view: Events},
+  traces: {view: Traces, ofSubject: Trace},
 }));
 
 function Unknown() {

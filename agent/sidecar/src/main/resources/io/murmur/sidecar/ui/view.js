@@ -12,7 +12,7 @@ const RELOAD_MILLIS = 500;
 /** A slow request is repeated less often, so that the page takes at most a fifth of one connection. */
 const RELOAD_FACTOR = 4;
 /** Only a restart of the agent resolves these problems. */
-const DISABLED = ['flat', 'no-ledger', 'no-authority'];
+const DISABLED = ['flat', 'no-ledger', 'no-authority', 'no-traces'];
 
 function useRender() {
   return useReducer(count => count + 1, 0)[1];

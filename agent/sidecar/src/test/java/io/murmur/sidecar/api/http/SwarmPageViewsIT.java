@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.murmur.protocol.testing.Eventually;
+import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.CommandTrace;
 import io.murmur.sidecar.cli.demo.RunningDevSwarm;
 import io.murmur.sidecar.cli.demo.RunningDevSwarm.Agent;
 import io.murmur.sidecar.feature.ledger.LockDocuments.SessionDocument;
@@ -14,6 +16,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -383,6 +386,51 @@ class SwarmPageViewsIT {
         assertUsable();
         browser.click(".trail a");
         browser.awaitText("#results tbody", "Ship " + MARKUP);
+        assertUsable();
+    }
+
+    @Test
+    void showsATraceAcrossGroupsAndRequestsItOnlyOnDemand() throws Exception {
+        open("#/traces/" + "1".repeat(32));
+        browser.awaitText("#waterfall", "To make a new trace");
+        assertUsable(); // makes one
+        browser.click("#waterfall p a");
+        browser.await("([...document.querySelectorAll('#traces tbody tr')]"
+                + ".find(row => row.textContent.includes('trace-example')).querySelector('a').click(), true)");
+        for (Agent agent : agents.subList(1, agents.size())) {
+            browser.awaitText(".waterfall", agent.name() + " process");
+        }
+        browser.awaitText(".waterfall .slowest", "◆");
+        assertUsable();
+
+        int requests = browser.evaluate("""
+                (async () => {
+                  let count = 0;
+                  const original = fetch;
+                  window.fetch = (path, options) => (count += path.includes('/waterfall'), original(path, options));
+                  const swarm = await import('./swarm.js');
+                  await new Promise(resolve => swarm.on('beat', resolve));
+                  await new Promise(resolve => swarm.on('beat', resolve));
+                  document.querySelector('.heading button').click();
+                  await new Promise(requestAnimationFrame);
+                  return count;
+                })()""").asInt();
+        assertEquals(1, requests, "only the button loads the trace again");
+    }
+
+    @Test
+    void unfoldsALargeTrace() throws Exception {
+        String changes = IntStream.range(0, 30)
+                .mapToObj(i -> "{\"key\": \"traced/" + i + "\", \"value\": \"\"}")
+                .collect(Collectors.joining(",", "{\"changes\": [", "]}"));
+        CommandTrace trace = CommandTrace.start(Map.of());
+        new Client(agents.getFirst().api(), "", "")
+                .tracedBy(trace)
+                .post("/v1/entries", changes.getBytes(StandardCharsets.UTF_8));
+        open("#/traces/" + trace.id());
+        browser.await("document.querySelector('.waterfall .folded')");
+        browser.click("#waterfall a[href$='all=1']");
+        browser.await("document.querySelectorAll('.waterfall li').length > 100 && !document.querySelector('.folded')");
         assertUsable();
     }
 
