@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
         name = "dev",
         description = {
             "Run a local swarm to develop against, with a tree, a ledger, voters and the web page.",
-            "The agents run in one process on loopback, and all are voters. Their addresses are printed once everything works. SIGINT or SIGTERM stops them, and deletes their data.",
+            "The agents run in one process on loopback, and all are voters. Their addresses, and a link to the trace of one write, are printed once everything works. SIGINT or SIGTERM stops them, and deletes their data.",
             "The agents export telemetry as the variables MURMUR_TELEMETRY_* and OTEL_* say."
         },
         footerHeading = "%nExamples:%n",
@@ -68,7 +68,7 @@ public final class DevCommand implements Callable<Integer> {
     @Option(
             names = "--observe",
             description = "Also run the OpenTelemetry Collector, Prometheus and Jaeger from the PATH, and print the"
-                    + " addresses of the dashboards and of a trace. Runs without those that are missing.")
+                    + " addresses of the dashboards and of Jaeger. Runs without those that are missing.")
     private boolean observe;
 
     @Option(names = "--json", description = "Print the addresses as one line of JSON.")
@@ -212,15 +212,15 @@ public final class DevCommand implements Callable<Integer> {
         String first = swarm.agents().getFirst().api();
         out.println();
         out.println("Web page:   " + first + "/ui/");
+        out.println("A trace:    " + swarm.trace());
         out.println(
                 "Commands:   murmur tree" + (port == Config.DEFAULT.api().bind().port() ? "" : " --api " + first));
         out.println("Voting:     every agent is a voter, and a decision needs " + swarm.quorum() + " of " + size);
         out.println("Authority:  " + swarm.authority());
         AddressesDocument observed = swarm.observe();
         if (observed != null) {
-            out.println();
             printIfSet(out, "Dashboards: ", observed.dashboard());
-            printIfSet(out, "A trace:    ", observed.trace());
+            printIfSet(out, "In Jaeger:  ", observed.trace().equals(swarm.trace()) ? null : observed.trace());
             printIfSet(out, "Prometheus: ", observed.prometheus());
             printIfSet(out, "OTLP/HTTP:  ", observed.otlp());
         }

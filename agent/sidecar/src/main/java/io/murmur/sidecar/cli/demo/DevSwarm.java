@@ -7,9 +7,11 @@ import io.murmur.config.text.ConfigException;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.CommandTrace;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.observe.Backends;
 import io.murmur.sidecar.cli.observe.Backends.AddressesDocument;
+import io.murmur.sidecar.cli.observe.Backends.TracedWrite;
 import io.murmur.sidecar.cli.observe.Loopback;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.TransactionResultDocument;
 import io.murmur.sidecar.feature.service.ServiceDocuments.InstancesDocument;
@@ -30,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,6 +58,8 @@ final class DevSwarm implements AutoCloseable {
     /** Goes through the ledger's log, and leaves nothing behind. */
     private static final String PROBE = "{\"steps\": [{\"op\": \"delete\", \"key\": \"murmur-dev-probe\"}]}";
 
+    private static final String TRACED_KEY = "murmur-dev-trace";
+
     private final List<String> names;
     private final int firstPort;
     private final LocalAgents agents;
@@ -68,6 +73,7 @@ final class DevSwarm implements AutoCloseable {
      * How to reach the swarm.
      *
      * @param quorum how many voters must agree on a choice
+     * @param trace the URL of one write's trace, in the first agent's page
      * @param observe null without {@code --observe}
      * @param directory the temporary directory with the agents' data
      * @param authority the file with the public key that verifies decisions
@@ -75,6 +81,7 @@ final class DevSwarm implements AutoCloseable {
     record SwarmDocument(
             List<AgentDocument> agents,
             int quorum,
+            String trace,
             @Nullable AddressesDocument observe,
             String directory,
             String authority) {}
@@ -141,16 +148,25 @@ final class DevSwarm implements AutoCloseable {
         await("the tree to count all agents", () -> tree.isSettled() && tree.isCounted());
         List<AgentDocument> described =
                 agents.running().stream().map(DevSwarm::describe).toList();
+        waitingFor = "a traced write";
+        TracedWrite write = tracedWrite(agents.running().getFirst());
         waitingFor = "the first metrics and spans";
         List<String> ids = described.stream().map(AgentDocument::id).toList();
         return new SwarmDocument(
                 described,
                 names.size() - voters.epoch().failuresTolerated(),
-                backends == null
-                        ? null
-                        : backends.awaitData(client(agents.running().getFirst()), ids),
+                write.page(),
+                backends == null ? null : backends.awaitData(write, ids),
                 directory().toString(),
                 authorityFile().toString());
+    }
+
+    private static TracedWrite tracedWrite(Sidecar agent) {
+        CommandTrace trace = CommandTrace.start(Map.of());
+        String span = Objects.requireNonNull(trace.headers().get("traceparent")).split("-", -1)[2];
+        Instant start = Instant.now();
+        client(agent).tracedBy(trace).put(Client.entry(TRACED_KEY), bytes(trace.id()));
+        return new TracedWrite(trace.id(), span, start, Instant.now(), address(agent) + "/ui/#/traces/" + trace.id());
     }
 
     private Path authorityFile() {
@@ -281,7 +297,7 @@ final class DevSwarm implements AutoCloseable {
                 hex.toHexDigits(TreeCheck.group(agent)));
     }
 
-    private static Client client(Sidecar agent) {
+    static Client client(Sidecar agent) {
         return new Client(address(agent), "", "");
     }
 

@@ -5,19 +5,15 @@ import com.sun.net.httpserver.SimpleFileServer;
 import io.murmur.config.ConfigReader;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.sidecar.api.http.Json;
-import io.murmur.sidecar.cli.base.Client;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -39,8 +35,6 @@ public final class Backends implements AutoCloseable {
     /** Rates then cover 20 s, which also suits the simulator and agents with the default interval. */
     private static final String VIEWER_STEP = "5s";
 
-    private static final String TRACED_KEY = "murmur-dev-trace";
-
     private final ShippedFiles files = ShippedFiles.find();
     private final Path directory;
     private final Consumer<String> warnings;
@@ -57,14 +51,22 @@ public final class Backends implements AutoCloseable {
     /**
      * Where to see the swarm. A URL is null if its program does not run.
      *
-     * @param trace the trace of one write, in Jaeger
+     * @param trace the trace of one write, in Jaeger or else in an agent's page
      * @param otlp where applications and the simulator can export to, with OTLP/HTTP
      */
     public record AddressesDocument(
             @Nullable String dashboard,
-            @Nullable String trace,
+            String trace,
             @Nullable String prometheus,
             @Nullable String otlp) {}
+
+    /**
+     * A write that was made as a traced application makes it.
+     *
+     * @param span the id of the application's span, which is the parent of the agents' spans
+     * @param page the URL of its trace in an agent's page
+     */
+    public record TracedWrite(String trace, String span, Instant start, Instant end, String page) {}
 
     /** The settings that the viewer reads. */
     private record ViewerDocument(
@@ -103,24 +105,29 @@ public final class Backends implements AutoCloseable {
         Map<String, List<String>> jobs = startCollector(servers, agents);
         String address = Loopback.freeAddress();
         int viewerPort = Loopback.freePort();
-        if (programs.serve(
-                servers.prometheus(address, jobs, viewerPort),
-                "no metrics: install Prometheus (Debian and Ubuntu: `sudo apt-get install prometheus`),"
-                        + " and put `prometheus` on the PATH")) {
+        if (programs.serve(servers.prometheus(address, jobs, viewerPort))) {
             prometheus = "http://" + address;
             serveViewer(viewerPort, prometheus);
+        } else {
+            warnings.accept("for dashboards, put `prometheus` and `npm` on the PATH"
+                    + " (Debian and Ubuntu: `sudo apt-get install prometheus npm`)");
+        }
+        if (collectorOtlp == null && (prometheus != null || jaeger != null)) {
+            warnings.accept("no Collector, so no span metrics: download `otelcol-contrib` 0.155 or newer from"
+                    + " https://github.com/open-telemetry/opentelemetry-collector-releases/releases,"
+                    + " and put it on the PATH");
         }
     }
 
     private void startJaeger(Servers servers) throws IOException, InterruptedException {
         String otlp = Loopback.freeAddress();
         String ui = Loopback.freeAddress();
-        if (programs.serve(
-                servers.jaeger(otlp, ui),
-                "no traces: download Jaeger from https://www.jaegertracing.io/download/, and put `jaeger`"
-                        + " (or `jaeger-all-in-one` 1.35 or newer) on the PATH")) {
+        if (programs.serve(servers.jaeger(otlp, ui))) {
             jaeger = "http://" + ui;
             jaegerOtlp = "http://" + otlp;
+        } else {
+            warnings.accept("the web page shows recent traces; to search them, put `jaeger` on the PATH"
+                    + " (https://www.jaegertracing.io/download/)");
         }
     }
 
@@ -130,11 +137,7 @@ public final class Backends implements AutoCloseable {
         String otlp = Loopback.freeAddress();
         String metrics = Loopback.freeAddress();
         int ownPort = Loopback.freePort();
-        if (programs.serve(
-                servers.collector(otlp, metrics, ownPort, jaegerOtlp),
-                "no Collector, so no span metrics: download `otelcol-contrib` 0.155 or newer from"
-                        + " https://github.com/open-telemetry/opentelemetry-collector-releases/releases,"
-                        + " and put it on the PATH")) {
+        if (programs.serve(servers.collector(otlp, metrics, ownPort, jaegerOtlp))) {
             collectorOtlp = "http://" + otlp;
             return Map.of("swarm", List.of(metrics), "collector", List.of("127.0.0.1:" + ownPort));
         }
@@ -202,15 +205,17 @@ public final class Backends implements AutoCloseable {
     }
 
     /**
-     * Makes a traced write, and blocks until there is something to see.
+     * Blocks until there is something to see.
      *
      * @param agents the ids of all agents, in hexadecimal
      */
-    public AddressesDocument awaitData(Client writer, List<String> agents) throws IOException, InterruptedException {
+    public AddressesDocument awaitData(TracedWrite write, List<String> agents)
+            throws IOException, InterruptedException {
         String otlp = collectorOtlp == null ? jaegerOtlp : collectorOtlp;
-        String trace = null;
+        String trace = write.page();
         if (jaeger != null && otlp != null) {
-            String id = tracedWrite(writer, otlp);
+            exportRoot(write, otlp);
+            String id = write.trace();
             poll(jaeger + "/api/traces/" + id, spans -> agents.stream().allMatch(spans::contains), TRACE_POLLS_MAX);
             trace = jaeger + "/trace/" + id;
         }
@@ -224,25 +229,19 @@ public final class Backends implements AutoCloseable {
         return viewer == null ? null : "http://127.0.0.1:" + viewer.getAddress().getPort() + "/";
     }
 
-    /** Writes as a traced application does, and exports the root span. Returns the trace's id. */
-    private static String tracedWrite(Client writer, String otlp) throws IOException {
-        HexFormat hex = HexFormat.of();
-        SecureRandom random = new SecureRandom();
-        String trace = hex.toHexDigits(random.nextLong()) + hex.toHexDigits(random.nextLong());
-        String span = hex.toHexDigits(random.nextLong());
-        Instant start = Instant.now();
-        writer.put(
-                Client.entry(TRACED_KEY),
-                trace.getBytes(StandardCharsets.UTF_8),
-                Map.of("traceparent", "00-" + trace + "-" + span + "-01"));
+    /** Exports the span of the application that made the write. */
+    private static void exportRoot(TracedWrite write, String otlp) throws IOException {
         Loopback.postJson(otlp + "/v1/traces", """
                 {"resourceSpans": [{
                   "resource": {"attributes": [{"key": "%s", "value": {"stringValue": "murmur dev"}}]},
                   "scopeSpans": [{"spans": [{"traceId": "%s", "spanId": "%s", "name": "example write", "kind": 3,
                     "startTimeUnixNano": "%s", "endTimeUnixNano": "%s"}]}]}]}
                 """.formatted(
-                        MurmurAttributes.SERVICE_NAME.getKey(), trace, span, nanos(start), nanos(Instant.now())));
-        return trace;
+                        MurmurAttributes.SERVICE_NAME.getKey(),
+                        write.trace(),
+                        write.span(),
+                        nanos(write.start()),
+                        nanos(write.end())));
     }
 
     private static long nanos(Instant time) {

@@ -52,16 +52,14 @@ final class Programs implements AutoCloseable {
     /**
      * Starts the first of the alternatives that is installed and works, and waits until it is ready.
      *
-     * @param missing the warning if none is
      * @return whether one runs
      */
-    boolean serve(List<Server> alternatives, String missing) throws IOException, InterruptedException {
+    boolean serve(List<Server> alternatives) throws IOException, InterruptedException {
         for (Server server : alternatives) {
             if (find(server.program()).isPresent() && serve(server)) {
                 return true;
             }
         }
-        warnings.accept(missing);
         return false;
     }
 

@@ -154,13 +154,19 @@ class ObserveIT {
     }
 
     @Test
-    void eachMissingProgramGetsOneLineAndTheSwarmRuns() throws Exception {
-        try (Program dev = start(Map.of(), "1", "--observe")) {
-            assertTrue(addresses(dev).get("observe").isEmpty());
-            assertEquals(3, warnings(dev).size(), dev.log());
-            for (String program : List.of("`jaeger`", "`otelcol-contrib`", "`prometheus`")) {
+    void withoutAnyProgramTheTraceIsInThePageAndTwoLinesSayWhatToInstall() throws Exception {
+        try (Program dev = start(Map.of(), "2", "--observe");
+                Chromium browser = new Chromium(Files.createDirectory(folder.resolve("browser")))) {
+            JsonNode observed = addresses(dev).get("observe");
+            assertEquals(1, observed.size(), observed.toString());
+            assertEquals(2, warnings(dev).size(), dev.log());
+            for (String program : List.of("`jaeger`", "`prometheus`", "`npm`")) {
                 assertTrue(dev.log().contains(program), dev.log());
             }
+
+            browser.open(observed.get("trace").asText());
+
+            browser.await("/ada create.*ben process/s.test(document.querySelector('.waterfall').textContent)");
         }
     }
 
