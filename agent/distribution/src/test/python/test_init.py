@@ -42,12 +42,15 @@ class InitTest(WorkspaceTest):
         return run(*beside(host, self.launcher, *words))
 
     def test_the_commands_of_the_readme_run_as_written(self) -> None:
-        """ReadmeScenarioTest runs its simulation, and ObserveIT its dashboards."""
+        """ReadmeScenarioTest runs its simulation, DevIT its `dev`, and ObserveIT its dashboards."""
         readme = (MODULE.parents[1] / "README.md").read_text()
         commands = [line.strip() for line in re.findall(r"^\./murmur ((?!sim|dev)[^#\n]*)", readme, re.MULTILINE)]
         demo, init, join, *proving = commands
         (verdict,) = re.findall(r"^verified: .*( held .*)", readme, re.MULTILINE)
-        self.assertIn(verdict, run(self.launcher, demo))
+        printed = run(self.launcher, demo)
+        self.assertIn(verdict, printed)
+        (size,) = re.findall(r"^\d+( spans at 5 of 5 agents)", readme, re.MULTILINE)
+        self.assertIn(size, printed)
 
         self.host("reader", init)
         other = self.host("friend", *join.replace("TOKEN", self.printed_command("reader")[1]).split())

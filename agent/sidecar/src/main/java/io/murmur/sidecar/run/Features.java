@@ -91,6 +91,7 @@ import io.murmur.sidecar.host.refusal.Refusals;
 import io.murmur.sidecar.host.store.Store;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.trust.security.Keyring;
+import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.telemetry.FeatureSignals;
 import io.murmur.telemetry.recent.SpanBuffer;
 import java.net.UnknownHostException;
@@ -133,6 +134,7 @@ final class Features {
 
     /** The started features that the command line, programs and tests call directly. */
     record Handles(
+            OwnerKey owner,
             Voting voting,
             Operations operations,
             Services services,
@@ -236,7 +238,7 @@ final class Features {
         observe(telemetry, registrations, dns);
         handlers.start(node, tags.inbox(node), signals);
         add(new CallHandlers(handlers, workers, signals)).tick();
-        return new Handles(voting, operations, services, registrations, reports.readings(), dns, ledger);
+        return new Handles(store.owner(), voting, operations, services, registrations, reports.readings(), dns, ledger);
     }
 
     private void observe(@Nullable AgentTelemetry telemetry, Registrations registrations, @Nullable DnsServer dns) {

@@ -32,6 +32,7 @@ import io.murmur.sidecar.host.store.Store;
 import io.murmur.sidecar.host.store.StoreException;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.trust.security.Keyring;
+import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.telemetry.recent.SpanBuffer;
 import java.lang.System.Logger;
 import java.net.UnknownHostException;
@@ -215,6 +216,11 @@ public final class Sidecar implements AutoCloseable {
 
     public Node node() {
         return node;
+    }
+
+    /** Returns the key pair with which the agent signs. */
+    public OwnerKey owner() {
+        return handles.owner();
     }
 
     /** Returns what an operator can change while the agent runs. */

@@ -8,6 +8,7 @@ import io.murmur.sidecar.feature.proof.ProofReport;
 import io.murmur.sidecar.feature.proof.ProofSigner;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.os.process.TemporaryDirectory;
+import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.proof.KeyClaim;
 import io.murmur.sidecar.trust.proof.NotProvedException;
@@ -35,14 +36,14 @@ final class DemoProof {
     private DemoProof() {}
 
     /** Has the first agents sign, and stops all. */
-    static void show(List<Node> nodes, List<OwnerKey> keys, String key, Consumer<String> print)
-            throws IOException, NotProvedException {
+    static void show(List<Sidecar> agents, String key, Consumer<String> print) throws IOException, NotProvedException {
         SecureRandom random = new SecureRandom();
         OwnerKey authority = OwnerKey.generate(random, new Hasher());
         List<SignedProof> signed = new ArrayList<>();
         for (int i = 0; i < SIGNERS; i++) {
-            Bytes passport = passport(authority, nodes.get(i), i);
-            signed.add(new ProofSigner(nodes.get(i), keys.get(i), () -> passport).sign(Bytes.utf8(key)));
+            Sidecar agent = agents.get(i);
+            Bytes passport = passport(authority, agent.node(), i);
+            signed.add(new ProofSigner(agent.node(), agent.owner(), () -> passport).sign(Bytes.utf8(key)));
         }
         SignedProof proof = new SignedProof(
                 signed.getFirst().claim(),
@@ -52,7 +53,7 @@ final class DemoProof {
         Path trusted =
                 Files.writeString(folder.resolve("authority.pub"), SwarmFile.AUTHORITY.text(authority.publicKey()));
         print.accept("4. Three agents sign a Merkle proof of the value. It is saved, and all agents stop.");
-        nodes.forEach(Node::close);
+        agents.forEach(Sidecar::close);
 
         ProofReport report = verify(file, trusted);
         print.accept("   murmur verify " + file + " --authority " + trusted + " --signers " + SIGNERS);
