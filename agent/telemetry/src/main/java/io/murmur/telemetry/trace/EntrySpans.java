@@ -14,11 +14,17 @@ public final class EntrySpans {
     private static final int SLOTS = 256;
 
     private final AtomicReferenceArray<EntrySpan> slots = new AtomicReferenceArray<>(SLOTS);
+    private volatile boolean empty = true;
 
     private record EntrySpan(long agent, long owner, long version, SpanContext span) {}
 
     void recorded(long agent, Entry entry, SpanContext span) {
         slots.set(slot(entry), new EntrySpan(agent, entry.owner(), entry.version(), span));
+        empty = false;
+    }
+
+    boolean isEmpty() {
+        return empty;
     }
 
     /** Returns an entry's span at one of the agents that share this cache, or null if it has none. */
@@ -32,7 +38,7 @@ public final class EntrySpans {
 
     /** Returns an entry's span, or an invalid context if it has none. */
     public SpanContext find(Entry entry) {
-        EntrySpan found = slots.get(slot(entry));
+        EntrySpan found = empty ? null : slots.get(slot(entry));
         return found != null && found.owner == entry.owner() && found.version == entry.version()
                 ? found.span
                 : SpanContext.getInvalid();

@@ -84,6 +84,22 @@ public final class Spans implements Tracer {
         inputNanos = 0;
     }
 
+    /**
+     * Records an event now, at an agent that starts no traces. The events of an untraced write skip the clock and the
+     * dispatch, because a busy agent has many thousands a second.
+     */
+    public void recordIfTraced(long agent, Event event) {
+        entryContext = null;
+        boolean untraced = event instanceof Event.EntryIgnored
+                || (event instanceof Event.EntryApplied applied && applied.context() == null)
+                || (event instanceof Event.EntryWritten && !hasCaller())
+                || (event instanceof SpreadEvent && entries.isEmpty())
+                || event instanceof CallEvent; // their feature records them
+        if (!untraced) {
+            var _ = record(agent, SpanSink.nowNanos(), event);
+        }
+    }
+
     /** Returns the context of the recorded span, or the root context if the event is not sampled. */
     public Context record(long agent, long nowNanos, Event event) {
         budget = 0;

@@ -1,7 +1,6 @@
 package io.murmur.sidecar.feature.telemetry;
 
 import io.murmur.config.Config;
-import io.murmur.protocol.call.CallEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.sidecar.host.node.Traces;
 import io.murmur.telemetry.FeatureRecorder;
@@ -105,8 +104,6 @@ public final class LocalTracing implements AgentSignals {
 
     @Override
     public void event(Event event) {
-        if (!(event instanceof CallEvent)) { // their feature records them
-            var _ = spans.record(agent, SpanSink.nowNanos(), event);
-        }
+        spans.recordIfTraced(agent, event);
     }
 }
