@@ -29,7 +29,11 @@ public final class SpanBuffer {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Slot(String trace, long addedNanos, byte[] span) {}
 
-    /** @param clock monotonic, in nanoseconds */
+    /**
+     * Creates an empty buffer.
+     *
+     * @param clock monotonic, in nanoseconds
+     */
     public SpanBuffer(long bytesMax, long retentionNanos, LongSupplier clock) {
         this.bytesMax = bytesMax;
         this.retentionNanos = retentionNanos;

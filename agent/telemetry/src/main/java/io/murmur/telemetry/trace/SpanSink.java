@@ -38,12 +38,20 @@ public final class SpanSink {
         this.pending = pending;
     }
 
-    /** @param tracer of an SDK that uses {@link DerivedIds} */
+    /**
+     * Returns a sink that records at once.
+     *
+     * @param tracer of an SDK that uses {@link DerivedIds}
+     */
     public static SpanSink exporting(Tracer tracer, @Nullable SpanBuffer buffer) {
         return new SpanSink(() -> tracer, buffer, null);
     }
 
-    /** @param tracer called once, by the first {@link #flush} that has a span */
+    /**
+     * Returns a sink that only fills a buffer.
+     *
+     * @param tracer called once, by the first {@link #flush} that has a span
+     */
     public static SpanSink deferred(Supplier<Tracer> tracer, SpanBuffer buffer) {
         return new SpanSink(tracer, buffer, new LinkedBlockingQueue<>(PENDING_MAX));
     }

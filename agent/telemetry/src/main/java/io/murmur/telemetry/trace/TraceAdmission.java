@@ -37,7 +37,11 @@ public final class TraceAdmission {
     private final TokenBucket peers;
     private final @Nullable EventCounts counts;
 
-    /** @param counts null without metrics */
+    /**
+     * Creates the limits of one agent.
+     *
+     * @param counts null without metrics
+     */
     public TraceAdmission(FollowSettings settings, @Nullable EventCounts counts) {
         this.share = SpanPolicy.share(settings.share());
         this.enabled = settings.perSecond() > 0;

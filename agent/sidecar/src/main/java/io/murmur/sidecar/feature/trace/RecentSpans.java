@@ -34,7 +34,11 @@ public final class RecentSpans implements Feature {
     /** The version of the last erasure. */
     private long erased;
 
-    /** @param flush moves the spans that have ended to the buffer */
+    /**
+     * Starts to maintain a buffer.
+     *
+     * @param flush moves the spans that have ended to the buffer
+     */
     public RecentSpans(Node node, @Nullable SpanBuffer buffer, Runnable flush) {
         this.node = node;
         this.buffer = buffer;

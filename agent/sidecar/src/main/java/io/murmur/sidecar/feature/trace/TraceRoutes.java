@@ -56,7 +56,11 @@ public final class TraceRoutes implements Feature {
     private final SpanService service;
     private final Semaphore fetches = new Semaphore(FETCHES_MAX);
 
-    /** @param api supplies all routes of the agent */
+    /**
+     * Starts to serve spans to other agents.
+     *
+     * @param api supplies all routes of the agent
+     */
     public TraceRoutes(Node node, OpenCalls calls, Workers workers, RecentSpans recent, Supplier<List<Route>> api) {
         this.node = node;
         this.calls = calls;
