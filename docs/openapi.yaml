@@ -8331,7 +8331,7 @@ components:
       properties:
         kind:
           type: string
-          description: "`silent`, `dead`, `busy`, `release`, `off`, `invalid`, `evicted`, `truncated`, `unreached`, `sampled`, `unasked` or `partial`"
+          description: "`silent`, `dead`, `busy`, `release`, `off`, `invalid`, `started`, `evicted`, `truncated`, `unreached`, `entries`, `sampled`, `unasked` or `partial`"
         agents:
           type: integer
           format: int32
@@ -9536,10 +9536,10 @@ components:
           description: 32 hexadecimal digits
         name:
           type: string
-          description: "that of its first span; for a request, the method and the path"
+          description: "that of its longest span; for a request, the method and the path"
         subject:
           type: string
-          description: the key or service of that span; absent if it has none
+          description: "the key, service or writer of that span; absent if it has none"
         startMillis:
           type: integer
           format: int64
@@ -9554,7 +9554,7 @@ components:
           description: the number of its spans
         error:
           type: string
-          description: why its first span failed; absent if it did not
+          description: why that span failed; absent if it did not
     RecentTraces:
       description: The traces of which this agent keeps spans.
       type: object
@@ -10007,10 +10007,10 @@ components:
           description: why it failed; absent if it did not
         note:
           type: string
-          description: "its peer, another group or a skewed clock; absent if there is nothing to note"
+          description: "its status from 400 on, its peer, another group or a skewed clock; absent if there is nothing to note"
         slowest:
           type: boolean
-          description: whether it is on the path to the span that ended last
+          description: whether it is on the slowest path
         folded:
           type: integer
           format: int32

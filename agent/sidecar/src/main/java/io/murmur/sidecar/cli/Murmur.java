@@ -75,9 +75,11 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
@@ -254,6 +256,11 @@ public final class Murmur implements Runnable {
                     if (ownsProcess && isWatch(parsed)) {
                         StandardOutput.exitWhenReaderIsGone();
                     }
+                    if (ownsProcess && List.of(arguments).contains("--trace")) {
+                        Runtime.getRuntime()
+                                .addShutdownHook(new Thread(
+                                        () -> apiCommands(parsed).forEach(command -> command.nameTrace(err))));
+                    }
                     try {
                         return new CommandLine.RunLast().execute(parsed);
                     } catch (OutputException e) { // from --help or --version
@@ -276,12 +283,18 @@ public final class Murmur implements Runnable {
                     default -> throw exception;
                 });
         int code = line.execute(arguments);
-        for (ParseResult parsed = line.getParseResult(); parsed != null; parsed = parsed.subcommand()) {
+        apiCommands(line.getParseResult()).forEach(command -> command.printTrace(err));
+        return code;
+    }
+
+    private static List<ApiCommand> apiCommands(@Nullable ParseResult root) {
+        List<ApiCommand> commands = new ArrayList<>();
+        for (ParseResult parsed = root; parsed != null; parsed = parsed.subcommand()) {
             if (parsed.commandSpec().userObject() instanceof ApiCommand command) {
-                command.printTrace(err);
+                commands.add(command);
             }
         }
-        return code;
+        return commands;
     }
 
     private static boolean isWatch(ParseResult parsed) {

@@ -98,7 +98,11 @@ public final class Components implements ComponentLoader {
                         : UnaryOperator.identity());
     }
 
-    /** @param hasReceiver whether metrics also go to a receiver, whose outcomes count in place of the console's */
+    /**
+     * Wraps an exporter of metrics.
+     *
+     * @param hasReceiver whether metrics also go to a receiver, whose outcomes count in place of the console's
+     */
     public MetricExporter wrap(MetricExporter exporter, boolean hasReceiver) {
         if (exporter instanceof LoggingMetricExporter && !isDryRun()) {
             ConsoleExporters.print(escape);

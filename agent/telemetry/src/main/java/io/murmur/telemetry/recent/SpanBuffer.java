@@ -23,6 +23,7 @@ public final class SpanBuffer {
     private final LongSupplier clock;
     private final Deque<Slot> slots = new ArrayDeque<>(0);
     private long bytes;
+    private final long createdNanos;
     private long completeSinceNanos;
     private volatile Map<String, Object> resource = Map.of();
 
@@ -38,7 +39,8 @@ public final class SpanBuffer {
         this.bytesMax = bytesMax;
         this.retentionNanos = retentionNanos;
         this.clock = clock;
-        this.completeSinceNanos = clock.getAsLong();
+        this.createdNanos = clock.getAsLong();
+        this.completeSinceNanos = createdNanos;
     }
 
     public synchronized void add(String trace, BufferedSpan span) {
@@ -77,6 +79,10 @@ public final class SpanBuffer {
     /** Returns for how long no span has been lost: since the latest that was evicted or dropped, or since the start. */
     public synchronized long completeForNanos() {
         return clock.getAsLong() - completeSinceNanos;
+    }
+
+    public long ageNanos() {
+        return clock.getAsLong() - createdNanos;
     }
 
     public synchronized boolean has(String trace) {

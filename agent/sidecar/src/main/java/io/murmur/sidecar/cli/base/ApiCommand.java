@@ -5,6 +5,7 @@ import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.api.http.Json;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -47,9 +48,9 @@ public abstract class ApiCommand implements Callable<Integer> {
     private boolean traced;
 
     /** Null until a command with {@code --trace} has a client. */
-    private @Nullable CommandTrace trace;
+    private volatile @Nullable CommandTrace trace;
 
-    private @Nullable Client tracedClient;
+    private volatile @Nullable Client tracedClient;
 
     /** Returns the API address to use without {@code --api}. */
     public static String address(Map<String, String> environment) {
@@ -73,17 +74,43 @@ public abstract class ApiCommand implements Callable<Integer> {
 
     private synchronized Client client(String address) {
         Client client = new Client(address, token(), authorities == null ? authorities(System.getenv()) : authorities);
-        if (traced) {
+        if (isTraced()) {
             trace = trace == null ? CommandTrace.start(System.getenv()) : trace;
             tracedClient = client;
         }
         return client.tracedBy(trace);
     }
 
+    /** The option may also precede a subcommand. */
+    private boolean isTraced() {
+        return traced
+                || (spec.parent() != null
+                        && spec.parent().userObject() instanceof ApiCommand parent
+                        && parent.isTraced());
+    }
+
+    /** Lets a child process continue the trace that {@code --trace} asks for. */
+    public void passTrace(Map<String, String> environment) {
+        CommandTrace open = trace;
+        if (open != null) {
+            open.headers().forEach((name, value) -> environment.put(name.toUpperCase(Locale.ROOT), value));
+        }
+    }
+
     /** Prints the trace that {@code --trace} asks for, after the command has succeeded or failed. */
-    public synchronized void printTrace(PrintWriter err) {
-        if (trace != null && tracedClient != null && trace.hasResponses()) {
-            trace.print(tracedClient, err);
+    public void printTrace(PrintWriter err) {
+        CommandTrace ended = trace;
+        if (ended != null && tracedClient != null && ended.hasResponses()) {
+            ended.print(tracedClient, err);
+        }
+        trace = null;
+    }
+
+    /** Names the trace of a command that a signal ends. Its requests are still open, so they have no spans yet. */
+    public void nameTrace(PrintWriter err) {
+        CommandTrace open = trace;
+        if (open != null) {
+            err.println("murmur: for the trace, run: murmur trace " + open.id());
         }
     }
 

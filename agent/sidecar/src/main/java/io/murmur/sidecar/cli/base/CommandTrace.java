@@ -75,7 +75,7 @@ public final class CommandTrace {
             String response = get(client.tracedBy(null), "/" + id() + "/waterfall?settle=true");
             WaterfallText.print(Json.read(response, WaterfallDocument.class), out);
         } catch (Failure | JsonException e) {
-            out.println("murmur: cannot show the trace: " + e.getMessage());
+            out.println("murmur: cannot show the trace " + id() + ": " + e.getMessage());
         }
     }
 

@@ -67,7 +67,7 @@ final class HeldSession implements AutoCloseable {
             return;
         }
         try {
-            client.put("/v1/sessions/" + id, new byte[0], Map.of());
+            client.tracedBy(null).put("/v1/sessions/" + id, new byte[0], Map.of()); // renewals would fill a trace
             lease.renewed(sentNanos, System.nanoTime());
         } catch (Failure e) {
             if (e.is("no-session")) {

@@ -82,6 +82,7 @@ public final class LockCommand extends ApiCommand {
             }
             Map<String, String> environment = ChildProcess.environment();
             environment.put("MURMUR_LOCK_TOKEN", Long.toString(permit.join().token()));
+            passTrace(environment);
             ChildProcess child = ChildProcess.start(command, environment, ChildProcess.Streams.INHERIT);
             new LockSupervisor(child, session.lease(), watchdog).run(signals);
             requireLease(session, "the lock " + name + " is lost: ");

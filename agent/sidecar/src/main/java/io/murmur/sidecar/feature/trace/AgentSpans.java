@@ -2,6 +2,7 @@ package io.murmur.sidecar.feature.trace;
 
 import io.murmur.protocol.roster.Member;
 import io.murmur.telemetry.recent.BufferedSpan;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -20,6 +21,22 @@ record AgentSpans(long id, String name, SpanService.Response response, long ahea
         long atLeast = response.sentNanos() - answeredNanos;
         long atMost = response.receivedNanos() - askedNanos;
         return new AgentSpans(agent.id(), agent.name(), response, atLeast <= 0 && atMost >= 0 ? 0 : atLeast);
+    }
+
+    /** Returns when the first span of some agents began, by the collector's clock. */
+    static long startOf(Collection<AgentSpans> agents) {
+        return agents.stream()
+                .flatMapToLong(agent -> agent.spans().stream().mapToLong(span -> span.startNanos() - agent.aheadNanos))
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    boolean startedAfter(long nanos) {
+        return response.startedNanos() - aheadNanos > nanos;
+    }
+
+    boolean mayHaveLostSpansAfter(long nanos) {
+        return response.completeSinceNanos() - aheadNanos >= nanos;
     }
 
     List<BufferedSpan> spans() {

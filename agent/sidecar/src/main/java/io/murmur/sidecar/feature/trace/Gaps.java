@@ -21,7 +21,8 @@ final class Gaps {
         RELEASE("No spans are kept by %s: release 0.6 or earlier."),
         OFF("No spans are kept by %s: telemetry.traceBuffer is 0."),
         INVALID("%s sent an invalid response."),
-        EVICTED("%s may have evicted spans of this trace, or restarted since."),
+        STARTED("%s started or restarted after this trace began."),
+        EVICTED("%s may have evicted spans of this trace."),
         TRUNCATED("%s had more spans than one response holds."),
         UNREACHED("The write has not reached %s, or arrived without its trace.");
 

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,12 +32,17 @@ final class SpanLabels {
                 .orElse(null);
     }
 
-    /** A response of 4xx is no error of its span, but the reader's request has failed. */
     static @Nullable String error(BufferedSpan span) {
-        if (span.attributes().get("http.response.status_code") instanceof Long status && status >= 400) {
-            return "status " + status;
-        }
         return span.failed() ? shorten(Objects.requireNonNullElse(span.text("error.type"), "failed")) : null;
+    }
+
+    /** Returns the status of a request that was refused, or null. That is no error: a command may expect it. */
+    static @Nullable String refusal(BufferedSpan span) {
+        return !span.failed()
+                        && span.attributes().get("http.response.status_code") instanceof Long status
+                        && status >= 400
+                ? "status " + status
+                : null;
     }
 
     private static String shorten(String text) {
@@ -49,17 +55,28 @@ final class SpanLabels {
         return Math.round(nanos / 1e3) / 1e3;
     }
 
-    /** Describes a trace by the first of one agent's spans. */
-    static RecentTraceDocument describe(String trace, List<BufferedSpan> spans) {
-        BufferedSpan first = Collections.min(spans, Comparator.comparingLong(BufferedSpan::startNanos));
+    /**
+     * Describes a trace by the longest of one agent's spans.
+     *
+     * @param names returns the name of an agent with an id
+     */
+    static RecentTraceDocument describe(String trace, List<BufferedSpan> all, UnaryOperator<String> names) {
+        List<BufferedSpan> main =
+                all.stream().filter(span -> !SpanNode.isRoutine(span)).toList();
+        List<BufferedSpan> spans = main.isEmpty() ? all : main;
+        BufferedSpan longest =
+                Collections.max(spans, Comparator.comparingLong(span -> span.endNanos() - span.startNanos()));
+        long startNanos =
+                spans.stream().mapToLong(BufferedSpan::startNanos).min().orElseThrow();
         long endNanos = spans.stream().mapToLong(BufferedSpan::endNanos).max().orElseThrow();
+        String writer = longest.name().equals("process") ? longest.text("murmur.entry.owner.id") : null;
         return new RecentTraceDocument(
                 trace,
-                name(first),
-                subject(first),
-                first.startNanos() / 1_000_000,
-                millis(endNanos - first.startNanos()),
+                name(longest),
+                writer == null ? subject(longest) : "a write of " + names.apply(writer),
+                startNanos / 1_000_000,
+                millis(endNanos - startNanos),
                 spans.size(),
-                error(first));
+                error(longest));
     }
 }

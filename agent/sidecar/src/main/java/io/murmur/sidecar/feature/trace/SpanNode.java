@@ -69,7 +69,7 @@ final class SpanNode {
      * A step of a multicast repeats its {@code process} span, or follows it by up to a second in case a member lacks the
      * entry. Either would hide the hops.
      */
-    private static boolean isRoutine(BufferedSpan span) {
+    static boolean isRoutine(BufferedSpan span) {
         return span.name().startsWith("multicast ") && !span.failed();
     }
 

@@ -58,12 +58,14 @@ final class SpanService implements Workers.BuiltIn {
     /**
      * An agent's part of a trace. Times are by its clock, since the Unix epoch.
      *
+     * @param startedNanos when the agent started
      * @param completeSinceNanos the agent has lost no span that ended later
      * @param omitted the spans that did not fit
      */
     record Response(
             long receivedNanos,
             long sentNanos,
+            long startedNanos,
             long completeSinceNanos,
             long group,
             int omitted,
@@ -71,8 +73,11 @@ final class SpanService implements Workers.BuiltIn {
             List<BufferedSpan> spans) {
 
         Bytes encode() {
-            RecordWriter to =
-                    new RecordWriter().u64(receivedNanos).u64(sentNanos).u64(completeSinceNanos);
+            RecordWriter to = new RecordWriter()
+                    .u64(receivedNanos)
+                    .u64(sentNanos)
+                    .u64(startedNanos)
+                    .u64(completeSinceNanos);
             BufferedSpan.write(to.u64(group).u32(omitted), resource).u16(spans.size());
             spans.forEach(span -> span.write(to));
             return to.toBytes();
@@ -82,6 +87,7 @@ final class SpanService implements Workers.BuiltIn {
         static @Nullable Response decode(Bytes bytes) {
             RecordReader from = new RecordReader(bytes);
             Response response = new Response(
+                    time(from),
                     time(from),
                     time(from),
                     time(from),
@@ -136,6 +142,7 @@ final class SpanService implements Workers.BuiltIn {
         return new Response(
                 receivedNanos,
                 nowNanos,
+                nowNanos - buffer.ageNanos(),
                 nowNanos - buffer.completeForNanos(),
                 group,
                 all.size() - fitting.size(),

@@ -12,6 +12,7 @@ import io.murmur.sidecar.api.gather.GatherRequest;
 import io.murmur.sidecar.api.gather.MemberFinder;
 import io.murmur.sidecar.api.gather.RecentGathers;
 import io.murmur.sidecar.api.http.ApiException;
+import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.feature.call.OpenCalls;
@@ -21,8 +22,10 @@ import io.murmur.sidecar.feature.trace.TraceDocuments.GapDocument;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.trust.access.AccessRole;
 import io.murmur.telemetry.recent.BufferedSpan;
+import io.murmur.telemetry.trace.Caller;
 import io.murmur.telemetry.trace.SpanSink;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -31,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,8 +65,11 @@ final class TraceCollector {
     /** The number of groups, if only the agents that have spans were asked. Otherwise 0. */
     private int groups;
 
-    /** @param members the live members of the swarm, as far as the groups that responded know */
-    record Trace(String id, List<AgentSpans> agents, long group, int members, List<GapDocument> gaps) {}
+    /**
+     * @param members the live members of the swarm, as far as the groups that responded know
+     * @param names of the agents that were asked, by id
+     */
+    record Trace(String id, List<AgentSpans> agents, int members, Map<String, String> names, List<GapDocument> gaps) {}
 
     TraceCollector(Node node, OpenCalls calls, SpanService own, String trace, AccessRole role, Duration within) {
         this.node = node;
@@ -88,7 +95,9 @@ final class TraceCollector {
                 .filter(agent -> !agent.spans().isEmpty())
                 .toList();
         addGaps(withSpans);
-        return new Trace(request.trace(), withSpans, request.group(), members, gaps.documents());
+        Map<String, String> names = new HashMap<>();
+        asked.forEach((id, member) -> names.put(Encodings.hex(id), member.name()));
+        return new Trace(request.trace(), withSpans, members, names, gaps.documents());
     }
 
     private static void pause(Duration time) throws ApiException {
@@ -217,7 +226,9 @@ final class TraceCollector {
             }
         }
         boolean all = everywhere;
+        long startNanos = AgentSpans.startOf(received.values());
         return received.values().stream()
+                .filter(agent -> !agent.mayHaveLostSpansAfter(startNanos))
                 .filter(agent -> agent.spans().isEmpty()
                         && (all || written.contains(agent.response().group())))
                 .toList();
@@ -228,20 +239,25 @@ final class TraceCollector {
     }
 
     private void addGaps(List<AgentSpans> withSpans) {
-        long startNanos = withSpans.stream()
-                .flatMapToLong(
-                        agent -> agent.spans().stream().mapToLong(span -> span.startNanos() - agent.aheadNanos()))
-                .min()
-                .orElse(Long.MAX_VALUE);
+        long startNanos = AgentSpans.startOf(withSpans);
         List<AgentSpans> unreached = unreached();
         for (AgentSpans agent : received.values()) {
             if (agent.response().omitted() > 0) {
                 gaps.add(Kind.TRUNCATED, agent.name());
-            } else if (agent.response().completeSinceNanos() - agent.aheadNanos() >= startNanos) {
+            } else if (agent.startedAfter(startNanos)) {
+                gaps.add(Kind.STARTED, agent.name());
+            } else if (agent.mayHaveLostSpansAfter(startNanos)) {
                 gaps.add(Kind.EVICTED, agent.name());
             } else if (unreached.contains(agent)) {
                 gaps.add(Kind.UNREACHED, agent.name());
             }
+        }
+        Map<Long, Long> writesByRequest = withSpans.stream()
+                .flatMap(agent -> agent.spans().stream())
+                .filter(TraceCollector::isWrite)
+                .collect(Collectors.groupingBy(BufferedSpan::parent, Collectors.counting()));
+        if (writesByRequest.containsValue((long) Caller.ENTRIES_MAX)) {
+            gaps.add("entries", 0, "Only the first " + Caller.ENTRIES_MAX + " entries of a request are traced.");
         }
         long traced = withSpans.stream()
                 .map(agent -> agent.response().group())

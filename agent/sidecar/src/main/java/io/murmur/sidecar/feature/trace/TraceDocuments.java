@@ -19,12 +19,12 @@ public final class TraceDocuments {
      * This agent's part of a trace.
      *
      * @param id 32 hexadecimal digits
-     * @param name that of its first span; for a request, the method and the path
-     * @param subject the key or service of that span; absent if it has none
+     * @param name that of its longest span; for a request, the method and the path
+     * @param subject the key, service or writer of that span; absent if it has none
      * @param startMillis in Unix milliseconds
      * @param millis the time until its last span ended
      * @param spans the number of its spans
-     * @param error why its first span failed; absent if it did not
+     * @param error why that span failed; absent if it did not
      */
     public record RecentTraceDocument(
             String id,
@@ -67,8 +67,8 @@ public final class TraceDocuments {
      * @param startMillis the time since the start of the trace
      * @param millis its duration
      * @param error why it failed; absent if it did not
-     * @param note its peer, another group or a skewed clock; absent if there is nothing to note
-     * @param slowest whether it is on the path to the span that ended last
+     * @param note its status from 400 on, its peer, another group or a skewed clock; absent if there is nothing to note
+     * @param slowest whether it is on the slowest path
      * @param folded the number of spans that this row replaces; 0 for a span
      * @param attributes absent for folded spans
      */
@@ -89,7 +89,7 @@ public final class TraceDocuments {
      * Something that a trace lacks.
      *
      * @param kind {@code silent}, {@code dead}, {@code busy}, {@code release}, {@code off}, {@code invalid},
-     *     {@code evicted}, {@code truncated}, {@code unreached}, {@code sampled}, {@code unasked} or {@code partial}
+     *     {@code started}, {@code evicted}, {@code truncated}, {@code unreached}, {@code entries}, {@code sampled}, {@code unasked} or {@code partial}
      * @param agents how many agents it concerns; 0 if that is unknown
      * @param text a sentence that names some of them
      */

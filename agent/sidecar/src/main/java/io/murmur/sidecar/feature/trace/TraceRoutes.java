@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.trace;
 
+import io.murmur.protocol.roster.Member;
 import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
@@ -18,10 +19,12 @@ import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.trust.access.AccessRole;
 import io.murmur.telemetry.recent.SpanBuffer;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -32,6 +35,8 @@ public final class TraceRoutes implements Feature {
 
     /** Each holds the spans of up to 512 agents. */
     private static final int FETCHES_MAX = 4;
+
+    private static final int TURN_SECONDS = 7;
 
     private static final Parameter LIMIT =
             new Parameter("limit", false, "How many traces to list.", new Parameter.Range(1, 200), "20");
@@ -54,7 +59,7 @@ public final class TraceRoutes implements Feature {
     private final OpenCalls calls;
     private final RecentSpans recent;
     private final SpanService service;
-    private final Semaphore fetches = new Semaphore(FETCHES_MAX);
+    private final Semaphore fetches = new Semaphore(FETCHES_MAX, true);
 
     /**
      * Starts to serve spans to other agents.
@@ -102,8 +107,14 @@ public final class TraceRoutes implements Feature {
                 200,
                 new RecentTracesDocument(buffer.traces(_ -> true).reversed().entrySet().stream()
                         .limit(limit)
-                        .map(trace -> SpanLabels.describe(trace.getKey(), service.redact(trace.getValue(), reader)))
+                        .map(trace -> SpanLabels.describe(
+                                trace.getKey(), service.redact(trace.getValue(), reader), this::name))
                         .toList()));
+    }
+
+    private String name(String agent) {
+        Member member = node.view().roster().find(HexFormat.fromHexDigitsToLong(agent));
+        return member == null ? agent : member.name();
     }
 
     private void requireBuffer() throws ApiException {
@@ -125,9 +136,7 @@ public final class TraceRoutes implements Feature {
         boolean settle = request.choice(SETTLE).equals("true");
         TraceCollector collector = collector(id, request.caller().role(), request.duration(WITHIN));
         requireBuffer();
-        if (!fetches.tryAcquire()) {
-            throw new ApiException(ProblemKind.TRACES, FETCHES_MAX + " are being fetched; retry shortly");
-        }
+        awaitTurn();
         try {
             Trace trace = collector.collect(settle, TraceCollector.SMALL_TREE);
             if (trace.agents().isEmpty()) {
@@ -141,6 +150,16 @@ public final class TraceRoutes implements Feature {
             return trace;
         } finally {
             fetches.release();
+        }
+    }
+
+    private void awaitTurn() throws ApiException {
+        try {
+            if (!fetches.tryAcquire(TURN_SECONDS, TimeUnit.SECONDS)) {
+                throw new ApiException(ProblemKind.TRACES, FETCHES_MAX + " are being fetched; retry shortly");
+            }
+        } catch (InterruptedException e) {
+            throw ApiException.interrupted();
         }
     }
 

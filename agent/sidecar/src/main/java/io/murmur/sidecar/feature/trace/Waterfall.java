@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lays a trace out in rows. If there are too many, it keeps the slowest path, then errors, then the upper levels. */
@@ -32,7 +33,7 @@ final class Waterfall {
     /** By span, the number of its children that are shown. The roots have the key null. */
     private final Map<@Nullable SpanNode, Integer> shownChildren = new HashMap<>();
 
-    private final Map<String, String> names = new HashMap<>();
+    private final Map<String, String> names;
     private final List<SpanRowDocument> rows = new ArrayList<>();
     private final long startNanos;
     /** The shown spans, and one row for the hidden children of each. */
@@ -40,9 +41,14 @@ final class Waterfall {
 
     private Waterfall(Trace trace) {
         this.trace = trace;
-        this.roots = SpanNode.roots(trace.agents());
+        // an agent that joins later gets a recent entry with its context, but that is no delay of the write
+        long firstNanos = AgentSpans.startOf(trace.agents());
+        List<AgentSpans> present = trace.agents().stream()
+                .filter(agent -> !agent.startedAfter(firstNanos))
+                .toList();
+        this.roots = SpanNode.roots(present.isEmpty() ? trace.agents() : present);
         this.startNanos = roots.getFirst().startNanos;
-        trace.agents().forEach(agent -> names.put(Encodings.hex(agent.id()), agent.name()));
+        this.names = trace.names();
     }
 
     /** The trace must have a span. The slowest path is shown even if it alone exceeds {@code rowsMax}. */
@@ -51,9 +57,9 @@ final class Waterfall {
     }
 
     private WaterfallDocument layOut(int rowsMax) {
-        for (List<SpanNode> next = roots; !next.isEmpty(); next = slowest.getLast().children) {
-            slowest.add(Collections.max(
-                    next, Comparator.comparing(Waterfall::explainsDelay).thenComparingLong(node -> node.lastNanos)));
+        slowest.add(Collections.max(roots, Comparator.comparingLong(root -> root.lastNanos - root.startNanos)));
+        for (SpanNode next = slowestChild(slowest.getLast()); next != null; next = slowestChild(next)) {
+            slowest.add(next);
         }
         List<SpanNode> all = new ArrayList<>(roots);
         for (int i = 0; i < all.size(); i++) {
@@ -65,8 +71,9 @@ final class Waterfall {
         all.forEach(node -> show(node, limit));
         addRows(roots, 0);
         long nanos = roots.stream().mapToLong(root -> root.lastNanos).max().orElseThrow() - startNanos;
-        int agents = trace.agents().size();
-        String summary = count(all.size(), "span") + " at " + agents + " of "
+        long agents = all.stream().map(node -> node.agent.id()).distinct().count();
+        boolean partial = trace.gaps().stream().anyMatch(gap -> gap.kind().equals("partial"));
+        String summary = count(all.size(), "span") + " at " + agents + (partial ? " of at least " : " of ")
                 + count(Math.max(agents, trace.members()), "agent") + ", in " + time(nanos) + ".";
         return new WaterfallDocument(
                 trace.id(),
@@ -79,9 +86,23 @@ final class Waterfall {
                 rows);
     }
 
-    /** A query that succeeds only waits for its responders, which are below its sibling. */
-    private static boolean explainsDelay(SpanNode node) {
-        return !(node.span.name().equals("query") && node.span.kind() == SpanKind.CLIENT && !node.span.failed());
+    private static @Nullable SpanNode slowestChild(SpanNode parent) {
+        return parent.children.stream()
+                .filter(child -> explainsDelay(child, parent))
+                .max(Comparator.comparingLong(child -> child.lastNanos))
+                .orElse(null);
+    }
+
+    /**
+     * A query that succeeds only waits for its responders, which are below its sibling. Nobody waits for a replica that
+     * applies a request after the response.
+     */
+    private static boolean explainsDelay(SpanNode node, SpanNode parent) {
+        return switch (node.span.name()) {
+            case "query" -> node.span.kind() != SpanKind.CLIENT || node.span.failed();
+            case "apply" -> node.startNanos < parent.endNanos();
+            default -> true;
+        };
     }
 
     /** Shows a span and its ancestors, as far as they fit. Returns whether it is shown. */
@@ -155,6 +176,7 @@ final class Waterfall {
 
     private @Nullable String note(SpanNode node) {
         StringJoiner note = new StringJoiner(", ");
+        Stream.ofNullable(SpanLabels.refusal(node.span)).forEach(note::add);
         AgentSpans above = node.parent == null ? null : node.parent.agent;
         String peer = node.span.text("murmur.peer.id");
         if (peer != null
@@ -183,8 +205,13 @@ final class Waterfall {
             String subject = SpanLabels.subject(node.span);
             String work = "in " + SpanLabels.name(node.span) + (subject == null ? "" : " " + subject) + " at "
                     + node.agent.name();
+            if (node.span.kind() == SpanKind.CLIENT && i + 1 == slowest.size()) {
+                work += ", waiting for a response";
+            }
             SpanNode next = i + 1 < slowest.size() ? slowest.get(i + 1) : node;
-            String sender = next.span.kind() == SpanKind.CONSUMER ? names.get(next.span.text("murmur.peer.id")) : null;
+            String sender = next.span.kind() == SpanKind.CONSUMER
+                    ? names.get(String.valueOf(next.span.text("murmur.peer.id")))
+                    : null;
             boolean remote = next.agent.id() != node.agent.id();
             String way = remote
                     ? "between " + Objects.requireNonNullElse(sender, node.agent.name()) + " and " + next.agent.name()

@@ -19,7 +19,7 @@ class SpanServiceTest {
     private static final String TRACE = "0".repeat(31) + "7";
     private static final String REQUEST = "0020" + "30".repeat(31) + "37 01 0000000000000009 00001000";
     private static final String RESPONSE = """
-            0000000000000001 0000000000000002 0000000000000003 0000000000000009 00000004
+            0000000000000001 0000000000000002 0000000000000008 0000000000000003 0000000000000009 00000004
             0001 0001 72 00 0001 78
             0001 000000000000000a 000000000000000b 0001 73 03 0000000000000005 0000000000000006 01
             0001 0001 6b 01 ffffffffffffffff
@@ -42,7 +42,7 @@ class SpanServiceTest {
     void aResponseMayGrowButNotShrink() {
         BufferedSpan span = new BufferedSpan(
                 10, 11, "s", SpanKind.CLIENT, 5, 6, true, Map.of("k", -1L), List.of(new BufferedSpan.Link(TRACE, 12)));
-        SpanService.Response response = new SpanService.Response(1, 2, 3, 9, 4, Map.of("r", "x"), List.of(span));
+        SpanService.Response response = new SpanService.Response(1, 2, 8, 3, 9, 4, Map.of("r", "x"), List.of(span));
         Bytes whole = bytes(RESPONSE);
 
         assertEquals(whole, response.encode());

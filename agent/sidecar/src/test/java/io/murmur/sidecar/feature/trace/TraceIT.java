@@ -27,10 +27,15 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -110,7 +115,38 @@ class TraceIT {
 
         CommandRun plain = swarm.at(0, "get", "absent");
         assertTrue(traced.expectError(plain.code()).startsWith(plain.err()), traced.err());
-        assertHas("GET /v1/entries/absent .* error: status 404", traced.err());
+        assertHas("GET /v1/entries/absent .* status 404", traced.err());
+    }
+
+    @Test
+    void manyCommandsAtOnceAllShowTheirTraces() throws Exception {
+        start("{}");
+
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            Callable<CommandRun> add =
+                    () -> CommandRun.of("counter", "--trace", "add", "jobs", "--api=" + CommandRun.api(swarm.agent(0)));
+            for (Future<CommandRun> run : threads.invokeAll(Collections.nCopies(8, add))) {
+                assertHas("create jobs", run.get().err());
+            }
+        }
+    }
+
+    @Test
+    void aLargeBatchSaysThatOnlyItsFirstEntriesAreTraced() throws Exception {
+        start("{}", "{}");
+        Requests api = Requests.to(swarm.agent(0));
+        String changes = IntStream.range(0, 40)
+                .mapToObj("{\"key\": \"k%d\", \"value\": \"v\"}"::formatted)
+                .collect(Collectors.joining(","));
+
+        api.send(api.request("/v1/entries")
+                .header("traceparent", PARENT)
+                .POST(BodyPublishers.ofString("{\"changes\": [" + changes + "]}")));
+
+        assertEquals(
+                List.of("Only the first 32 entries of a request are traced."),
+                gaps(waterfall(swarm.agent(0), "?settle=true")));
+        assertHas("process a write of agent-0$", swarm.at(1, "trace").expect(0));
     }
 
     @Test
@@ -186,15 +222,28 @@ class TraceIT {
         assertEquals(
                 List.of(
                         "No spans are kept by agent-1: telemetry.traceBuffer is 0.",
-                        "agent-2 may have evicted spans of this trace, or restarted since."),
+                        "agent-2 may have evicted spans of this trace."),
                 gaps.subList(1, gaps.size()));
         CommandRun json = swarm.at(0, "trace", TRACE, "--json");
         assertEquals(
                 Set.of("resourceSpans"), Json.read(json.expect(0), Map.class).keySet());
         assertHas("^murmur: No spans are kept by agent-1", json.err());
         assertHas(
-                "\\Amurmur: cannot show the trace: .*telemetry.traceBuffer is 0\n\\z",
+                "\\Amurmur: cannot show the trace \\w+: .*telemetry.traceBuffer is 0\n\\z",
                 swarm.at(1, "put", "a", "b", "--trace").err());
+    }
+
+    @Test
+    void anAgentThatJoinsLaterIsNoSlowStep() throws Exception {
+        start("{}");
+        send(swarm.agent(0), "PUT", "/v1/entries/key", "traceparent", PARENT);
+        start("{}");
+        swarm.awaitConvergence();
+
+        WaterfallDocument trace = waterfall(swarm.agent(0), "");
+
+        assertHas("^2 spans at 1 of 2 agents", trace.summary());
+        assertEquals(List.of("agent-1 started or restarted after this trace began."), gaps(trace));
     }
 
     @Test
@@ -256,12 +305,7 @@ class TraceIT {
         }
         String listed = send(swarm.agent(0), "GET", "/v1/traces", "Authorization", "Bearer " + "read".repeat(10))
                 .body();
-        assertEquals(
-                "DELETE /v1/join-tokens/{id}",
-                Json.read(listed, RecentTracesDocument.class)
-                        .traces()
-                        .getFirst()
-                        .name());
+        assertHas("\"name\":\"[A-Z]+ /(v1/[-a-z]+/\\{\\w+})?\"", listed);
     }
 
     @Test

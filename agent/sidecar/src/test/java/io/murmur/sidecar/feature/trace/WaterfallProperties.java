@@ -47,11 +47,11 @@ class WaterfallProperties {
         List<AgentSpans> agents = new ArrayList<>();
         spans.forEach((agent, own) -> agents.add(new AgentSpans(agent, "a" + agent, response(0, 0, own), 0)));
         spans.clear();
-        return Waterfall.of(new TraceCollector.Trace("1".repeat(32), agents, 0, agents.size(), List.of()), rows);
+        return Waterfall.of(new TraceCollector.Trace("1".repeat(32), agents, agents.size(), Map.of(), List.of()), rows);
     }
 
     private static SpanService.Response response(long receivedNanos, long sentNanos, List<BufferedSpan> own) {
-        return new SpanService.Response(receivedNanos, sentNanos, 0, 0, 0, Map.of(), own);
+        return new SpanService.Response(receivedNanos, sentNanos, 0, 0, 0, 0, Map.of(), own);
     }
 
     /** The parents are arbitrary, as a lying agent's may be: missing, repeated, in cycles and in long chains. */
@@ -84,7 +84,9 @@ class WaterfallProperties {
         long path = rows.stream().filter(SpanRowDocument::slowest).count();
         assertTrue(rows.size() <= Math.max(rowsMax, 2 * path), () -> rows.size() + " rows");
         assertTrue(count > rowsMax || rows.size() == count, "a trace that fits is not folded");
-        assertTrue(rows.stream().anyMatch(row -> row.slowest() && row.startMillis() + row.millis() == trace.millis()));
+        boolean oneRoot = rows.stream().filter(row -> row.depth() == 0).count() == 1;
+        assertTrue(!oneRoot
+                || rows.stream().anyMatch(row -> row.slowest() && row.startMillis() + row.millis() == trace.millis()));
         Map<Integer, Double> starts = new HashMap<>(Map.of(-1, 0.));
         for (SpanRowDocument row : rows) {
             assertTrue(row.startMillis() >= Objects.requireNonNull(starts.get(row.depth() - 1)), row::toString);
@@ -136,6 +138,16 @@ class WaterfallProperties {
                 200 spans at 200 of 200 agents, in 404 ms. Slowest step: 400 ms between a199 and a200.
                 For all spans: murmur trace 11111111111111111111111111111111 --all
                 """, text.toString());
+    }
+
+    @Example
+    void theSlowestPathIsThatOfTheLongestRequestUntilItsResponse() {
+        add(0, 1, 0, "PUT", SpanKind.SERVER, 0, 30);
+        add(1, 2, 1, "replicate", SpanKind.INTERNAL, 2, 25);
+        add(2, 3, 1, "apply", SpanKind.INTERNAL, 230, 1);
+        add(0, 4, 0, "GET", SpanKind.SERVER, 300, 2);
+
+        assertEquals("Slowest step: 25.0 ms in replicate at a1.", layOut(24).slowest());
     }
 
     @Example
