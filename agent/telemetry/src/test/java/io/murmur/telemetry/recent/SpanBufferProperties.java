@@ -25,7 +25,7 @@ class SpanBufferProperties {
                 id,
                 id / 2,
                 "create",
-                SpanKind.values()[(int) (id % 5)],
+                List.of(SpanKind.values()).get((int) (id % 5)),
                 id,
                 2 * id,
                 id % 2 == 0,

@@ -71,7 +71,7 @@ class WaterfallProperties {
                     own,
                     parent,
                     "s",
-                    SpanKind.values()[random.nextInt(5)],
+                    List.of(SpanKind.values()).get(random.nextInt(5)),
                     random.nextInt(10_000),
                     random.nextInt(50));
         }
