@@ -31,8 +31,8 @@ export function Traces() {
         <${Table} rows=${traces} rowKey=${({id}) => id} empty="This agent has no recent trace. Add --trace to a command to make one." columns=${{
           Trace: ({id, name, error}) => html`<a href=${href('traces', id)}>${shorten(name, TEXT_LENGTH_MAX)}</a> ${error && html`<${Badge} text="failed" tone="bad"/>`}`,
           Subject: ({subject}) => subject && mono(shorten(subject, TEXT_LENGTH_MAX)),
-          Started: ({startMillis}) => time(startMillis),
-          'Time here': ({millis}) => duration(millis),
+          Started: ({startMillis}) => html`<span class="whole">${time(startMillis)}</span>`,
+          'Time here': ({millis}) => html`<span class="whole">${duration(millis)}</span>`,
           'Spans here': ({spans}) => number(spans),
         }}/>
         ${traces.length === 0 && html`<${TracedWrite}/>`}

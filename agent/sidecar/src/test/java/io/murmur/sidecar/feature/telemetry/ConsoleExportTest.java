@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -189,12 +190,13 @@ class ConsoleExportTest {
 
     /** Starts a receiver that takes only traces. {@link OtlpReceiver} would refuse signals outside the registry. */
     private Map<String, String> withReceiver(String exporters) throws IOException {
-        receiver = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/v1/traces", exchange -> {
-            exchange.getRequestBody().readAllBytes();
-            exchange.sendResponseHeaders(200, -1);
-            exchange.close();
-            traces.release();
-        });
+        receiver = HttpServer.create(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/v1/traces", exchange -> {
+                    exchange.getRequestBody().readAllBytes();
+                    exchange.sendResponseHeaders(200, -1);
+                    exchange.close();
+                    traces.release();
+                });
         receiver.start();
         Map<String, String> variables = variables(exporters);
         variables.put(
