@@ -2,6 +2,7 @@ package io.murmur.telemetry.recent;
 
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
+import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.trace.SpanKind;
 import java.util.HexFormat;
 import java.util.List;
@@ -43,8 +44,8 @@ public record BufferedSpan(
     }
 
     /** Returns an attribute as text, or null. */
-    public @Nullable String text(String key) {
-        Object value = attributes.get(key);
+    public @Nullable String text(AttributeKey<?> key) {
+        Object value = attributes.get(key.getKey());
         return value == null ? null : value.toString();
     }
 

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.trace;
 
+import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurSchema;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.feature.trace.TraceCollector.Trace;
@@ -59,8 +60,8 @@ final class Otlp {
 
     private static ResourceSpans of(String trace, AgentSpans agent) {
         Map<String, Object> resource = new TreeMap<>(agent.response().resource());
-        resource.put("murmur.agent.id", Encodings.hex(agent.id())); // an agent cannot sign as another
-        resource.put("murmur.agent.name", agent.name());
+        resource.put(MurmurAttributes.AGENT_ID.getKey(), Encodings.hex(agent.id())); // an agent cannot sign as another
+        resource.put(MurmurAttributes.AGENT_NAME.getKey(), agent.name());
         List<Span> spans = agent.spans().stream().map(span -> of(trace, span)).toList();
         return new ResourceSpans(
                 new Resource(of(resource)),

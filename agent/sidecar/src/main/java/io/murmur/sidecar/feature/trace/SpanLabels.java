@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.trace;
 
+import io.murmur.schema.MurmurAttributes;
 import io.murmur.sidecar.feature.trace.TraceDocuments.RecentTraceDocument;
 import io.murmur.telemetry.recent.BufferedSpan;
 import java.util.Collections;
@@ -19,13 +20,13 @@ final class SpanLabels {
 
     /** A request is named by its path, which says more than its route. */
     static String name(BufferedSpan span) {
-        String path = span.text(SpanReader.PATH);
-        return shorten(path == null ? span.name() : span.text(SpanReader.METHOD) + " " + path);
+        String path = span.text(MurmurAttributes.URL_PATH);
+        return shorten(path == null ? span.name() : span.text(MurmurAttributes.HTTP_REQUEST_METHOD) + " " + path);
     }
 
     /** Returns the key, service or DNS name of a span, or null. */
     static @Nullable String subject(BufferedSpan span) {
-        return Stream.of(SpanReader.KEY, "murmur.service.label", "murmur.dns.name")
+        return Stream.of(MurmurAttributes.ENTRY_KEY, MurmurAttributes.SERVICE_LABEL, MurmurAttributes.DNS_NAME)
                 .flatMap(key -> Stream.ofNullable(span.text(key)))
                 .map(SpanLabels::shorten)
                 .findFirst()
@@ -33,13 +34,16 @@ final class SpanLabels {
     }
 
     static @Nullable String error(BufferedSpan span) {
-        return span.failed() ? shorten(Objects.requireNonNullElse(span.text("error.type"), "failed")) : null;
+        return span.failed()
+                ? shorten(Objects.requireNonNullElse(span.text(MurmurAttributes.ERROR_TYPE), "failed"))
+                : null;
     }
 
     /** Returns the status of a request that was refused, or null. That is no error: a command may expect it. */
     static @Nullable String refusal(BufferedSpan span) {
         return !span.failed()
-                        && span.attributes().get("http.response.status_code") instanceof Long status
+                        && span.attributes().get(MurmurAttributes.HTTP_RESPONSE_STATUS_CODE.getKey())
+                                instanceof Long status
                         && status >= 400
                 ? "status " + status
                 : null;
@@ -69,7 +73,7 @@ final class SpanLabels {
         long startNanos =
                 spans.stream().mapToLong(BufferedSpan::startNanos).min().orElseThrow();
         long endNanos = spans.stream().mapToLong(BufferedSpan::endNanos).max().orElseThrow();
-        String writer = longest.name().equals("process") ? longest.text("murmur.entry.owner.id") : null;
+        String writer = longest.name().equals("process") ? longest.text(MurmurAttributes.ENTRY_OWNER_ID) : null;
         return new RecentTraceDocument(
                 trace,
                 name(longest),

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.trace;
 
+import io.murmur.schema.MurmurAttributes;
 import io.murmur.sidecar.api.http.Parameter;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.trust.access.AccessRole;
@@ -19,34 +20,31 @@ import org.jspecify.annotations.Nullable;
  */
 record SpanReader(AccessRole role, boolean local, boolean sameGroup) {
 
-    static final String KEY = "murmur.entry.key";
-    static final String SCOPE = "murmur.entry.scope";
-    static final String METHOD = "http.request.method";
-    static final String PATH = "url.path";
-
-    private static final String QUERY = "url.query";
-    private static final String ROUTE = "http.route";
-
     /** @param routes supplies the agent's API */
     BufferedSpan redact(BufferedSpan span, Supplier<List<Route>> routes) {
         Map<String, Object> visible = new HashMap<>(span.attributes());
-        if (!reads(span.text(SCOPE))) {
-            visible.remove(KEY);
+        if (!reads(span.text(MurmurAttributes.ENTRY_SCOPE))) {
+            visible.remove(MurmurAttributes.ENTRY_KEY.getKey());
         }
-        if (visible.containsKey(PATH)
-                && !(role.includes(required(span, routes.get())) && readsScopes(span.text(QUERY)))) {
-            visible.put(PATH, visible.getOrDefault(ROUTE, "/"));
-            visible.remove(QUERY);
-            visible.remove("http.request.method_original");
+        if (visible.containsKey(MurmurAttributes.URL_PATH.getKey())
+                && !(role.includes(required(span, routes.get()))
+                        && readsScopes(span.text(MurmurAttributes.URL_QUERY)))) {
+            visible.put(
+                    MurmurAttributes.URL_PATH.getKey(),
+                    visible.getOrDefault(MurmurAttributes.HTTP_ROUTE.getKey(), "/"));
+            visible.remove(MurmurAttributes.URL_QUERY.getKey());
+            visible.remove(MurmurAttributes.HTTP_REQUEST_METHOD_ORIGINAL.getKey());
         }
         return span.with(visible);
     }
 
     /** A request for no route may hold anything, such as a secret in a mistyped path. */
     private static AccessRole required(BufferedSpan request, List<Route> routes) {
-        String method = String.valueOf(request.text(METHOD)).replace("HEAD", "GET");
+        String method = String.valueOf(request.text(MurmurAttributes.HTTP_REQUEST_METHOD))
+                .replace("HEAD", "GET");
         return routes.stream()
-                .filter(route -> route.method().equals(method) && route.path().equals(request.text(ROUTE)))
+                .filter(route ->
+                        route.method().equals(method) && route.path().equals(request.text(MurmurAttributes.HTTP_ROUTE)))
                 .map(Route::role)
                 .findFirst()
                 .orElse(AccessRole.ADMIN);

@@ -6,6 +6,7 @@ import io.murmur.hierarchical.query.gather.question.Page;
 import io.murmur.hierarchical.query.gather.question.TraceQuery;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.schema.MurmurAttributes;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.api.gather.Covered;
 import io.murmur.sidecar.api.gather.GatherRequest;
@@ -218,7 +219,7 @@ final class TraceCollector {
         boolean everywhere = false;
         for (AgentSpans agent : received.values()) {
             for (BufferedSpan span : agent.spans()) {
-                String scope = span.text(SpanReader.SCOPE);
+                String scope = span.text(MurmurAttributes.ENTRY_SCOPE);
                 everywhere |= isWrite(span) && scope == null;
                 if (isWrite(span) && "group".equals(scope)) {
                     written.add(agent.response().group());

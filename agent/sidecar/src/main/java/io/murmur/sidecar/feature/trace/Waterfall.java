@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.trace;
 
+import io.murmur.schema.MurmurAttributes;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.feature.trace.TraceCollector.Trace;
 import io.murmur.sidecar.feature.trace.TraceDocuments.SpanRowDocument;
@@ -178,7 +179,7 @@ final class Waterfall {
         StringJoiner note = new StringJoiner(", ");
         Stream.ofNullable(SpanLabels.refusal(node.span)).forEach(note::add);
         AgentSpans above = node.parent == null ? null : node.parent.agent;
-        String peer = node.span.text("murmur.peer.id");
+        String peer = node.span.text(MurmurAttributes.PEER_ID);
         if (peer != null
                 && (above == null || !peer.equals(Encodings.hex(above.id())))
                 && peer.matches("[0-9a-f]{16}")) {
@@ -210,7 +211,7 @@ final class Waterfall {
             }
             SpanNode next = i + 1 < slowest.size() ? slowest.get(i + 1) : node;
             String sender = next.span.kind() == SpanKind.CONSUMER
-                    ? names.get(String.valueOf(next.span.text("murmur.peer.id")))
+                    ? names.get(String.valueOf(next.span.text(MurmurAttributes.PEER_ID)))
                     : null;
             boolean remote = next.agent.id() != node.agent.id();
             String way = remote
