@@ -9536,7 +9536,7 @@ components:
           description: 32 hexadecimal digits
         name:
           type: string
-          description: "that of its longest span; for a request, the method and the path"
+          description: "that of its longest outermost span; for a request, the method and the path"
         subject:
           type: string
           description: "the key, service or writer of that span; absent if it has none"

@@ -220,14 +220,11 @@ final class Features {
         add(CallRoutes.start(node, services, registrations, openCalls, workers, signals));
         workers.serve(ProofSigner.SERVICE, new ProofSigner(node, store.owner(), admission::credential));
         add(new ProofRoutes(new Signers(node, openCalls, admission), entries, keys, signals));
-        add(new TraceRoutes(
-                node, openCalls, workers, add(new RecentSpans(node, spans, instruments::flush)), this::routes));
+        startTraces(node, new RecentSpans(node, spans, instruments::flush));
         add(new AggregateRoutes(node, entries, signals));
         ReportRoutes reports = add(new ReportRoutes(node, entries, applications, signals));
         add(new ChoiceRoutes(node, tags));
-        add(new ServiceRoutes(node, services));
-        add(new RegistrationRoutes(registrations, entries));
-        add(new TagRoutes(registrations, entries));
+        startServiceRoutes(new ServiceRoutes(node, services), registrations, entries);
         add(new AdminRoutes(node, operations, version, signals));
         add(operations.keys());
         startHealthChecks(node);
@@ -292,6 +289,16 @@ final class Features {
         add(Feature.every(1, () -> memory.check(node.view())));
         add(Feature.every(1, () -> overload.tick(node.takeStallNanos())));
         add(Feature.every(1, () -> refusals.tick(node.view().roster())));
+    }
+
+    private void startTraces(Node node, RecentSpans recent) {
+        add(new TraceRoutes(node, openCalls, workers, add(recent), this::routes));
+    }
+
+    private void startServiceRoutes(ServiceRoutes lookups, Registrations registrations, Entries entries) {
+        add(lookups);
+        add(new RegistrationRoutes(registrations, entries));
+        add(new TagRoutes(registrations, entries));
     }
 
     private void startMerging(MergingRequests requests, Watches watches) {

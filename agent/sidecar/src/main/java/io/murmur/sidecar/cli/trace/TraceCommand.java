@@ -70,7 +70,7 @@ public final class TraceCommand extends ApiCommand {
                     "this agent has no recent traces; add --trace to a command, such as `murmur put greeting hello --trace`");
             return;
         }
-        Table table = new Table("TRACE", "STARTED", "HERE ms", "SPANS", "LONGEST SPAN HERE");
+        Table table = new Table("TRACE", "STARTED", "HERE ms", "SPANS", "MAIN SPAN HERE");
         for (RecentTraceDocument trace : recent.traces()) {
             table.row(
                     trace.id(),

@@ -7,7 +7,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +62,7 @@ final class SpanLabels {
     }
 
     /**
-     * Describes a trace by the longest of one agent's spans.
+     * Describes a trace by the longest of one agent's outermost spans.
      *
      * @param names returns the name of an agent with an id
      */
@@ -68,8 +70,11 @@ final class SpanLabels {
         List<BufferedSpan> main =
                 all.stream().filter(span -> !SpanNode.isRoutine(span)).toList();
         List<BufferedSpan> spans = main.isEmpty() ? all : main;
-        BufferedSpan longest =
-                Collections.max(spans, Comparator.comparingLong(span -> span.endNanos() - span.startNanos()));
+        Set<Long> ids = spans.stream().map(BufferedSpan::id).collect(Collectors.toSet());
+        BufferedSpan longest = Collections.max(
+                spans,
+                Comparator.comparing((BufferedSpan span) -> !ids.contains(span.parent()))
+                        .thenComparingLong(span -> span.endNanos() - span.startNanos()));
         long startNanos =
                 spans.stream().mapToLong(BufferedSpan::startNanos).min().orElseThrow();
         long endNanos = spans.stream().mapToLong(BufferedSpan::endNanos).max().orElseThrow();

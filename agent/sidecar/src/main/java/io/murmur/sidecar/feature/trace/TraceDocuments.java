@@ -19,7 +19,7 @@ public final class TraceDocuments {
      * This agent's part of a trace.
      *
      * @param id 32 hexadecimal digits
-     * @param name that of its longest span; for a request, the method and the path
+     * @param name that of its longest outermost span; for a request, the method and the path
      * @param subject the key, service or writer of that span; absent if it has none
      * @param startMillis in Unix milliseconds
      * @param millis the time until its last span ended
