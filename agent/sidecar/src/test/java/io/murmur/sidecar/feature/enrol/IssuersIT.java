@@ -29,6 +29,7 @@ import io.murmur.sidecar.host.store.DiskStore;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.TestAuthority;
 import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.trust.authority.Authority;
@@ -89,6 +90,11 @@ class IssuersIT {
         Sidecar first = start("first", "", observers);
         at(first, "delegate", "--member=self", "--days=100", key).assertSuccess();
         return first;
+    }
+
+    /** Retries, because the second may have refused the first before that had loaded its own passport. */
+    private void delegateSecond(Sidecar first) {
+        CommandRun.soon(first, "delegate", "--member=second", key);
     }
 
     private static JoinTokenDocument invite(Sidecar issuer, String uses) {
@@ -193,7 +199,7 @@ class IssuersIT {
         JoinTokenDocument token = invite(first, "10000");
         Sidecar second = start("second", only(first, token));
         swarm.awaitMembers();
-        at(first, "delegate", "--member=second", key).assertSuccess();
+        delegateSecond(first);
         writes.set(0);
         String last = "";
         for (int i = 0; i < 300; i++) {
@@ -218,7 +224,7 @@ class IssuersIT {
         Sidecar first = startFirst();
         Sidecar second = start("second", only(first, invite(first, "1")));
         swarm.awaitMembers();
-        at(first, "delegate", "--member=second", key).assertSuccess();
+        delegateSecond(first);
         swarm.leave(first);
         OwnerKey unlogged = TestIssuer.newKey();
         Credential backdated = Credential.issue(
@@ -326,7 +332,7 @@ class IssuersIT {
         start("second", only(first, token));
         String eve = id(start("eve", only(first, token)));
         swarm.awaitMembers();
-        at(first, "delegate", "--member=second", key).assertSuccess();
+        delegateSecond(first);
         Eventually.until(() -> used(swarm.agent("second"), token) == 0);
         swarm.stop(swarm.agent("second"));
         swarm.stop(swarm.agent("eve"));
