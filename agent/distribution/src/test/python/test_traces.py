@@ -50,7 +50,9 @@ def spans_of(otlp: Any) -> dict[str, set[str]]:
     """Returns the spans by trace, each as a text that is equal for equal spans."""
 
     def plain(owner: Any) -> dict[str, Any]:
-        return {each["key"]: each["value"] for each in owner.get("attributes", [])}
+        values = {each["key"]: each["value"] for each in owner.get("attributes", [])}
+        # JSON writes a whole double with or without a fraction
+        return {key: float(value["doubleValue"]) if "doubleValue" in value else value for key, value in values.items()}
 
     traces = defaultdict(set)
     for agent in otlp["resourceSpans"]:
@@ -157,7 +159,8 @@ class TracesTest(test_networks.InternetTest):
         ports = ["--grpc-port=4401", "--http-port=4402", "--admin-port=4403"]
         check = self.beside("live-check", str(MODULE.parents[1] / "murmur"), "schema", "live-check", *ports)
         exported = self.receive_spans()
-        servers, laptop, _ = self.tree(9, "telemetry: {endpoint: 'http://198.18.1.1:4318', spanShare: 0}")
+        telemetry = "telemetry: {endpoint: 'http://198.18.1.1:4318', spanShare: 0, followsPerSecond: 1000}"
+        servers, laptop, _ = self.tree(9, telemetry)
         machines = [laptop, *servers[:2]]
 
         def are_equal(machine: Machine, trace: str) -> bool:
@@ -168,7 +171,7 @@ class TracesTest(test_networks.InternetTest):
         for number in range(100):
             machine = machines[number % len(machines)]
             sent.append((machine, self.send(machine, number)))
-            until(partial(machine.get, f"traces/{sent[-1][1]}"))  # which also stays below the rate limit
+            until(partial(machine.get, f"traces/{sent[-1][1]}"))
         for machine, trace in sent:
             until(partial(are_equal, machine, trace))
 
