@@ -90,7 +90,7 @@ final class TraceCollector {
         ask(List.copyOf(asked.values()));
         while (settle && !unreached().isEmpty() && node.nowNanos() < deadlineNanos) {
             pause(PAUSE);
-            ask(received.keySet().stream().map(asked::get).toList());
+            ask(unreached().stream().map(AgentSpans::id).map(asked::get).toList());
         }
         List<AgentSpans> withSpans = received.values().stream()
                 .filter(agent -> !agent.spans().isEmpty())
