@@ -197,7 +197,6 @@ class NetworksTest(InternetTest):
     def test_proofs_are_signed_across_groups_and_through_a_relay_while_others_write(self) -> None:
         collector, (laptop, server, _) = self.two_groups()
         proofs = Proofs(collector, [collector, laptop, server])
-        proofs.collect(after_write=True)  # finds the signers, which fails while cold agents saturate the machine
         with writing([laptop, server]):
             for _turn in range(10):
                 proofs.collect(after_write=True)

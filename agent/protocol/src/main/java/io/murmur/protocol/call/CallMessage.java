@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** The messages of calls, and their codec. */
 sealed interface CallMessage {
     /** The first 64 bits of the content hash in messages that every release parses. */
-    long MARK = 0x43616C6C73212121L;
+    long MARK = Family.CALL_MARK;
 
     /** A fragment with its header fills the smallest datagram. */
     int FRAGMENT_BYTES = 1_056;

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A FIFO queue of work that is deferred so that probes and elections are handled first. It advances in windows: the
- * datagrams of a window are prepared together, perhaps on another thread, and then handled in order. Greetings have a
- * queue and a time slice of their own, so that neither kind of backlog holds up the other. Confined to the event loop.
+ * datagrams of a window are prepared together, perhaps on another thread, and then handled in order. Greetings, and requests
+ * that would wait behind a backlog, each have a queue and a time slice of their own, so that no kind holds up another. Confined to the event loop.
  */
 final class DeferredWork {
     /** About 5 MB of datagrams. Delayed responses slow the senders down long before this is reached. */
@@ -32,6 +32,7 @@ final class DeferredWork {
     private static final int WINDOW_MAX = 64;
 
     private final Queue<Work> queue = new ArrayDeque<>();
+    private final Queue<Runnable> requests = new ArrayDeque<>();
     private final Queue<Runnable> greetings = new ArrayDeque<>();
     private final Function<List<byte[]>, CompletableFuture<?>> prepare;
     private CompletableFuture<?> prepared = CompletableFuture.completedFuture(null);
@@ -62,10 +63,6 @@ final class DeferredWork {
         return queue.isEmpty();
     }
 
-    boolean isFull() {
-        return queue.size() >= CAPACITY;
-    }
-
     /**
      * Returns whether a datagram must be handled at once. A probe always is. The tree's messages keep their place
      * unless there is a backlog, which can last for seconds while a new agent verifies the swarm's entries.
@@ -79,9 +76,12 @@ final class DeferredWork {
         queue.add(new Work(work, null));
     }
 
-    /** Adds the work that handles a datagram. */
-    void add(byte[] datagram, Runnable work) {
-        queue.add(new Work(work, datagram));
+    /** Adds the work that handles a datagram. Returns false if there is no room. */
+    boolean add(byte[] datagram, Runnable work) {
+        if ((behind || !requests.isEmpty()) && DatagramPeek.isRequest(datagram, 0, datagram.length)) {
+            return requests.size() < CAPACITY && requests.add(work);
+        }
+        return queue.size() < CAPACITY && queue.add(new Work(work, datagram));
     }
 
     /** Returns false if there is no room. */
@@ -101,10 +101,14 @@ final class DeferredWork {
             }
         }
         behind = !queue.isEmpty();
+        end = nanos.getAsLong() + SLICE_NANOS;
+        while (!requests.isEmpty() && nanos.getAsLong() - end < 0) {
+            requests.remove().run();
+        }
         if (!greetings.isEmpty()) {
             runGreetings();
         }
-        return !greetings.isEmpty() || (!queue.isEmpty() && prepared.isDone());
+        return !greetings.isEmpty() || !requests.isEmpty() || (!queue.isEmpty() && prepared.isDone());
     }
 
     /** A backlog may run for as long as it has waited, or a seed on a slow event loop would let its cookies expire. */
@@ -133,6 +137,7 @@ final class DeferredWork {
 
     void clear() {
         queue.clear();
+        requests.clear();
         greetings.clear();
         window = 0;
         behind = false;

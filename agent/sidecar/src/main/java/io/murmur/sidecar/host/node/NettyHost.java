@@ -292,14 +292,15 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
             input(
                     lagNanos,
                     () -> running.receive(time.now(running), sender, sentMillis, plain, Envelope.STAMP_BYTES, length));
-        } else if (deferred.isFull()) {
-            observer.receiveDropped(length);
         } else {
             byte[] bytes = Arrays.copyOfRange(plain, Envelope.STAMP_BYTES, Envelope.STAMP_BYTES + length);
-            deferred.add(bytes, () -> {
+            boolean queued = deferred.add(bytes, () -> {
                 long now = time.now(running);
                 input(lagNanos + now - arrived, () -> running.receive(now, sender, sentMillis, bytes, 0, length));
             });
+            if (!queued) {
+                observer.receiveDropped(length);
+            }
         }
     }
 

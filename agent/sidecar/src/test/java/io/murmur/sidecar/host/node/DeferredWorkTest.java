@@ -4,15 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.gossip.PublicKeyContent;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Family;
 import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,12 +33,18 @@ class DeferredWorkTest {
         return preparation;
     });
 
-    private boolean bypasses(Message message) {
+    private static byte[] datagram(Message... messages) {
         byte[] bytes = new byte[1_200];
         DatagramWriter writer = new DatagramWriter();
         writer.wrap(bytes, 0, bytes.length);
-        assertTrue(writer.header(1, 2, 3, 4, Hash.ZERO).write(message));
-        return work.isBypassedBy(bytes, 0, writer.length());
+        writer.header(1, 2, 3, 4, Hash.ZERO);
+        Stream.of(messages).forEach(message -> assertTrue(writer.write(message)));
+        return Arrays.copyOf(bytes, writer.length());
+    }
+
+    private boolean bypasses(Message message) {
+        byte[] bytes = datagram(message);
+        return work.isBypassedBy(bytes, 0, bytes.length);
     }
 
     private static Message extension(int family) {
@@ -83,6 +93,62 @@ class DeferredWorkTest {
         assertFalse(work.runSlice());
         assertEquals(IntStream.rangeClosed(0, 100).boxed().toList(), handled);
         assertEquals(List.of(64, 36), windows);
+    }
+
+    /** The entries wait for their verification, and fill their queue. */
+    private void stall() {
+        preparation = new CompletableFuture<>();
+        assertFalse(IntStream.range(0, 10_000).allMatch(_ -> work.add(new byte[1], () -> {})));
+        assertFalse(work.runSlice());
+    }
+
+    @Test
+    void onlyRequestsOvertakeEntries() {
+        Hash call = Hash.of(Family.CALL_MARK, 7, 8, 0);
+        Hash key = PublicKeyContent.of(9);
+        Hash value = Hash.of(1, 2, 3, 4);
+        Message keyChunk = new Message.Chunk(key, 32, 0, Bytes.of(new byte[32]));
+        Message valueChunk = new Message.Chunk(value, 32, 0, Bytes.of(new byte[32]));
+        List<byte[]> requests = List.of(
+                datagram(extension(Family.GATHER)),
+                datagram(extension(Family.INDEX)),
+                datagram(extension(Family.CALL)),
+                datagram(new Message.Fetch(call, 0)),
+                datagram(new Message.Fetch(key, 0)),
+                datagram(keyChunk, new Message.Digest(1)));
+        List<byte[]> others = List.of(
+                datagram(extension(Family.SPREAD)),
+                datagram(new Message.Fetch(value, 0)),
+                datagram(keyChunk, valueChunk),
+                datagram(extension(Family.CALL), valueChunk));
+        List<byte[]> handled = new ArrayList<>();
+        stall();
+
+        Stream.concat(others.stream(), requests.stream()).forEach(bytes -> work.add(bytes, () -> handled.add(bytes)));
+        assertFalse(work.runSlice());
+
+        assertEquals(requests, handled);
+    }
+
+    private Runnable slow(AtomicInteger runs) {
+        return () -> {
+            runs.incrementAndGet();
+            nowNanos += SECOND;
+        };
+    }
+
+    @Test
+    void aFloodOfRequestsIsBoundedAndTakesOneSliceInTwo() {
+        AtomicInteger entries = new AtomicInteger();
+        AtomicInteger calls = new AtomicInteger();
+        IntStream.range(0, 100).forEach(_ -> work.add(new byte[1], slow(entries)));
+        assertTrue(work.runSlice());
+        byte[] request = datagram(extension(Family.CALL));
+        assertFalse(IntStream.range(0, 10_000).allMatch(_ -> work.add(request, slow(calls))));
+
+        IntStream.range(0, 50).forEach(_ -> assertTrue(work.runSlice()));
+
+        assertEquals(List.of(51, 50), List.of(entries.get(), calls.get()));
     }
 
     @Test
