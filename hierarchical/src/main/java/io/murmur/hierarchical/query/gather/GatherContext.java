@@ -55,6 +55,7 @@ public record GatherContext(
             changing = membership == null
                     || local.isStale() // news of a move may be waiting behind this input
                     || groups.isAccounting()
+                    || groups.mayBeAskedTwice()
                     || AwaitedMembers.hasUnlisted(local)
                     || (!membership.isLed() && !AwaitedMembers.list(local).isEmpty())
                     || (membership.leads() && summaries.of(0).missing() > groups.missing(0))

@@ -21,6 +21,12 @@ final class FormerGroups {
     /** Former ancestor units. */
     private List<Descriptor> units = List.of();
 
+    /** When a unit of the agent's chain was last replaced. */
+    long regroupedNanos = Long.MIN_VALUE;
+
+    /** When the agent, as a leader, last replaced one itself. */
+    long attachedNanos = Long.MIN_VALUE;
+
     /** The hard state and last known leader of a former group. */
     private record Left(HardState kept, long leader) {}
 

@@ -88,8 +88,30 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
             Descriptor now = next.unit(level);
             if (unit != null && (now == null || now.group() != unit.group())) {
                 former().leaveUnit(unit);
+                former().regroupedNanos = now == null ? former().regroupedNanos : local.nowNanos();
             }
         }
+    }
+
+    /** Records that this leader takes its group or unit from a parent that it cannot reach to another. */
+    public void onAttached() {
+        former().attachedNanos = local.nowNanos();
+        former().regroupedNanos = local.nowNanos();
+    }
+
+    /** Returns whether this leader's former parent may still add its last report to a count. */
+    public boolean mayBeCountedTwice() {
+        return former != null && mayStillList(former.attachedNanos);
+    }
+
+    /** Returns whether a former unit may still ask this agent's group. A follower cannot tell a move from a split. */
+    public boolean mayBeAskedTwice() {
+        return former != null && mayStillList(former.regroupedNanos);
+    }
+
+    /** A unit is lost unless it has a leader within one timeout, and that leader unlists a silent group after another. */
+    private boolean mayStillList(long leftNanos) {
+        return leftNanos > local.nowNanos() - 2 * settings.formation().vanishedNanos() - local.patienceNanos();
     }
 
     /** Returns the last known nodes of this agent's former ancestor units. */

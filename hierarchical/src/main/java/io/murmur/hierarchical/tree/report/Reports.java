@@ -157,7 +157,7 @@ public final class Reports {
         reach = (byte) cappedReach(membership, Math.max(reach, membership.level()));
         Summary summary = membership.level() == 0
                 ? Summaries.own(local, groups)
-                : summaries().of(membership.level() - 1);
+                : summaries().of(membership.level() - 1).plusMissing(groups.mayBeCountedTwice() ? 1 : 0);
         keepDirectories(groups.tree().replicatedLevel(membership.level(), local.id()));
         long chain = groups.tree().chainDigest(membership.level(), reach, whole);
         if (membership.level() == 0 && isRedundant(membership, leader, summary, chain)) {

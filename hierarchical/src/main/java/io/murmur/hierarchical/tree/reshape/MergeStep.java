@@ -15,8 +15,8 @@ import io.murmur.hierarchical.tree.group.FormationSettings;
  *
  * <p><b>Assumptions.</b> The leaders keep their leases, and discovery messages reach them. The trees stay unchanged for
  * long enough that both leaders see the same two tops, and a new unit gets its second group within the orphan timeout.
- * Either both leaders prove senders or neither does, and enough nodes {@linkplain OtherTree confirm} each tree. Both have
- * the same {@code groupMin} and {@code groupMax}; otherwise each may wait for the other.
+ * Either both leaders prove senders or neither does, and enough nodes {@linkplain OtherTree confirm} each tree. Leaders
+ * with different group sizes may choose to absorb and to wait, so {@link TreeMerge} then founds a unit after a timeout.
  */
 enum MergeStep {
     /** Attaches this tree to a unit of the other, which is higher. */
