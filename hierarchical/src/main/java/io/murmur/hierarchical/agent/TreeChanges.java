@@ -189,7 +189,7 @@ final class TreeChanges {
 
     /** Handles a message about lost groups, seats, seeds or the swarm's term. */
     void onTopMessage(Bytes body, DatagramReader datagram, Reply reply) {
-        accepts(top().receive(body, datagram, reply, merge), datagram.sender());
+        accepts(top().receive(body, datagram, reply, merge, moves::inherit), datagram.sender());
     }
 
     TreeMerge merge() {

@@ -59,6 +59,9 @@ public final class GroupMoves {
     /** Agents of a tree that the flat swarm has introduced. They serve as further seeds. */
     private List<Address> introduced = List.of();
 
+    /** Agents of other groups that departing peers have named, latest last. They serve as further seeds. */
+    private List<Address> inherited = List.of();
+
     private boolean seedRequired;
     /** Whether the group has been leaderless for so long that the agent joins the first other group to respond. */
     private boolean orphaned;
@@ -114,9 +117,17 @@ public final class GroupMoves {
 
     /** Returns the seeds' current addresses. */
     public List<Address> seeds() {
-        return introduced.isEmpty()
+        return introduced.isEmpty() && inherited.isEmpty()
                 ? seeds
-                : Stream.concat(seeds.stream(), introduced.stream()).toList();
+                : Stream.of(seeds, introduced, inherited).flatMap(List::stream).toList();
+    }
+
+    /** Retains an address that a departing peer has named, in case the seeds leave too. */
+    public void inherit(Address agent) {
+        if (!inherited.contains(agent)) {
+            inherited = Stream.concat(inherited.stream().skip(inherited.size() < FORMER_MAX ? 0 : 1), Stream.of(agent))
+                    .toList();
+        }
     }
 
     /** Replaces the addresses that serve as seeds besides the configured ones. */

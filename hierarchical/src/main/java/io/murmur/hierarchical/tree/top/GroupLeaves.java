@@ -26,9 +26,12 @@ final class GroupLeaves {
     /** How often each announcement is sent. Nothing acknowledges it, because the agent is about to stop. */
     private static final int COPIES = 3;
 
+    private static final int CHECKS_PER_HINT = 3;
+
     private final AgentContext local;
     private final LocalGroups groups;
     private final int[] sent = new int[Descriptor.LEVEL_MAX];
+    private int checks;
 
     GroupLeaves(AgentContext local, LocalGroups groups) {
         this.local = local;
@@ -45,6 +48,10 @@ final class GroupLeaves {
             }
         }
         if (local.lifecycle() != Lifecycle.LEFT) {
+            if (++checks % CHECKS_PER_HINT == 0
+                    && local.peers() < local.roster().size() / 2) {
+                SeedHints.introducePeer(local, groups.tree());
+            }
             local.schedule(CHECK_NANOS, Timer.token(TimerKinds.GROUP_LEAVE, 0));
         }
     }

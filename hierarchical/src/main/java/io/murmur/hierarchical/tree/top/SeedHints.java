@@ -10,7 +10,9 @@ import io.murmur.hierarchical.tree.wire.TopCodec;
 import io.murmur.hierarchical.tree.wire.TopMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Member;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Passes the seeds of followers to the leader of their tree. Only that leader searches for other trees, and its own
@@ -44,7 +46,42 @@ public final class SeedHints {
         }
         List<Address> outside = TreeMerge.outside(local, seeds);
         if (!outside.isEmpty()) {
-            send(local, leader, outside.get(local.random().nextInt(outside.size())));
+            send(local, leader.address(), outside.get(local.random().nextInt(outside.size())));
+        }
+    }
+
+    /**
+     * Names a remaining peer to a node of another group, at each level that a leaving agent knows. If nearly all agents
+     * leave, the others may know no seed or node that stays.
+     */
+    static void introducePeer(AgentContext local, KnownTree tree) {
+        for (Directory directory : tree.directories()) {
+            Member peer = local.randomPeer();
+            Descriptor other =
+                    directory.size() == 0 ? null : directory.at(local.random().nextInt(directory.size()));
+            if (peer != null
+                    && other != null
+                    && !tree.isInChain(other.group())
+                    && !other.nodes().isEmpty()) {
+                send(
+                        local,
+                        other.nodes()
+                                .get(local.random().nextInt(other.nodes().size()))
+                                .address(),
+                        peer.address());
+            }
+        }
+    }
+
+    /**
+     * Passes the hint of another group on from a leaving agent to a peer that remains.
+     *
+     * @param sender null unless it is a peer
+     */
+    static void passOn(AgentContext local, Address seed, @Nullable Member sender) {
+        Member peer = sender == null ? local.randomPeer() : null;
+        if (peer != null) {
+            send(local, peer.address(), seed);
         }
     }
 
@@ -54,11 +91,11 @@ public final class SeedHints {
         if (other.group() != own.group() && !other.nodes().isEmpty()) {
             Contact node =
                     other.nodes().get(local.random().nextInt(other.nodes().size()));
-            send(local, leader, node.address());
+            send(local, leader.address(), node.address());
         }
     }
 
-    private static void send(AgentContext local, Contact leader, Address seed) {
-        local.send(leader.address(), TopCodec.wrap(new TopMessage.SeedHint(seed)));
+    private static void send(AgentContext local, Address to, Address seed) {
+        local.send(to, TopCodec.wrap(new TopMessage.SeedHint(seed)));
     }
 }

@@ -23,10 +23,12 @@ import io.murmur.hierarchical.tree.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -181,9 +183,10 @@ public final class TopProtocol {
      * Handles a message. Returns why it is rejected, or null.
      *
      * @param search the search for other trees; null unless this agent has led a tree
+     * @param inherit takes an address that a departing peer has named
      */
     public TreeEvent.@Nullable Reason receive(
-            Bytes body, DatagramReader datagram, Reply reply, @Nullable TreeMerge search) {
+            Bytes body, DatagramReader datagram, Reply reply, @Nullable TreeMerge search, Consumer<Address> inherit) {
         long from = datagram.sender();
         return switch (TopCodec.read(body)) {
             case null -> TreeEvent.Reason.MALFORMED;
@@ -192,7 +195,12 @@ public final class TopProtocol {
             case TopMessage.LossesAck ack ->
                 sync != null && sync.receive(ack, from, reply) ? null : TreeEvent.Reason.UNASKED;
             case TopMessage.SeedHint(Address seed) -> {
-                if (search != null) {
+                Member peer = local.roster().find(from);
+                if (local.lifecycle().leaving()) {
+                    SeedHints.passOn(local, seed, peer);
+                } else if (peer != null && peer.status() == Status.LEFT) {
+                    inherit.accept(seed);
+                } else if (search != null) {
                     search.onSeedHint(seed);
                 }
                 yield null;
