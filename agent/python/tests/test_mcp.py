@@ -15,7 +15,9 @@ import pytest
 
 pytest.importorskip("mcp", reason="the extra mcp is not installed")
 
+import anyio
 import mcp
+from mcp.server.context import CallNext, HandlerResult, ServerRequestContext
 from mcp.types import TextContent
 
 import murmur
@@ -228,6 +230,30 @@ async def test_claims_that_time_out_are_not_held(swarm: Swarm, aclient: murmur.A
         async with asyncio.timeout(TIMEOUT):
             while {lock.name async for lock in aclient.locks.list("task/" + name)} != answered:
                 await asyncio.sleep(0.02)
+
+
+async def test_a_claim_that_outlasts_its_cancellation_is_not_held(aclient: murmur.AsyncClient, name: str) -> None:
+    cancelled, claimed = asyncio.Event(), asyncio.Event()
+
+    async def claim_after_the_cancellation(ctx: ServerRequestContext[Any, Any], call_next: CallNext) -> HandlerResult:
+        """As httpcore does for a moment, when it ends a response."""
+        if ctx.method == "notifications/cancelled":
+            cancelled.set()
+        with anyio.CancelScope(shield=True):
+            if ctx.method == "tools/call":
+                await cancelled.wait()
+            result = await call_next(ctx)
+        if ctx.method == "tools/call":
+            claimed.set()
+        return result
+
+    server = SwarmServer(aclient, None, 600)
+    server.middleware.append(claim_after_the_cancellation)
+    async with asyncio.timeout(TIMEOUT), mcp.Client(server, mode="legacy") as session:
+        with pytest.raises(mcp.MCPError):
+            await session.call_tool("claim_task", {"task": name}, 0.01)
+        await claimed.wait()
+        await (await aclient.lock("task/" + name, wait=TIMEOUT / 4).acquire()).release()
 
 
 async def test_tasks_are_listed_until_and_after_they_are_done(aclient: murmur.AsyncClient, name: str) -> None:

@@ -3,8 +3,10 @@
 import contextlib
 import importlib.metadata
 import inspect
+import math
 from typing import Any
 
+import anyio
 from mcp.server.context import CallNext, HandlerResult, ServerRequestContext
 from mcp.server.mcpserver import Context, MCPServer
 from mcp.server.mcpserver.exceptions import ToolError
@@ -67,11 +69,17 @@ class SwarmServer(MCPServer[None]):
             self.add_tool(tool, description=inspect.getdoc(tool), annotations=annotations)
 
     async def _undo_cancelled(self, ctx: ServerRequestContext[Any, Any], call_next: CallNext) -> HandlerResult:
-        """A cancellation can cross the response, which the client then ignores."""
+        """A cancellation can cross the response, or come too late to interrupt a tool. The client ignores both."""
         if ctx.method == "notifications/cancelled":
-            self.calls.cancel(request := str((ctx.params or {}).get("requestId")))
-            await self._tasks.cancel(request)
-        return await call_next(ctx)
+            await self._undo(str((ctx.params or {}).get("requestId")))
+        result = await call_next(ctx)
+        if anyio.current_effective_deadline() == -math.inf:
+            await self._undo(str(ctx.request_id))
+        return result
+
+    async def _undo(self, request: str) -> None:
+        self.calls.cancel(request)
+        await self._tasks.cancel(request)
 
     async def list_tools(self) -> list[Tool]:
         tools = await super().list_tools()
