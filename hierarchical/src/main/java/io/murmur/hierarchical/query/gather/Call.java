@@ -68,6 +68,7 @@ final class Call {
                 .filter(candidate -> candidate.id() != context.local().id())
                 .toList();
         this.bytes = bytes;
+        assert bytes >= 0 && bytes <= Gather.ANSWER_BYTES : "allows an answer that the receiver rejects";
         this.failed = this.candidates.isEmpty();
     }
 
@@ -148,6 +149,9 @@ final class Call {
         Contact to = worker != null ? worker : candidates.get(attempts % candidates.size());
         long remaining = deadlineNanos - now;
         int withinMillis = (int) ((remaining - remaining / MARGIN_DIVISOR) / NANOS_PER_MILLI);
+        assert remaining > 0 && withinMillis <= GatherMessage.WITHIN_MILLIS_MAX
+                : "a request after its deadline, or with one too late";
+        assert worker != null || (parts.isEmpty() && polls == 0) : "keeps the state of a dismissed worker";
         long received = parts.keySet().stream().mapToLong(index -> 1L << index).sum();
         RequestTrace trace = span == null || spans == 0 ? null : new RequestTrace(span.context(), spans);
         if (!context.send(
@@ -158,6 +162,7 @@ final class Call {
         asked = to.id();
         attempts += worker == null ? 1 : 0;
         polls += worker == null ? 0 : 1;
+        assert attempts <= ATTEMPTS_MAX && polls <= POLLS_MAX : "too many attempts or polls";
         dueNanos = now + timeoutNanos() * Math.max(1, polls);
     }
 
@@ -192,6 +197,8 @@ final class Call {
                 partCount = part.count();
             }
             parts.put(part.index(), part.bytes());
+            assert parts.lastKey() < partCount && partCount <= GatherMessage.PARTS_MAX
+                    : "mixes the parts of two answers";
         } else if (response instanceof GatherMessage.Progress progress) {
             switch (progress.stage()) {
                 case WORKING -> dueNanos = now + 2 * interval;

@@ -123,6 +123,8 @@ public final class Gather {
             ServedRequest service = new ServedRequest(context, request, deadlineNanos, parts, admits, follow(trace));
             var _ = service.join(request, deadlineNanos, from, reply.to());
             services.add(service);
+            // one requester may have the whole limit, and the others half as much
+            assert services.size() <= SERVICES_MAX + SERVICES_MAX / 2 : "serves too many requests";
         }
     }
 
@@ -193,6 +195,7 @@ public final class Gather {
             next = service.hasExpired() ? next : Math.min(next, due);
         }
         services.removeIf(ServedRequest::hasExpired);
+        assert isIdle() == (next == Long.MAX_VALUE) : "work without a timer, or a timer without work";
         if (next < dueNanos) {
             dueNanos = next;
             context.local().schedule(Math.max(0, next - context.local().nowNanos()), Timer.token(TimerKinds.GATHER, 0));

@@ -89,6 +89,7 @@ final class OwnGather<A> implements Gather.Pending<A> {
     }
 
     private void fallBack() {
+        assert failure == null || failure == Gathered.Outcome.CUT_OFF : "asks again after giving up";
         KnownTree tree = context.groups().tree();
 
         if (task.wasThrottled()) {
@@ -109,10 +110,13 @@ final class OwnGather<A> implements Gather.Pending<A> {
     }
 
     private void complete() {
+        assert result == null : "a gather has two results";
         int flat = context.groups().absences().hasFlatAgents() ? 1 : 0; // one more group, which no gather reaches
         Coverage coverage = task.coverage().plus(Coverage.missing(flat + (failure == null ? 0 : 1)));
         Gathered.Outcome outcome =
                 failure != null ? failure : coverage.partial() ? Gathered.Outcome.PARTIAL : Gathered.Outcome.WHOLE;
+        assert coverage.groups() > 0 : "a result that covers no group";
+        assert coverage.partial() == (outcome != Gathered.Outcome.WHOLE) : "the outcome contradicts the coverage";
         result = new Gathered<>(
                 task.answer(coverage), coverage, outcome, context.local().nowNanos() - startNanos);
         context.local()

@@ -111,6 +111,8 @@ final class ServedRequest {
 
     /** Sends what is due. Returns when to advance again. */
     long advance() {
+        assert !requesters.isEmpty() && requesters.size() <= REQUESTERS_MAX : "no requester, or too many";
+        assert answer == null || task.isDone() : "calls after the answer";
         boolean delegated = !task.isDone();
         long dueNanos = task.advance();
         if (answer == null && task.isDone()) {

@@ -77,6 +77,7 @@ final class Task<A> {
      * @param bytes the size to which the answer will be trimmed
      */
     void cover(Subtree share, int bytes) {
+        assert canCover(context, share) : "covers a share that it does not know";
         int level = share.isSwarm() ? context.groups().tree().top() : share.level();
         boolean all = share.children().isEmpty();
         if (all) {
@@ -270,6 +271,7 @@ final class Task<A> {
                 dueNanos = Math.min(dueNanos, call.dueNanos());
             }
         }
+        assert !late || isDone() : "waits beyond the deadline";
         return dueNanos;
     }
 
@@ -321,6 +323,7 @@ final class Task<A> {
 
     /** Encodes the coverage and the trimmed answer. */
     Bytes encode(int bytes) {
+        assert isDone() : "answers while calls are open";
         RecordWriter to = new RecordWriter();
         coverage.write(to);
         query.write(to, sign(query.trim(answer, bytes), coverage));

@@ -41,6 +41,7 @@ final class TaskTrace {
         for (Call call : traced) {
             int spans = Math.min(left, traced.size() == 1 ? left : needs(call.share()));
             left -= spans;
+            assert spans >= 0 && left >= 0 : "spends more spans than it was given";
             call.trace(
                     WorkSpan.under(
                             span.context(), call.number(), context.local().nowNanos()),

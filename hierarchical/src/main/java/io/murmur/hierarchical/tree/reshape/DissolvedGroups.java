@@ -33,12 +33,14 @@ final class DissolvedGroups {
 
     /** Records an order that dissolved a group. */
     void remember(long group, TreeMessage order, long nowNanos) {
+        assert !(order instanceof TreeMessage.Split split) || split.relayTo().isEmpty() : "a redirect would be relayed";
         List<TreeMessage> known = orders(group);
         if (known.isEmpty() || (listsFounders(order) && known.size() < FORMS_MAX && !known.contains(order))) {
             List<TreeMessage> more = new ArrayList<>(known);
             more.add(interner.intern(order));
             known = List.copyOf(more);
         }
+        assert !known.isEmpty() && known.size() <= FORMS_MAX : "retains no form of an order, or too many";
         dissolved.put(group, new Orders(known, nowNanos));
     }
 

@@ -52,6 +52,10 @@ final class GroupSplit {
         Side side = new Side(sorted.get(border).location(), false);
         Half first = half(side, lowerMembers);
         Half second = half(side.opposite(), upperMembers);
+        assert first.group() != second.group()
+                        && first.group() != membership.group()
+                        && second.group() != membership.group()
+                : "a half has no id of its own";
         TreeMessage.Split unsignedLower = order(side, first, lowerMembers, second);
         TreeMessage.Split unsignedUpper = order(side.opposite(), second, upperMembers, first);
         TreeMessage.OrderSignature signature = signatures.sign(unsignedLower, unsignedUpper);
@@ -110,6 +114,7 @@ final class GroupSplit {
                 .limit(Math.min(TreeMessage.FOUNDERS_MAX, space / Long.BYTES))
                 .sorted()
                 .toArray());
+        assert founders.contains(half.first().id()) : "the initial leader is no founder";
         return order(side, half, founders, other);
     }
 
@@ -208,6 +213,7 @@ final class GroupSplit {
         List<Contact> others = ordered.subList(relays, ordered.size());
         for (int i = 0; i < relays; i++) {
             List<Contact> slice = others.subList(i * others.size() / relays, (i + 1) * others.size() / relays);
+            assert slice.size() <= relaysMax : "a relay would drop some of its targets";
             queue.add(ordered.get(i), order.relayedTo(slice));
         }
     }

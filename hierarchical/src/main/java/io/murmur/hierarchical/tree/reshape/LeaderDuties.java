@@ -62,6 +62,7 @@ public final class LeaderDuties {
 
     /** Runs one tick for a group or unit that this agent leads. */
     public void lead(LocalGroup membership) {
+        assert membership.leads() : "a follower maintains its group";
         int level = membership.level();
         leaderDirectory.describe(membership);
         if (level > 0) {
@@ -262,6 +263,8 @@ public final class LeaderDuties {
     private void merge(LocalGroup membership, Descriptor smallest, Descriptor other) {
         Descriptor dissolving = isOwn(smallest) ? other : smallest;
         Descriptor into = isOwn(smallest) ? smallest : other;
+        assert membership.holdsLease() : "orders a merge without a lease";
+        assert !isOwn(dissolving) && dissolving.group() != into.group() : "dissolves its own group, or the survivor";
         Contact leader = dissolving.node(0);
         if (leader != null && !postpones(membership, dissolving) && isConfirmed(into)) {
             TreeMessage order = new TreeMessage.Merge(

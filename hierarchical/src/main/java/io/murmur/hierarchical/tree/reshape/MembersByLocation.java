@@ -48,6 +48,12 @@ final class MembersByLocation {
         }
         members.sort(Comparator.comparing(Neighbour::location)
                 .thenComparingLong(member -> member.contact().id()));
+        assert members.stream()
+                                .mapToLong(member -> member.contact().id())
+                                .distinct()
+                                .count()
+                        == members.size()
+                : "a member could be in both halves";
         return members;
     }
 
@@ -93,6 +99,7 @@ final class MembersByLocation {
                 best = at;
             }
         }
+        assert Math.min(best, size - best) >= size / 3 : "a half is smaller than a third";
         return best;
     }
 

@@ -48,6 +48,7 @@ public final class ReshapeOrders {
 
     /** Splits a group that this agent leads. Idempotent. */
     void split(LocalGroup membership) {
+        assert membership.holdsLease() : "splits without a lease";
         if (dissolved.contains(membership.group())) {
             return;
         }
@@ -117,6 +118,7 @@ public final class ReshapeOrders {
     private void apply(TreeMessage.Split order) {
         int level = order.level();
         long founded = order.half().group();
+        assert founded != order.group() && order.above().level() == level + 1 : "applies an unchecked order";
         Contact first = order.half().first();
         Directory directory = groups.tree().directory(level);
         groups.absences().dissolved(order.group());
@@ -171,6 +173,8 @@ public final class ReshapeOrders {
 
     /** Merges a group that this agent leads into another. */
     public void merge(LocalGroup membership, Descriptor into) {
+        assert membership.leads() : "a follower dissolves its group";
+        assert into.level() == membership.level() : "merges into another level";
         TreeMessage.Merge order = new OrderSignatures(local)
                 .sign(new TreeMessage.Merge(
                         membership.group(), membership.election().term(), into.brief()));

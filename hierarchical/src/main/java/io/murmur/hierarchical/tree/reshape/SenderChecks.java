@@ -130,6 +130,8 @@ public final class SenderChecks {
             return true;
         }
         forwarded.put(from, signature);
+        assert from != signature.signer() && Collections.frequency(forwarded.values(), signature) == 1
+                : "a signer seconds itself, or a seconded order was not obeyed";
         if (forwarded.size() > FORWARDED_MAX) {
             forwarded.remove(forwarded.keySet().iterator().next());
         }

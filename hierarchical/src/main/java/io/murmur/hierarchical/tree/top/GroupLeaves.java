@@ -82,6 +82,7 @@ final class GroupLeaves {
     }
 
     private void announce(Descriptor group, Descriptor parent) {
+        assert local.peers() == 0 && local.roster().dead() == 0 : "a group is gone before all members have left";
         LocalGroup membership = groups.of(parent.group());
         Stream.concat(
                         Stream.ofNullable(membership == null ? null : membership.leader()),

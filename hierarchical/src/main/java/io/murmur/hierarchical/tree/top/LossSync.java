@@ -73,8 +73,15 @@ final class LossSync {
                 peers.remove(peers.keySet().iterator().next());
             }
         }
+        assert peers.size() <= PEERS_MAX && peers.get(agent) == peer : "too many peers, or evicted the current one";
         boolean due = peer.acknowledged < losses.version() && (peer.responds || peer.backoff.attempt());
-        return due ? losses.after(peer.acknowledged) : null;
+        return due ? page(peer) : null;
+    }
+
+    private TopMessage.Losses page(Peer peer) {
+        TopMessage.Losses page = losses.after(peer.acknowledged);
+        assert page.version() > peer.acknowledged && !page.losses().isEmpty() : "a page without news";
+        return page;
     }
 
     void receive(TopMessage.Losses page, long from, Reply reply) {
@@ -98,7 +105,7 @@ final class LossSync {
         if (ack.version() > peer.acknowledged) {
             peer.acknowledged = ack.version();
             if (peer.acknowledged < losses.version()) {
-                reply.add(TopCodec.wrap(losses.after(peer.acknowledged)));
+                reply.add(TopCodec.wrap(page(peer)));
             }
         }
 

@@ -50,6 +50,7 @@ final class SeatOffers {
 
     /** Renews the offers to the holders, and offers each vacant seat to the next candidate. */
     void tick(LocalGroup membership) {
+        assert membership.leads() && membership.level() > 0 : "offers seats without leading a unit";
         int vacant = TieBreakers.VOTERS_MIN - groups.size(membership.level());
         Map<Long, Offer> next = new LinkedHashMap<>();
         for (Contact candidate : vacant > 0 ? candidates(membership.level()) : List.<Contact>of()) {
@@ -107,6 +108,11 @@ final class SeatOffers {
     }
 
     private void publish(LocalGroup membership) {
+        assert membership.group() == unit : "fills the seats of another unit";
+        assert !offers.containsKey(local.id()) : "offered itself a seat";
+        assert offers.values().stream()
+                        .noneMatch(offer -> offer.accepted && (offer.declined || offer.backoff.isSilent()))
+                : "a silent or unwilling agent holds a seat";
         long[] holders = offers.keySet().stream()
                 .mapToLong(Long::longValue)
                 .filter(this::holds)

@@ -54,6 +54,8 @@ final class TopDuties {
     }
 
     private void drop(LocalGroup top) {
+        assert top.holdsLease() : "drops a level without a lease";
+        assert top.level() > 0 && groups.size(top.level()) <= 1 : "drops a group, or a unit of several";
         local.observe(new TopEvent.LevelDropped(top.level(), top.group()));
         groups.absences().dissolved(top.group());
         groups.dropFrom(top.level());
