@@ -138,6 +138,8 @@ final class AddressCheck {
     }
 
     private void request(Witness witness) {
+        assert candidates.size() <= PathMessage.ADDRESSES_MAX : "a request that witnesses reject";
+        assert witnesses.size() <= REMEMBERED_MAX : "too many witnesses";
         new Request(witness.nonce, 0, candidates).send(local, witness.address, false);
     }
 

@@ -136,6 +136,7 @@ final class Detours {
     }
 
     private Detour add(Address peer) {
+        assert detours.size() < DETOURS_MAX && !detours.containsKey(peer) : "too many detours, or two to a peer";
         Detour detour = new Detour(local.nonce());
         detours.put(peer, detour);
         schedule(0);
@@ -197,6 +198,7 @@ final class Detours {
                     address -> address.equals(peer) || address.equals(detour.via) || detours.containsKey(address));
             detour.via = other == null ? detour.via : other;
         }
+        assert !peer.equals(detour.via) : "a detour through the peer itself";
         detour.misses++;
         if (detour.via != null) {
             new Request(detour.nonce + 1).send(local, peer, true);

@@ -35,6 +35,11 @@ public record Frame(Address hop, Kind kind, int slot, Address address) {
         return kind == Kind.DELIVER && slot == 0;
     }
 
+    /** Returns whether this frame is nearer to its destination than another. */
+    boolean follows(Frame before) {
+        return kind.compareTo(before.kind) > 0 || isLast();
+    }
+
     public void write(ByteBuffer to) {
         to.put((byte) kind.code).putShort((short) slot);
         to.putLong(address.high()).putLong(address.low()).putShort((short) address.port());

@@ -279,6 +279,10 @@ final class OwnAddress {
     }
 
     private void enter(Reachability next) {
+        assert next.kind() != Kind.RELAYED || (client != null && next.address().isRelayed())
+                : "relayed without a relay";
+        assert next.kind() != Kind.DIRECT || (client == null && !next.address().isRelayed())
+                : "direct, but with a relay";
         Reachability before = state;
         state = next;
         if (!next.address().equals(before.address())) {

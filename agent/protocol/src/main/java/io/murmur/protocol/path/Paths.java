@@ -168,8 +168,9 @@ public final class Paths implements Connectivity {
         Frame next = switch (frame.kind()) {
             case SEND -> server.isHeldBy(frame.slot(), sender) ? onward(self().slot(frame.slot()), address) : null;
             case DETOUR -> deliver(frame.slot() == 0 ? from : from.slot(frame.slot()), address);
-            case DELIVER -> deliver(address, self().slot(frame.slot()));
+            case DELIVER -> self().hasSlots() ? deliver(address, self().slot(frame.slot())) : null;
         };
+        assert next == null || next.follows(frame) : "a frame could circle";
         forwarded += next == null || isArrival(next) ? 0 : 1;
         return next;
     }

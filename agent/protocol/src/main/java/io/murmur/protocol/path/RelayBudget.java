@@ -28,6 +28,7 @@ final class RelayBudget {
         }
         bySender.put(sender, own);
         used += datagrams;
+        assert used <= DATAGRAMS_MAX && own <= DATAGRAMS_MAX / 2 : "exceeds the budget, or a sender's half";
         return true;
     }
 }

@@ -176,6 +176,7 @@ final class RelayClient {
     }
 
     private void take(Grant grant) {
+        assert own.client() == this : "a former client moves the agent";
         if (relay == null || relay.nonce != grant.nonce) {
             changedNanos = local.nowNanos();
             quiet = 0;

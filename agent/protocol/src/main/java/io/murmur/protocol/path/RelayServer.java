@@ -41,6 +41,7 @@ final class RelayServer {
             return 0;
         }
         clients.put(slot, new Client(id, request.nonce(), source, local.nowNanos()));
+        assert slot >= 1 && slot <= SLOTS && clients.size() <= CLIENTS_MAX : "an invalid slot, or too many clients";
         return slot;
     }
 
