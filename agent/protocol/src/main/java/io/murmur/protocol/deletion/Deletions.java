@@ -125,6 +125,7 @@ public final class Deletions implements DeletionPolicy {
 
     @Override
     public void onRound() {
+        assert rejoin != null || !local.isRejoining() : "gossips a replica without a rejoin";
         checkWatermark();
         if (rejoin == null) { // a stale agent that raised its own watermark would merge
             retention.collect(retention::raise);

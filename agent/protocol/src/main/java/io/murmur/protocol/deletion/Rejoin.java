@@ -159,6 +159,7 @@ final class Rejoin implements Supplier<State> {
     }
 
     private void withhold() {
+        assert !local.isRejoining() && watermark != Version.NEVER : "withholds twice, or without a history";
         // makes room, but keeps the deletions that the swarm may have missed
         retention.raise(absence.seen());
         followed = local.state();
@@ -172,6 +173,7 @@ final class Rejoin implements Supplier<State> {
 
     /** Raises the replica's watermark, and withholds the values that it passes. */
     void advance(long next) {
+        assert local.isRejoining() : "withholds values while it gossips the whole state";
         // a full agent may also have missed the deletion of a value that it has already put back
         long knownMillis = Math.max(withheldMillis, gossip.sweptMillis()) - Deletions.DETECTION_MILLIS;
         long from =
@@ -200,7 +202,9 @@ final class Rejoin implements Supplier<State> {
         }
         watermark = next;
         replica = replica.without(withheld.stream().map(Entry::key).toList()).collect(next);
-        local.state(local.state().without(collected));
+        State rest = local.state().without(collected);
+        assert Retention.values(rest) == Retention.values(local.state()) : "removes a value before the rejoin ends";
+        local.state(rest);
     }
 
     /**
@@ -313,6 +317,7 @@ final class Rejoin implements Supplier<State> {
      * @param reach what the agent shares with the peer that it has matched
      */
     void finish(Scope reach) {
+        assert local.isRejoining() : "ends a rejoin that has compared nothing";
         // another group never had this one's values
         Scope compared = local.group() != group && gossip.extension().hasOtherGroups() ? Scope.SWARM : reach;
         List<Hash> removed = new ArrayList<>();
@@ -329,6 +334,7 @@ final class Rejoin implements Supplier<State> {
         local.state(local.state().without(removed));
         retention.raise(replica.watermark());
         gossip.sync().inherit(peers);
+        assert local.state().watermark() >= watermark : "still stale after a rejoin";
         if (published > 0 || !removed.isEmpty()) {
             local.observe(new CollectionEvent.Reconciled(published, List.copyOf(discarded)));
         }

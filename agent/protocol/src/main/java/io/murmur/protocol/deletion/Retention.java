@@ -49,6 +49,11 @@ final class Retention {
         return gossip.local().replica().tombstones() + (expirer == null ? 0 : expirer.spentCount());
     }
 
+    /** Returns the number of entries that are not tombstones. */
+    static int values(State state) {
+        return state.size() - state.tombstones();
+    }
+
     private static boolean isNearlyFull(State state) {
         return state.fill() >= 7 / 8.0;
     }
@@ -66,6 +71,7 @@ final class Retention {
         long retention = settings.tombstoneNanos();
         settlement.observe();
         long foldable = settlement.foldableMillis();
+        assert foldable <= Math.max(0, local.wallMillis() - retention / NANOS_PER_MILLI) : "folds unsettled writes";
         if (foldable > 0) {
             gossip.extension().onSettled(Version.millis(step(foldable, retention)), retention / NANOS_PER_MILLI);
         }
@@ -129,7 +135,10 @@ final class Retention {
             tried = limit;
             return false;
         }
-        raise.accept(Math.min(limit, step(Version.millis(last) + ageNanos / STEPS / NANOS_PER_MILLI + 2, ageNanos)));
+        long next = Math.min(limit, step(Version.millis(last) + ageNanos / STEPS / NANOS_PER_MILLI + 2, ageNanos));
+        assert next >= last : "the watermark misses the tombstones that it was chosen for";
+        assert isPlausible(next) : "a watermark that peers would refuse";
+        raise.accept(next);
         return true;
     }
 
@@ -144,6 +153,7 @@ final class Retention {
         State before = local.state();
         boolean wasShort = isShortOfRoom(gossip);
         local.state(before.collect(watermark));
+        assert values(local.state()) == values(before) : "a watermark removed a value";
         KeyExpirer expirer = gossip.expirer();
         if (expirer != null && watermark > before.watermark()) {
             expirer.collect(watermark);

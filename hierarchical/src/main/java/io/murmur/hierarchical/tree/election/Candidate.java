@@ -50,6 +50,7 @@ final class Candidate implements Role, VoteCollector.Requester {
 
     @Override
     public void enter() {
+        assert term > context.term() : "campaigns for a term that has begun";
         if (context.vote(term, context.id)) {
             context.host.observe(new ElectionEvent.BecameCandidate(term));
             votes.start();
@@ -68,6 +69,7 @@ final class Candidate implements Role, VoteCollector.Requester {
 
     @Override
     public void onQuorum() {
+        assert context.role() == this && context.term() == term : "wins a campaign that has ended";
         context.host.observe(new ElectionEvent.BecameLeader(term, context.nowNanos - startedNanos));
         context.enter(new Leader(context, votes, context.nowNanos - startedNanos));
     }

@@ -341,6 +341,10 @@ final class ElectionContext {
         termPersisted = host.persist(higherTerm, HardState.NO_MEMBER);
     }
 
+    boolean isTermPersisted() {
+        return termPersisted;
+    }
+
     /** Returns whether the term is persisted, retrying the write if necessary. */
     boolean persistTerm() {
         termPersisted = termPersisted || host.persist(term, vote);
@@ -349,6 +353,8 @@ final class ElectionContext {
 
     /** Persists and casts this member's only vote in a term. Returns false if it could not be persisted. */
     boolean vote(long inTerm, long candidate) {
+        assert !abstains : "votes after losing its hard state";
+        assert !followed.lease.excludes(candidate, nowNanos) : "votes against a lease";
         if (!host.persist(inTerm, candidate)) {
             return false;
         }

@@ -62,6 +62,7 @@ final class ElectionQueue {
 
     /** Queues the first message that could not be sent. */
     void retry(long to, ElectionMessage message) {
+        assert waiting == null : "drops the waiting messages";
         waiting = new ArrayDeque<>();
         waiting.add(new Pending(to, message));
         scheduleRetry();
@@ -128,6 +129,7 @@ final class ElectionQueue {
     }
 
     private boolean dispatch(long to, ElectionMessage message) {
+        assert sent < DATAGRAMS_MAX : "exceeds the send limit";
         boolean accepted = context.transmit(to, message);
         if (accepted) {
             if (sent == sentNanos.length) {

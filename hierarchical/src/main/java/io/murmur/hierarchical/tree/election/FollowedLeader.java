@@ -57,6 +57,7 @@ final class FollowedLeader {
 
     /** Records that this member won the current term. */
     void lead() {
+        assert !transferred && (leader == HardState.NO_MEMBER || leader == context.id) : "a second leader in a term";
         leader = context.id;
         last = leader;
         context.failures = 0;
@@ -187,6 +188,7 @@ final class FollowedLeader {
     }
 
     private void acknowledge(long to, ElectionMessage.Heartbeat heartbeat) {
+        assert context.isTermPersisted() : "acknowledges before its term is durable";
         context.send(
                 to,
                 new ElectionMessage.HeartbeatAck(

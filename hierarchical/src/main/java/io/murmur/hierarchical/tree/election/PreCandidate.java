@@ -55,6 +55,7 @@ final class PreCandidate implements Role, VoteCollector.Requester {
 
     @Override
     public void onQuorum() {
+        assert context.role() == this && context.term() + 1 == term : "wins a pre-vote that has ended";
         context.enter(new Candidate(context, term, votes));
     }
 

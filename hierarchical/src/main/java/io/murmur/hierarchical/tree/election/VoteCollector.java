@@ -112,6 +112,8 @@ final class VoteCollector {
     }
 
     private void add(long member) {
+        assert configuration.contains(member) : "counts the vote of a non-voter";
+        assert configuration.stamp().equals(context.configuration().stamp()) : "the voters changed during a vote";
         if (!granted.contains(member)) {
             granted = granted.with(member);
             if (granted.size() == configuration.quorum()) {

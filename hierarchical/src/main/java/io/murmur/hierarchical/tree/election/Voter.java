@@ -76,6 +76,9 @@ record Voter(ElectionContext context) {
         if (rejection != null) {
             context.reject(request.origin(), request, rejection);
         }
+        assert context.isTermPersisted() : "responds before its term is durable";
+        assert !granted || (context.term() == request.term() && context.vote() == request.origin())
+                : "grants a vote that it has not cast";
         context.send(
                 request.origin(),
                 new ElectionMessage.VoteResponse(context.group, request.term(), context.term(), granted));
