@@ -30,8 +30,11 @@ public final class AwaitedMembers {
     /** The intervals for which a member may be silent before it is listed as dead. */
     private static final int ATTEMPTS = 3;
 
-    /** The intervals for which a member may respond from outside the tree. */
+    /** The intervals for which a member may respond from outside the tree, or be silent while this agent is late. */
     private static final int INTERVALS_MAX = 60;
+
+    /** A late agent waits longer, so it probes a member in only one interval of this many. */
+    private static final int LATE_INTERVALS = 4;
 
     /** The time within which the loss of a group becomes known. */
     private static final long LOSS_NANOS = 60_000_000_000L;
@@ -222,14 +225,18 @@ public final class AwaitedMembers {
     public int tick(@Nullable Consumer<Member> probe) {
         int probes = 0;
         int dead = 0;
+        // on a saturated machine a member may have yet to start, or to complete a greeting
+        boolean patient = local.patienceNanos() > 0;
         for (Wait wait : List.copyOf(waits.values())) {
             Member known = local.roster().find(wait.member.id());
             boolean expired =
                     wait.member.status() == Status.DEAD || wait.silent >= ATTEMPTS || wait.intervals >= INTERVALS_MAX;
             if (known != null && (known.status() != Status.LEFT || known.overrides(wait.member))) {
                 remove(known.id());
+            } else if (!expired && patient && wait.intervals % LATE_INTERVALS != 0) {
+                wait.intervals++;
             } else if (!expired && (probe == null || probes++ < PROBES_MAX)) {
-                wait.silent++;
+                wait.silent += patient ? 0 : 1;
                 wait.intervals++;
                 if (probe != null) {
                     probe.accept(wait.member.at(wait.address));

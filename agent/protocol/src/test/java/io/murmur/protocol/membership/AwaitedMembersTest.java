@@ -29,6 +29,22 @@ class AwaitedMembersTest {
     }
 
     @Test
+    void aLateAgentAwaitsAMemberForAMinute() {
+        swarm.run(10 * SECOND);
+        IntStream.range(0, 4).forEach(swarm::crash);
+        swarm.run(20 * SECOND);
+        swarm.reboot(0, true, 1);
+        swarm.reboot(1, true, 0);
+        List.of(0, 1).forEach(index -> swarm.host(index).lagNanos(SECOND / 10));
+
+        swarm.run(55 * SECOND);
+        assertEquals(0, swarm.agent(0).roster().dead());
+        assertEquals(2, swarm.agent(0).awaited().size());
+        swarm.run(15 * SECOND);
+        assertEquals(2, swarm.agent(0).roster().dead());
+    }
+
+    @Test
     void aMemberThatTheRunningSwarmHasForgottenDoesNotReturnAsDead() {
         swarm.run(10 * SECOND);
         swarm.crash(0);
