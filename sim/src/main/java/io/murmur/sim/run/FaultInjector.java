@@ -269,6 +269,9 @@ final class FaultInjector {
             }
             List<Integer> seeds = any ? choice.members(mix(randomBits, index), SEEDS) : first();
             seedRefresher.start(index, seeds, restart.kept());
+            if (!restart.moved()) {
+                falseDeaths.onRestart(index, swarm.population().id(index), swarm.nowNanos());
+            }
             crashed.remove(index);
             gone.remove(index);
         }

@@ -25,7 +25,10 @@ final class ExpectationKeys {
                     "heldWithinRounds",
                     0,
                     "each update reaches all live agents, counted from the write regardless of faults"),
-            Key.flag("noLiveDeclaredDead", false, "no agent is declared dead unless it has crashed"),
+            Key.flag(
+                    "noLiveDeclaredDead",
+                    false,
+                    "no agent is declared dead unless it has stopped, or restarted within 1 s or at a new address"),
             Key.integer("deadKnownWithinRounds", 0, "no live agent considers a crashed one alive"),
             Key.integer("allKnownWithinRounds", 0, "all live agents consider each other alive"),
             Key.integer("keysGoneWithinRounds", 0, "deleted keys and their tombstones are collected"),

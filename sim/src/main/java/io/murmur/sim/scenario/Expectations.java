@@ -8,7 +8,7 @@ package io.murmur.sim.scenario;
  * @param convergedWithinRounds until all live agents have an update
  * @param heldWithinRounds from each write, regardless of faults, until all live agents have it; also fails if an update
  *     is lost with the agents that had it
- * @param noLiveDeclaredDead no agent is ever declared dead unless it has crashed
+ * @param noLiveDeclaredDead no agent is declared dead unless it has stopped, or has restarted just now or elsewhere
  * @param deadKnownWithinRounds until no live agent considers a crashed one alive
  * @param allKnownWithinRounds until all live agents consider each other alive
  * @param keysGoneWithinRounds until no live agent stores a deleted key or its tombstone
