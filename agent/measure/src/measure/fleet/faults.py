@@ -75,7 +75,7 @@ def power_cut(trial: Trial, verdict: Verdict) -> None:
     results([trial.writes.put(agents[0])[1]])
     time.sleep(SAVE_SECONDS)
     fleet.cut_power()
-    with trial.fault(verdict):
+    with trial.sparing_the_running(verdict), trial.fault(verdict):
         began = time.monotonic()
         results(map(fleet.start, agents))
         verdict.show("all agents have started after, s", time.monotonic() - began)

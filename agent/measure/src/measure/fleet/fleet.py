@@ -1,5 +1,6 @@
 """The agents of one tree, spread over JVMs. Agents are numbered, and agent 7 is named a7."""
 
+import math
 import shutil
 import tempfile
 import time
@@ -73,6 +74,10 @@ class Fleet:
         """The agents that were asked to start, and not to stop."""
         self.states: dict[int, AgentState] = {}
         """Those of all agents that run, or are still leaving."""
+        self.running: dict[int, float] = {}
+        """Since when each agent has run. One that is leaving runs until it has stopped."""
+        self.false_deaths: list[str] = []
+        """The name of each member that an agent has listed as dead while it ran."""
         self.arrivals: dict[str, dict[int, float]] = defaultdict(dict)
         self.is_founded = False
         # Hundreds of agents would queue for one disk.
@@ -101,6 +106,9 @@ class Fleet:
             case ["received", name, key, nanos]:
                 self.arrivals[key].setdefault(int(name[1:]), seconds_of(nanos))
                 return
+            case ["dead", _, member, nanos] if self.running.get(int(member[1:]), math.inf) <= seconds_of(nanos):
+                self.false_deaths.append(member)
+                words = [*words, "although it runs"]
             case ["state", name, *fields] if int(name[1:]) in self.states:
                 self.states[int(name[1:])] = parse_state(fields)
         self.changes.write(f"{clock()} {' '.join(words)}\n")
@@ -146,15 +154,18 @@ class Fleet:
         self.is_founded = True
         self.members.add(agent)
         self.states[agent] = AgentState()
-        return self.command("start", agent, lambda: None, *settings)
+        return self.command("start", agent, lambda: self.running.setdefault(agent, time.monotonic()), *settings)
 
     def leave(self, agent: int) -> Response:
         self.members.remove(agent)
-        return self.command("leave", agent, partial(self.states.pop, agent))
+        return self.command("leave", agent, partial(self.on_stopped, agent))
 
     def crash(self, agent: int) -> Response:
         self.members.remove(agent)
-        return self.command("crash", agent, partial(self.states.pop, agent))
+        return self.command("crash", agent, partial(self.on_stopped, agent))
+
+    def on_stopped(self, agent: int) -> None:
+        del self.states[agent], self.running[agent]
 
     def cut_power(self) -> None:
         """Kills all JVMs, and starts new ones without agents."""
@@ -162,6 +173,7 @@ class Fleet:
             jvm.process.kill()
         self.members.clear()
         self.close_jvms()
+        self.running.clear()
         self.states.clear()
         self.start_jvms()
 

@@ -107,10 +107,19 @@ class Trial:
         self.check_writes(verdict)
 
     @contextmanager
+    def sparing_the_running(self, verdict: Verdict) -> Iterator[None]:
+        """Requires that only agents which have yet to start, or have stopped, are declared dead."""
+        earlier = len(self.fleet.false_deaths)
+        try:
+            yield
+        finally:
+            verdict.require("running members declared dead", len(set(self.fleet.false_deaths[earlier:])), 0)
+
+    @contextmanager
     def orderly_change(self, verdict: Verdict) -> Iterator[None]:
         """A fault in which agents only start and leave, so that none may count as dead."""
         try:
-            with self.fault(verdict):
+            with self.sparing_the_running(verdict), self.fault(verdict):
                 yield
         finally:
             extremes = self.monitor.extremes

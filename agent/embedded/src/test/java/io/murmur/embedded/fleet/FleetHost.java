@@ -36,6 +36,7 @@ import java.util.function.ToIntFunction;
  * state NAME ...                     an agent's state, whenever it has changed
  * sampled TIME                       all states are at least this recent
  * received NAME KEY TIME             an agent has an entry whose key starts with "timed/"
+ * dead NAME MEMBER TIME              an agent has just listed a member as dead
  * </pre>
  */
 public final class FleetHost {
@@ -106,7 +107,9 @@ public final class FleetHost {
     }
 
     private void start(String name, List<String> settings) throws StartException, InterruptedException {
-        agents.put(name, HostedAgent.start(name, settings, key -> print("received", name, key, now())));
+        HostedAgent agent = HostedAgent.start(
+                name, settings, key -> print("received", name, key, now()), dead -> print("dead", name, dead, now()));
+        agents.put(name, agent);
     }
 
     private HostedAgent agent(String name) {

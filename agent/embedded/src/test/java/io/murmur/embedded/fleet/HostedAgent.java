@@ -32,14 +32,17 @@ final class HostedAgent {
     /** Confined to the sampling thread. */
     private String reported = "";
 
-    private HostedAgent(EmbeddedAgent agent) {
+    private HostedAgent(EmbeddedAgent agent, Consumer<String> onDead) {
         this.agent = agent;
         node = ((Sidecar) Fields.get(agent, "sidecar")).node();
-        counters = AgentCounters.attachTo(node);
+        counters = AgentCounters.attachTo(node, onDead);
     }
 
-    /** Starts an agent, which passes each key below {@code timed/} to {@code onTimed} when it arrives. */
-    static HostedAgent start(String name, List<String> settings, Consumer<String> onTimed)
+    /**
+     * Starts an agent, which passes each key below {@code timed/} to {@code onTimed} when it arrives, and the name of each
+     * member that it lists as dead to {@code onDead}.
+     */
+    static HostedAgent start(String name, List<String> settings, Consumer<String> onTimed, Consumer<String> onDead)
             throws StartException, InterruptedException {
         EmbeddedAgent.Builder builder = EmbeddedAgent.builder().name(name);
         for (String setting : settings) {
@@ -57,7 +60,7 @@ final class HostedAgent {
                 onTimed.accept(change.key());
             }
         };
-        return new HostedAgent(builder.program(watch).start());
+        return new HostedAgent(builder.program(watch).start(), onDead);
     }
 
     boolean put(String key, int bytes) throws InterruptedException {
