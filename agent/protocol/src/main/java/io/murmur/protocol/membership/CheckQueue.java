@@ -5,6 +5,7 @@ import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.roster.Status;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -104,6 +105,12 @@ final class CheckQueue implements AwaitedMembers.Checks {
 
     /** Removes all checks but the suspicions that are also in another group's roster. */
     void retainSuspicionsIn(Roster roster) {
+        AwaitedMembers awaited = AwaitedMembers.orNull(local);
+        for (Check check : open) {
+            if (awaited != null && check.claim.status() == Status.LEFT) {
+                awaited.onClaim(check.claim); // its silence would otherwise count as a death
+            }
+        }
         open.removeIf(check -> !(check instanceof Suspicion suspicion && suspicion.isCurrent(roster)));
     }
 

@@ -4,8 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.AwaitedMembers;
+import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.testing.Rig;
 import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.wire.Message;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +50,23 @@ class AwaitedMembersTest {
         assertEquals(2, swarm.agent(0).awaited().size());
         swarm.run(15 * SECOND);
         assertEquals(2, swarm.agent(0).roster().dead());
+    }
+
+    @Test
+    void aMemberWhoseLeaveWasBeingCheckedIsNotAwaitedInTheNextGroup() {
+        AgentContext[] local = new AgentContext[1];
+        Rig rig = new Rig(4, Settings.lan(), context -> {
+            local[0] = context;
+            return new Extension() {};
+        });
+        rig.receive(2, new Message.Known(Swarm.member(1).with(Status.LEFT)));
+        local[0].roster().forEach(AwaitedMembers.of(local[0])::add);
+        assertEquals(3, rig.agent().awaited().size());
+
+        local[0].changeGroup(8, Roster.of(List.of(Swarm.member(0))));
+        rig.run(SECOND);
+        assertEquals(
+                Set.of(Swarm.member(2), Swarm.member(3)), Set.copyOf(rig.agent().awaited()));
     }
 
     @Test
