@@ -36,6 +36,11 @@ public interface Dissemination {
      */
     default void offered(Message.Offer offer, Address by, boolean requested) {}
 
+    /** Returns true to request an entry that a long link has offered only once the multicast is overdue. */
+    default boolean defersRequest(Message.Offer offer, Address by) {
+        return false;
+    }
+
     /** Returns true to serve a peer's request for an entry later, instead of gossip serving it now. */
     default boolean defersEntry(Entry entry, long requester, Address at) {
         return false;

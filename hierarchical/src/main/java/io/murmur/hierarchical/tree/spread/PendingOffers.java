@@ -32,6 +32,7 @@ final class PendingOffers {
     private final int timer;
     private List<Offer> open = List.of();
     private long turn;
+    private long firesNanos;
 
     /** One peer's offer, and the number of requests sent for it. */
     private record Offer(long key, long version, Address peer, int requests, long dueNanos) {
@@ -64,8 +65,9 @@ final class PendingOffers {
      * Records an offer.
      *
      * @param requested whether the caller is already requesting the entry from this peer
+     * @param delayNanos the least time until the next request
      */
-    void add(Message.Offer offer, Address peer, boolean requested) {
+    void add(Message.Offer offer, Address peer, boolean requested, long delayNanos) {
         int known = 0;
         int ofPeer = 0;
         for (Offer each : open) {
@@ -84,7 +86,11 @@ final class PendingOffers {
         }
         if (open.isEmpty()) {
             open = new ArrayList<>(PEERS_FIRST);
-            schedule(timeoutNanos);
+            firesNanos = Long.MAX_VALUE;
+        }
+        long checkNanos = Math.max(timeoutNanos, delayNanos);
+        if (local.nowNanos() + checkNanos < firesNanos) {
+            schedule(checkNanos);
         }
         boolean first = known < PEERS_FIRST;
         int requests = first && !requested ? 0 : REQUESTS_MAX - 1;
@@ -93,10 +99,11 @@ final class PendingOffers {
                 offer.version(),
                 peer,
                 requests,
-                local.nowNanos() + (first ? 1 : 2) * local.timeoutNanos(timeoutNanos)));
+                local.nowNanos() + Math.max(delayNanos, (first ? 1 : 2) * local.timeoutNanos(timeoutNanos))));
     }
 
     private void schedule(long delayNanos) {
+        firesNanos = local.nowNanos() + delayNanos;
         local.schedule(delayNanos, Timer.token(timer, ++turn));
     }
 

@@ -20,7 +20,7 @@ class PendingOffersTest {
     private final Entry entry = stage.entry("key", 0);
 
     private void offer(int by, boolean requested) {
-        pending.add(offerOf(entry), Swarm.address(by), requested);
+        pending.add(offerOf(entry), Swarm.address(by), requested, 0);
     }
 
     private static Message.Offer offerOf(Entry entry) {
@@ -66,9 +66,18 @@ class PendingOffersTest {
     }
 
     @Test
+    void aDeferredOfferWaitsAndDelaysNoOther() {
+        pending.add(offerOf(entry), Swarm.address(1), false, 5 * MulticastFixture.INTERVAL_NANOS);
+        offer(2, true);
+        assertEquals(List.of(Swarm.address(2)), requested(0.6));
+        assertEquals(List.of(), requested(4.3));
+        assertEquals(List.of(Swarm.address(1)), requested(0.2));
+    }
+
+    @Test
     void aFloodOfOffersDoesNotDisplaceAnother() {
         for (int key = 0; key < 2_000; key++) {
-            pending.add(new Message.Offer(key, 1, 1), Swarm.address(1), true);
+            pending.add(new Message.Offer(key, 1, 1), Swarm.address(1), true, 0);
             if (key == 1_000) {
                 offer(2, false);
             }
@@ -111,7 +120,7 @@ class PendingOffersTest {
         for (int i = 0; i < 200; i++) {
             Entry each = stage.entry("key-" + i, 0);
             keys.add(each.key().prefix());
-            pending.add(offerOf(each), Swarm.address(1), true);
+            pending.add(offerOf(each), Swarm.address(1), true, 0);
         }
         stage.run(4 * MulticastFixture.INTERVAL_NANOS, pending::fire);
         List<RecordingHost.Sent> sent = stage.host.takeSent();
