@@ -65,9 +65,15 @@ public record GatherContext(
             changing =
                     (young && membership.replaced() != 0) || summaries.of(level).missing() > 0;
         } else {
-            changing = young || directories.isFetching();
+            changing = young || directories.isFetching() || (membership != null && mayLackGroups(membership));
         }
-        return new Coverage(0, 0, groups.missing(level), 0, changing || summaries.awaitsSibling(level));
+        changing |= summaries.awaitsSibling(level) || groups.mayLackUnitAbove(level);
+        return new Coverage(0, 0, groups.missing(level), 0, changing);
+    }
+
+    /** A retired member's directory is not updated. A former leader may not have heard from all its voters yet. */
+    private boolean mayLackGroups(LocalGroup unit) {
+        return unit.isRetired() || (!unit.isLed() && unit.impliedMembers() > groups.size(unit.level()));
     }
 
     /** Returns whether the agent knew its whole group from the start. */

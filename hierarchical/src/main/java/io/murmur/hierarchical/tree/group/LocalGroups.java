@@ -69,6 +69,12 @@ public final class LocalGroups extends TreeKnowledge {
         return absences != null && absences.isAccounting();
     }
 
+    @Override
+    @Nullable
+    Descriptor pendingUnit(int level) {
+        return absences == null ? null : absences.former().toSave().unit(level);
+    }
+
     /** See {@link FormerView#rechecks}. */
     public boolean rechecksDead() {
         return absences != null && absences.former().rechecks();

@@ -83,20 +83,33 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
     }
 
     private void rememberUnits(KnownTree next) {
-        for (int level = 1; level <= tree.top(); level++) {
+        for (int level = 1; level <= Math.max(tree.top(), next.top()); level++) {
             Descriptor unit = tree.unit(level);
             Descriptor now = next.unit(level);
             if (unit != null && (now == null || now.group() != unit.group())) {
                 former().leaveUnit(unit);
-                former().regroupedNanos = now == null ? former().regroupedNanos : local.nowNanos();
+            }
+            Descriptor before = unit == null ? pendingUnit(level) : unit;
+            if (before != null && now != null && now.group() != before.group()) {
+                former().regroupedNanos = local.nowNanos();
             }
         }
     }
 
-    /** Records that this leader takes its group or unit from a parent that it cannot reach to another. */
-    public void onAttached() {
-        former().attachedNanos = local.nowNanos();
-        former().regroupedNanos = local.nowNanos();
+    /** Returns a unit of the tree that the agent has yet to find again after a restart or an outage, or null. */
+    abstract @Nullable Descriptor pendingUnit(int level);
+
+    /** Returns whether the agent takes a level for the top, but has yet to account for a former unit above it. */
+    public boolean mayLackUnitAbove(int level) {
+        return level == tree.top() && pendingUnit(level + 1) != null;
+    }
+
+    /** Records that this leader attaches its group or unit to a parent, which need not be the one that lists it. */
+    public void onAttached(Descriptor parent) {
+        Descriptor before = pendingUnit(parent.level());
+        if (before != null && before.group() != parent.group()) {
+            former().attachedNanos = local.nowNanos();
+        }
     }
 
     /** Returns whether this leader's former parent may still add its last report to a count. */

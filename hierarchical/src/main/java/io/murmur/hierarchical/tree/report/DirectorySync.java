@@ -137,6 +137,11 @@ public final class DirectorySync {
         if (index.level() == 0 || !checkAuthority(from, index.level())) {
             return;
         }
+        // a group's new leader may have yet to fetch the directory, while its retired predecessor still leads the unit
+        LocalGroup membership = groups.at(index.level());
+        if (index.fingerprints().isEmpty() || (membership != null && membership.leads())) {
+            return;
+        }
         Directory known = groups.tree().directory(index.level());
         List<Descriptor> kept = new ArrayList<>();
         List<Long> missing = new ArrayList<>(index.fingerprints());

@@ -179,16 +179,16 @@ public final class Reports {
     }
 
     /**
-     * Drops the directories above a level, except those of units that this agent still leads. A retired leader needs
-     * its directory to find a successor.
+     * Drops the directories above a level, except those of units in which this agent still votes. A retired member may
+     * be elected. It then needs the directory to find a successor, and the unit's members replicate it.
      */
     private void keepDirectories(int replicated) {
         int kept = replicated;
         for (int level = 1; level <= groups.highest(); level++) {
             LocalGroup unit = groups.at(level);
-            if (unit != null && unit.isRetired() && unit.leads()) {
+            if (unit != null && unit.isRetired()) {
                 kept = Math.max(kept, level);
-                if (groups.tree().directory(level) == null) {
+                if (unit.leads() && groups.tree().directory(level) == null) {
                     groups.tree(groups.tree().with(Directory.empty(unit.group(), level)));
                 }
             }
