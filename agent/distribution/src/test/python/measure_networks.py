@@ -5,9 +5,12 @@ LAUNCHERS names this build's `murmur` and the last release's, separated by a col
 
 import http.client
 import json
+import math
 import os
 import statistics
 import time
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from pathlib import Path
 
@@ -18,6 +21,8 @@ from support import MODULE, run, until
 from test_networks import InternetTest, call, call_all, is_healthy, timed
 
 BODY = b"x" * 1024
+REQUESTS = 200
+SECONDS_MAX = 60
 # Runs a command with each line of the input as its last argument, all in one JVM.
 FOR_EACH = """
 void main(String[] words) {
@@ -52,6 +57,18 @@ def serve() -> None:
 def median_millis(callee: Machine, calls: int) -> float:
     with connect() as connection:
         return statistics.median(post(connection, f"/v1/calls?agent={callee.name}&service=quick") for _ in range(calls))
+
+
+def succeeded(request: Callable[[int], bool]) -> tuple[list[float], int]:
+    """Makes up to five requests a second. Returns the milliseconds of those that succeed, and the number of all."""
+    millis, began, made = [], time.monotonic(), 0
+    while made < REQUESTS and time.monotonic() < began + SECONDS_MAX:
+        time.sleep(max(0, began + made / 5 - time.monotonic()))
+        sent = time.perf_counter()
+        if request(made):
+            millis.append(1000 * (time.perf_counter() - sent))
+        made += 1
+    return millis, made
 
 
 def used(machines: list[Machine]) -> tuple[int, int]:
@@ -98,6 +115,38 @@ class Costs(InternetTest):
         printed = run(java, "-cp", "lib/murmur.jar:lib/ledger.jar", source, *proofs.verify_command(), stdin=files)
         self.assertEqual(expected, list(map(shown, printed.splitlines())))
         print(f"\n{len(expected)} verified, of up to {max(file.stat().st_size for file in proofs.expected)} bytes")
+
+    def test_requests_while_writes_saturate(self) -> None:
+        caller, callees = self.two_groups()
+        laptop, server, _ = callees
+        server.inside.submit(serve)
+        until(lambda: server.get("services/quick?group=true")["instances"])
+        for number in range(REQUESTS):
+            self.assertEqual(200, server.http("PUT", f"services/service{number}", b"{}")[0])
+        self.assertLess(caller.http("PUT", "entries/balance?copies=6", b"1")[0], 300)
+
+        def looks_up(number: int) -> bool:
+            status, body = caller.http("GET", f"services/service{number}")
+            return (
+                status == 200
+                and len((found := json.loads(body))["instances"]) == 1
+                and not found["coverage"]["partial"]
+            )
+
+        signers = ",".join(each.name for each in (caller, laptop, server))
+        kinds: dict[str, Callable[[int], bool]] = {
+            "calls": lambda _: (
+                caller.http("POST", f"calls?agent={server.name}&service=quick&timeout=3s", BODY)[0] == 200
+            ),
+            "lookups": looks_up,
+            "proofs": lambda _: caller.http("GET", f"signed-proofs/balance?signer={signers}")[0] == 200,
+        }
+        with writing([*callees, *callees], math.inf, 700), ThreadPoolExecutor(len(kinds)) as pool:
+            time.sleep(5)
+            results = list(pool.map(succeeded, kinds.values()))
+        for kind, (millis, made) in zip(kinds, results, strict=True):
+            times = f", median {statistics.median(millis):.0f} ms, at most {max(millis):.0f} ms" if millis else ""
+            print(f"\n{kind}: {len(millis)} of {made}{times}", end=" ")
 
     def test_twenty_laptops_change_their_relay(self) -> None:
         servers = [self.machine(f"server{n}").plug(self.internet, f"10.{n}.0.") for n in range(2)]

@@ -11,7 +11,6 @@ from pathlib import Path
 from machines import Machine, connect
 from support import MODULE, program, run
 
-WRITES_A_SECOND = 200
 VERIFY = """
 import json, pathlib, sys, murmur
 authority, *files = map(pathlib.Path, sys.argv[1:])
@@ -22,17 +21,17 @@ for file in files:
 
 
 @contextmanager
-def writing(machines: list[Machine]) -> Iterator[None]:
-    """The machines overwrite 1,000 keys. Prints the rate that they reached."""
+def writing(machines: list[Machine], offered: float = 200, size: int = 100) -> Iterator[None]:
+    """The machines overwrite 1,000 keys, at most `offered` times a second. Prints the rate that they reached."""
     ended, began = threading.Event(), time.monotonic()
 
     def write(first: int) -> int:
         written = 0
         with connect() as connection:
             for number in itertools.count(first, len(machines)):
-                if ended.wait(began + number / WRITES_A_SECOND - time.monotonic()):
+                if ended.wait(began + number / offered - time.monotonic()):
                     break
-                connection.request("PUT", f"/v1/entries/load/{number % 1000}", b"%100d" % number)
+                connection.request("PUT", f"/v1/entries/load/{number % 1000}", b"%*d" % (size, number))
                 with connection.getresponse() as response:
                     response.read()
                     written += response.status < 300
