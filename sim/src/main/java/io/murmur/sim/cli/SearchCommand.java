@@ -94,6 +94,11 @@ final class SearchCommand implements Callable<Integer> {
     boolean data;
 
     @Option(
+            names = "--deep",
+            description = "Draws only deep trees of tiny groups, and queries them while they recover.")
+    boolean deep;
+
+    @Option(
             names = "--config",
             paramLabel = "FILE",
             description =
@@ -197,10 +202,13 @@ final class SearchCommand implements Callable<Integer> {
         Map<String, String> overrides = new LinkedHashMap<>();
         with.forEach((key, value) -> overrides.put(KeyOverrides.path(key.strip()), value.strip()));
         require(!data || (!late && config == null), "--data excludes --late and --config");
+        require(!deep || (!data && !late && config == null), "--deep excludes --data, --late and --config");
         if (config == null) {
             // a program may need more room than those agents have
-            Boolean drawsData = (data || program.type != null) ? Boolean.valueOf(data) : null;
-            return new Space(agentsMin, agentsMax, null, late, drawsData, null, overrides);
+            boolean mixed = !data && !deep && program.type == null;
+            return mixed
+                    ? new Space(agentsMin, agentsMax, null, late, null, null, null, overrides)
+                    : new Space(agentsMin, agentsMax, null, late, data, deep, null, overrides);
         }
         try {
             Config read = ConfigReader.read(config, Map.of(), Map.of());
@@ -215,7 +223,7 @@ final class SearchCommand implements Callable<Integer> {
                 settings.put("groupMax", read.hierarchy().formation().groupMax());
             }
             require(!late || read.hierarchical(), "--late draws only trees, but --config has a flat swarm");
-            return new Space(agentsMin, agentsMax, read.hierarchical(), late, false, settings, overrides);
+            return new Space(agentsMin, agentsMax, read.hierarchical(), late, false, false, settings, overrides);
         } catch (ConfigException e) {
             throw new ParameterException(command(), "--config: " + e.getMessage(), e);
         }

@@ -76,17 +76,26 @@ public final class RandomScenario {
 
     /** Returns the scenario of a seed. */
     public static Scenario of(long seed, Space space) {
-        Map<String, Object> keys =
-                isData(seed, space) ? DataScenario.draw(seed, space) : new RandomScenario(seed, space).draw(space);
+        Map<String, Object> keys = isData(seed, space)
+                ? DataScenario.draw(seed, space)
+                : isDeep(seed, space) ? DeepScenario.draw(seed, space) : new RandomScenario(seed, space).draw(space);
         return ScenarioReader.of("seed-" + seed, keys, space.overrides());
     }
 
-    /** Options may contradict what such a scenario needs. */
+    /** Options may contradict what a special kind of scenario needs. */
+    private static boolean isFree(Space space) {
+        return !space.late() && space.settings() == null && space.overrides().isEmpty();
+    }
+
+    private static boolean isDeep(long seed, Space space) {
+        boolean free = isFree(space)
+                && space.agentsMin() <= DeepScenario.AGENTS_MAX
+                && space.agentsMax() >= DeepScenario.AGENTS_MIN;
+        return Objects.requireNonNullElse(space.deep(), free && new Draws(seed ^ Long.MAX_VALUE).chance(0.125));
+    }
+
     private static boolean isData(long seed, Space space) {
-        boolean free = !space.late()
-                && space.settings() == null
-                && space.overrides().isEmpty()
-                && space.agentsMin() <= DataScenario.AGENTS_MAX;
+        boolean free = isFree(space) && space.agentsMin() <= DataScenario.AGENTS_MAX;
         return Objects.requireNonNullElse(space.data(), free && new Draws(seed ^ Long.MIN_VALUE).chance(0.2));
     }
 

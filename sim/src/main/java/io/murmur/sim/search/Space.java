@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param tree whether the swarm is a tree, or null for either
  * @param late whether all scenarios are trees with late agents, pauses and lost disks
  * @param data whether all scenarios are small swarms whose data is at risk, or none is; null for some
+ * @param deep whether all scenarios are deep trees of tiny groups, or none is; null for some
  * @param settings the keys under {@code settings} that all scenarios have, or null to draw them
  * @param overrides values that replace drawn ones, by their paths
  */
@@ -18,11 +19,12 @@ public record Space(
         @Nullable Boolean tree,
         boolean late,
         @Nullable Boolean data,
+        @Nullable Boolean deep,
         @Nullable Map<String, Object> settings,
         Map<String, String> overrides) {
     public static final int AGENTS_MIN = 3;
     public static final int AGENTS_MAX = 400;
 
     /** The space without any option. */
-    public static final Space DEFAULT = new Space(AGENTS_MIN, AGENTS_MAX, null, false, null, null, Map.of());
+    public static final Space DEFAULT = new Space(AGENTS_MIN, AGENTS_MAX, null, false, null, null, null, Map.of());
 }
