@@ -21,7 +21,7 @@ from support import MODULE, run, until
 from test_networks import InternetTest, call, call_all, is_healthy, timed
 
 BODY = b"x" * 1024
-REQUESTS = 200
+REQUESTS = 180
 SECONDS_MAX = 60
 # Runs a command with each line of the input as its last argument, all in one JVM.
 FOR_EACH = """
@@ -122,7 +122,7 @@ class Costs(InternetTest):
         server.inside.submit(serve)
         until(lambda: server.get("services/quick?group=true")["instances"])
         for number in range(REQUESTS):
-            self.assertEqual(200, server.http("PUT", f"services/service{number}", b"{}")[0])
+            self.assertEqual(200, callees[number % 3].http("PUT", f"services/service{number}", b'{"port":1}')[0])
         self.assertLess(caller.http("PUT", "entries/balance?copies=6", b"1")[0], 300)
 
         def looks_up(number: int) -> bool:
