@@ -65,7 +65,10 @@ public record GatherContext(
             changing =
                     (young && membership.replaced() != 0) || summaries.of(level).missing() > 0;
         } else {
-            changing = young || directories.isFetching() || (membership != null && mayLackGroups(membership));
+            changing = young
+                    || directories.isFetching()
+                    || groups.isCutOffFor(settings.formation().vanishedNanos()) // groups leave a leaderless unit
+                    || (membership != null && mayLackGroups(membership));
         }
         changing |= summaries.awaitsSibling(level) || groups.mayLackUnitAbove(level);
         return new Coverage(0, 0, groups.missing(level), 0, changing);
