@@ -33,6 +33,7 @@ enum MergeStep {
     /**
      * The top group of a tree.
      *
+     * @param size its members, or 0 if only a follower without its directory has responded
      * @param weight how many confirmations the tree can provide, or 0 if none are required
      */
     record Top(long group, int level, int size, int weight) {
@@ -50,7 +51,7 @@ enum MergeStep {
         if (other.level > own.level) {
             return ATTACH;
         }
-        if (other.level < own.level || awaitsParent) {
+        if (other.level < own.level || awaitsParent || other.size == 0) {
             return WAIT;
         }
         if (fitIntoOne(own, other, settings)) {

@@ -60,6 +60,14 @@ class MergeStepProperties {
     }
 
     @Property
+    void aLeaderOnlyAttachesToATreeOfUnknownSize(@ForAll("trees") List<Top> trees) {
+        Top own = trees.getFirst();
+        Top other = trees.getLast();
+        Top unknown = new Top(other.group(), other.level(), 0, other.weight());
+        assertEquals(other.level() > own.level() ? ATTACH : WAIT, step(own, unknown));
+    }
+
+    @Property
     void aLeaderThatAwaitsItsParentOnlyAttachesToAHigherTree(@ForAll("trees") List<Top> trees) {
         Top own = trees.getFirst();
         Top other = trees.getLast();
