@@ -139,6 +139,7 @@ class Costs(InternetTest):
                 caller.http("POST", f"calls?agent={server.name}&service=quick&timeout=3s", BODY)[0] == 200
             ),
             "lookups": looks_up,
+            "gathers": lambda _: not caller.get("members")["coverage"]["partial"],
             "proofs": lambda _: caller.http("GET", f"signed-proofs/balance?signer={signers}")[0] == 200,
         }
         with writing([*callees, *callees], math.inf, 700), ThreadPoolExecutor(len(kinds)) as pool:
