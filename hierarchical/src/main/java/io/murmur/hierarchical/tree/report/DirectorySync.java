@@ -137,9 +137,9 @@ public final class DirectorySync {
         if (index.level() == 0 || !checkAuthority(from, index.level())) {
             return;
         }
-        // a group's new leader may have yet to fetch the directory, while its retired predecessor still leads the unit
+        // a group's new leader may have yet to fetch the directory, while its retired predecessor may lead the unit
         LocalGroup membership = groups.at(index.level());
-        if (index.fingerprints().isEmpty() || (membership != null && membership.leads())) {
+        if (membership != null && (membership.leads() || membership.isRetired())) {
             return;
         }
         Directory known = groups.tree().directory(index.level());
