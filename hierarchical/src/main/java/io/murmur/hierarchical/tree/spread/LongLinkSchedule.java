@@ -27,7 +27,10 @@ public record LongLinkSchedule(AgentContext local, KnownTree tree) {
         Directory directory =
                 known == 0 ? null : tree.directory(1 + local.random().nextInt(known));
         Descriptor unit = tree.unit(1);
-        long turn = local.nowNanos() / reportNanos + (local.id() >>> 2);
+        // by position, so that no interval passes without links; ids would leave gaps
+        long turn = local.nowNanos() / reportNanos
+                + (local.group() >>> 2)
+                + local.roster().slotOf(local.id());
         if (directory != null && directory.size() > 0) {
             open(directory.at(local.random().nextInt(directory.size())).nodes());
         } else if (directory == null && unit != null && turn % (streaming ? STREAM_PERIOD : MEMBER_PERIOD) == 0) {
