@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
 import io.murmur.sidecar.cli.Alterations.Alteration;
 import io.murmur.sidecar.cli.EvidenceKinds.Kind;
+import io.murmur.sidecar.cli.base.Terminal;
 import io.murmur.sidecar.testing.CommandRun;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Every verifier refuses altered evidence in one line, or reports the same as for the genuine one. {@code
@@ -137,12 +139,17 @@ class AlteredEvidenceIT {
     }
 
     private CommandRun run(String command) {
-        String[] words = Stream.of(command.split(" "))
+        // A pipe gets a field's value unchanged.
+        return command.startsWith("map get") ? Terminal.run(words(command)) : CommandRun.of(words(command));
+    }
+
+    private String[] words(String command) {
+        String api = command.contains("FILE")
+                ? ""
+                : " --api=127.0.0.1:" + lyingAgent.getAddress().getPort();
+        return Stream.of((command + api).split(" "))
                 .map(word -> word.equals("FILE") ? file.toString() : word)
                 .toArray(String[]::new);
-        return command.contains("FILE")
-                ? CommandRun.of(words)
-                : CommandRun.at("127.0.0.1:" + lyingAgent.getAddress().getPort(), words);
     }
 
     private static boolean isRefusal(CommandRun run) {
@@ -156,7 +163,7 @@ class AlteredEvidenceIT {
         String all = run.expect(0) + run.err();
         assertFalse(all.contains("\n" + Alterations.FORGED_LINE) || all.contains("\r") || all.contains("\033"), all);
         if (!command.endsWith("--json") || kind.unverified().isEmpty()) {
-            return run.out();
+            return run.out().replaceAll("(?m)^age +\\d+ s \\(not verified\\)\n| \\(not verified: .*\\)$", "");
         }
         assertTrue(run.err().contains("not verified: " + String.join(", ", kind.unverified())), all);
         JsonNode document = JSON.readTree(run.out());
@@ -208,6 +215,68 @@ class AlteredEvidenceIT {
         field.withArrayProperty("proofs").add(field.at("/proofs/0")).remove(0);
         Files.writeString(file, field.toString());
         assertRefused("map get owners f --verify");
+    }
+
+    @Test
+    void aProofUnderAnotherRootNamesThatRootAndNoValue() throws IOException {
+        ObjectNode expected = JSON.readValue(serve("key").toFile(), ObjectNode.class);
+        expected.remove(List.of("verdict", "entry", "content"));
+
+        ObjectNode refusal = JSON.readValue(
+                run("proof balance --json --root=" + "1".repeat(64)).expect(1), ObjectNode.class);
+
+        assertTrue(refusal.remove("reason").asText().contains("another root"));
+        assertEquals(expected.put("verified", false), refusal);
+    }
+
+    @Test
+    void aPipeGetsAVerifiedValueUnchangedAndThenTheVerdict() throws IOException {
+        String value = JSON.readTree(serve("field").toFile()).get("value").asText();
+        assertTrue(value.startsWith(EvidenceKinds.HOSTILE));
+
+        assertEquals(
+                value + "\nverified: 2 parts are under the swarm root, with valid signatures\n",
+                CommandRun.of(words("map get owners f --verify")).expect(0));
+    }
+
+    @Test
+    void aLedgerProofVerifiesWithAddedFieldsAndNamesThem() throws IOException {
+        ObjectNode proof = JSON.readValue(serve("ledger key").toFile(), ObjectNode.class);
+        String command = "ledger verify FILE --root=" + proof.at("/anchor/root").asText();
+        CommandRun genuine = run(command);
+        assertEquals("", genuine.err());
+        proof.withObjectProperty("content").put("note\033", 1);
+        proof.putObject("saved").put("by", "cron");
+        Files.writeString(file, proof.toString());
+
+        CommandRun added = run(command);
+
+        assertEquals(genuine.expect(0), added.expect(0));
+        assertTrue(added.err().matches("murmur: not verified: the added fields note\\P{Cc}+, saved\n"), added.err());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"value", "Value", "VALUEBASE64"})
+    void aFieldThatAnotherParserCouldTakeForAVerifiedOneIsRefused(String field) throws IOException {
+        String proof = Files.readString(serve("ledger key"));
+        Files.writeString(file, proof.replaceFirst("\"value\":", "\"" + field + "\":\"forged\",$0"));
+
+        assertRefused("ledger verify FILE --root="
+                + JSON.readTree(proof).at("/anchor/root").asText());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"aggregate get queue --proof", "aggregate verify FILE"})
+    void anAggregateShowsNamesAndItsAgeAsNotVerified(String command) throws IOException {
+        ObjectNode aggregate = JSON.readValue(serve("top").toFile(), ObjectNode.class);
+        aggregate.withObjectProperty("coverage").put("ageMillis", 7_000);
+        Files.writeString(file, aggregate.toString());
+
+        List<String> lines = run(command).expect(0).lines().toList();
+
+        String ada = aggregate.at("/figures/top/1/id").asText();
+        assertTrue(lines.contains("top       3 at " + ada + " (not verified: ada)"), lines::toString);
+        assertTrue(lines.contains("age       7 s (not verified)"), lines::toString);
     }
 
     private Path serve(String name) throws IOException {

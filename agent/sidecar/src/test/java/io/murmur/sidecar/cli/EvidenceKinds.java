@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /** A genuine sample of each kind of evidence, with the command that verifies it. */
 final class EvidenceKinds {
-    private static final String HOSTILE = "100\n" + Alterations.FORGED_LINE + "\r\033[2J";
+    static final String HOSTILE = "100\n" + Alterations.FORGED_LINE + "\r\033[2J";
 
     /**
      * One kind.

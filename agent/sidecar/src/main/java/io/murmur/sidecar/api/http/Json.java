@@ -15,6 +15,7 @@ import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Reads and writes the API's JSON documents. Each feature declares them as records in a class named
@@ -115,6 +116,11 @@ public final class Json {
     /** Parses a request body or a file as {@link #readStrictly(String, Class)} does. */
     public static <T> T readStrictly(byte[] content, Class<T> type) {
         return readStrictly(decode(content), type);
+    }
+
+    /** Parses a file as {@link #readStrictly(byte[], Class)} does, but gives the names of added fields to a consumer. */
+    public static <T> T readStrictly(byte[] content, Class<T> type, Consumer<String> added) {
+        return JsonReader.STRICT_INPUT.reporting(added).read(decode(content), type);
     }
 
     /**

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.deser.std.NumberDeserializers;
 import com.fasterxml.jackson.databind.deser.std.StringDeserializer;
@@ -23,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Binds JSON to records. Separate from {@link Json}, so that an agent that only writes never loads data binding. */
 final class JsonReader {
@@ -59,6 +61,28 @@ final class JsonReader {
         SimpleModule module = new SimpleModule();
         module.setDeserializers(new SimpleDeserializers(deserializers));
         return module;
+    }
+
+    /** Skips and reports unknown fields, except one that a parser which ignores case would take for a known one. */
+    JsonReader reporting(Consumer<String> unknown) {
+        DeserializationProblemHandler handler = new DeserializationProblemHandler() {
+            @Override
+            public boolean handleUnknownProperty(
+                    DeserializationContext context,
+                    JsonParser parser,
+                    JsonDeserializer<?> owner,
+                    Object type,
+                    String name)
+                    throws IOException {
+                if (owner.getKnownPropertyNames().stream().anyMatch(known -> name.equalsIgnoreCase(known.toString()))) {
+                    return false;
+                }
+                parser.skipChildren();
+                unknown.accept(name);
+                return true;
+            }
+        };
+        return new JsonReader(reader.withHandler(handler), rejectTrailing);
     }
 
     <T> T read(String input, Class<T> type) {

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.cli.aggregate;
 
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
+import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.feature.aggregate.AggregateDocuments.AggregateDocument;
 import io.murmur.sidecar.feature.aggregate.AggregateDocuments.AggregateFiguresDocument;
@@ -37,7 +38,7 @@ final class AggregateText {
                 .collect(Collectors.joining(", ")));
     }
 
-    private static List<Map.Entry<String, String>> lines(AggregateDocument aggregate, boolean signedOnly) {
+    private static List<Map.Entry<String, String>> lines(AggregateDocument aggregate, boolean markUnsigned) {
         AggregateFiguresDocument figures = aggregate.figures();
         CoverageDocument coverage = aggregate.coverage();
         if (figures == null || coverage == null) {
@@ -58,8 +59,7 @@ final class AggregateText {
             figures.top()
                     .forEach(each -> lines.add(Map.entry(
                             "top",
-                            each.value().toPlainString() + " at "
-                                    + (signedOnly || each.name() == null ? each.id() : each.name()))));
+                            each.value().toPlainString() + " at " + agent(each.id(), each.name(), markUnsigned))));
         }
         if (figures.distinct() != null) {
             lines.add(Map.entry("distinct", figures.distinct().toString()));
@@ -69,10 +69,14 @@ final class AggregateText {
                     "error",
                     (figures.distinct() == null ? "at most " : "typically ") + percent(figures.error()) + " %"));
         }
-        if (!signedOnly && coverage.ageMillis() >= 1_000) {
-            lines.add(Map.entry("age", coverage.ageMillis() / 1_000 + " s"));
+        if (coverage.ageMillis() >= 1_000) {
+            lines.add(Map.entry("age", coverage.ageMillis() / 1_000 + (markUnsigned ? " s (not verified)" : " s")));
         }
         return lines;
+    }
+
+    private static String agent(String id, @Nullable String name, boolean markUnsigned) {
+        return name == null ? id : markUnsigned ? id + " (not verified: " + Display.line(name) + ")" : name;
     }
 
     private static void add(List<Map.Entry<String, String>> lines, String label, @Nullable BigDecimal number) {
@@ -88,7 +92,7 @@ final class AggregateText {
                 .toPlainString();
     }
 
-    /** Prints verified figures and their proof. It omits their age and agents' names, which are not signed. */
+    /** Prints verified figures and their proof. It marks their age and agents' names, which are not signed. */
     static void printVerified(AggregateDocument aggregate, Finding finding, PrintWriter out) {
         printLines(lines(aggregate, true), out);
         out.println("name      " + finding.name());

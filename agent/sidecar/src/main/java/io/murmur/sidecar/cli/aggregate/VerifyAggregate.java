@@ -42,7 +42,7 @@ final class VerifyAggregate implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        AggregateDocument aggregate = new InputFile(file).proof(AggregateDocument.class);
+        AggregateDocument aggregate = new InputFile(file).proof(AggregateDocument.class, null);
         Finding finding = AggregateProofCheck.check(aggregate).requireName(name);
         if (finding.verified()
                 && signer != null

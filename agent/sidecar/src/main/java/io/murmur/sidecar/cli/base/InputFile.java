@@ -13,6 +13,8 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file named on the command line. Read errors throw a {@link Failure} that names the file.
@@ -57,10 +59,14 @@ public record InputFile(String name) {
         return bytes;
     }
 
-    /** Parses a proof strictly, because another program might read an unknown or repeated field as verified. */
-    public <T> T proof(Class<T> type) {
+    /**
+     * Parses a proof strictly, because another program might read an unknown or repeated field as verified.
+     *
+     * @param added receives the names of unknown fields, for a warning; null refuses them
+     */
+    public <T> T proof(Class<T> type, @Nullable Consumer<String> added) {
         try {
-            return Json.readStrictly(proofBytes(), type);
+            return added == null ? Json.readStrictly(proofBytes(), type) : Json.readStrictly(proofBytes(), type, added);
         } catch (JsonException e) {
             throw new Failure(Failure.MISUSE, this + " is damaged, or is not this kind of proof: " + e.getMessage());
         }

@@ -54,6 +54,13 @@ public final class Output extends PrintWriter {
         emit((escaped.equals(shown) || terminal.getAsBoolean() ? escaped : shown).concat("\n"));
     }
 
+    /** Prints a value as {@link #printValue} does, but as one line on a terminal, where it could forge the next. */
+    public void printValueAsLine(byte[] value) {
+        String shown = Encodings.displayBytes(value);
+        String escaped = ControlCharacters.escape(shown);
+        emit((escaped.equals(shown) || terminal.getAsBoolean() ? escaped : shown).concat("\n"));
+    }
+
     /** Prints raw bytes without a line feed. Control characters are escaped only on a terminal. */
     public void printRaw(byte[] value) {
         String decoded = new String(value, StandardCharsets.UTF_8);

@@ -59,6 +59,31 @@ public final class ProofCommand extends ApiCommand {
         SWARM
     }
 
+    /** The refusal of a sound proof under another root. It says where the agent stands, and claims no value. */
+    private record OtherRoot(
+            boolean verified,
+            String reason,
+            String keyBase64,
+            String scope,
+            String place,
+            String under,
+            String root,
+            String proof,
+            int proofBytes) {
+        OtherRoot(String reason, ProofDocument of) {
+            this(
+                    false,
+                    reason,
+                    of.keyBase64(),
+                    of.scope(),
+                    of.place(),
+                    of.under(),
+                    of.root(),
+                    of.proof(),
+                    of.proofBytes());
+        }
+    }
+
     @Parameters(paramLabel = "KEY", description = "The key to prove.")
     private String key = "";
 
@@ -111,11 +136,10 @@ public final class ProofCommand extends ApiCommand {
     @Override
     public Integer call() {
         try {
-            if (signers != null || !named.isEmpty() || file != null) {
-                requestSigned();
-            } else {
-                requestUnsigned();
+            if (signers == null && named.isEmpty() && file == null) {
+                return requestUnsigned();
             }
+            requestSigned();
             return 0;
         } catch (NotProvedException e) {
             return VerifyProof.refuse(e, json(), out());
@@ -158,15 +182,23 @@ public final class ProofCommand extends ApiCommand {
         }
     }
 
-    private void requestUnsigned() throws NotProvedException {
+    private int requestUnsigned() throws NotProvedException {
         Hash trusted = root == null ? null : VerifyProof.parse("--root", root, Hash::parse);
         String response = client().get("/v1/proofs/" + Client.escaped(key) + "?" + scope.parameter()
                 + writers.parameter() + "&under=" + Encodings.lower(under));
         ProofDocument document = parse(response);
         UnsignedProof proof = UnsignedProof.verify(document);
         requireKey(proof.scope(), proof.key());
-        if (trusted != null) {
-            new ProofPolicy(List.of(), List.of(), trusted, 1, null, null).requireRoot(List.of(proof.root()));
+        try {
+            if (trusted != null) {
+                new ProofPolicy(List.of(), List.of(), trusted, 1, null, null).requireRoot(List.of(proof.root()));
+            }
+        } catch (NotProvedException e) {
+            if (!json()) {
+                throw e;
+            }
+            out().println(Json.text(new OtherRoot(String.valueOf(e.getMessage()), document)));
+            return Failure.NEGATIVE;
         }
         boolean verifies = verify || trusted != null;
         boolean ended = proof.entry() != null && Boolean.TRUE.equals(document.ended());
@@ -177,7 +209,7 @@ public final class ProofCommand extends ApiCommand {
         String verdict = ProofDocument.verdictOf(proof.entry());
         if (json()) { // encoded again, because the response may have unknown or repeated fields
             out().println(Json.text(document.with(verdict, ended ? true : null)));
-            return;
+            return 0;
         }
         out().println(ProofText.verdict(verdict, document.content()));
         ProofText.printWriters(proof.key().toArray(), out());
@@ -186,6 +218,7 @@ public final class ProofCommand extends ApiCommand {
         if (verifies) {
             out().println(proof.message());
         }
+        return 0;
     }
 
     private static ProofDocument parse(String response) throws NotProvedException {

@@ -12,6 +12,7 @@ import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerProofDocument;
 import io.murmur.sidecar.feature.ledger.LedgerProofCheck;
 import io.murmur.sidecar.trust.security.ProofCheck;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -79,7 +80,14 @@ final class ProofCommands {
                         "specify what you trust with --root or --signer: anyone can create a proof under their own root");
             }
             try {
-                return verify(requireComplete(new InputFile(file).proof(LedgerProofDocument.class)));
+                List<String> added = new ArrayList<>();
+                int code = verify(requireComplete(new InputFile(file).proof(LedgerProofDocument.class, added::add)));
+                if (code == 0 && !added.isEmpty()) {
+                    spec.commandLine()
+                            .getErr()
+                            .println("murmur: not verified: the added fields " + String.join(", ", added));
+                }
+                return code;
             } catch (IllegalArgumentException e) {
                 throw new Failure(Failure.MISUSE, "the proof cannot be checked: " + e.getMessage());
             }

@@ -129,15 +129,15 @@ public final class MapCommand extends ValueCommand {
                 out().println(proofs.json(response, found));
             } else {
                 String text = found.value();
+                byte[] value = text == null
+                        ? Base64.getDecoder().decode(found.valueBase64())
+                        : text.getBytes(StandardCharsets.UTF_8);
                 if (proofs.isWanted()) {
-                    out().println(found.content()); // on one line, so that it cannot forge a verdict
+                    out().printValueAsLine(value); // the verdict follows
                 } else {
-                    out().printValue(
-                                    text == null
-                                            ? Base64.getDecoder().decode(found.valueBase64())
-                                            : text.getBytes(StandardCharsets.UTF_8));
+                    out().printValue(value);
                 }
-                concurrent(found).forEach(value -> warn("another value was written concurrently: " + value));
+                concurrent(found).forEach(other -> warn("another value was written concurrently: " + other));
             }
             proofs.report(this);
             return 0;
