@@ -40,7 +40,7 @@ def wheel(folder: Path) -> str:
 def git_url(folder: Path) -> str:
     """Commits a copy, so that the test covers uncommitted changes, and files that git would ignore are missed."""
     repository = folder / "repository"
-    shutil.copytree(PROJECT, repository / "agent" / "python", ignore=shutil.ignore_patterns(".*"))
+    shutil.copytree(PROJECT, repository / "agent" / "python", ignore=shutil.ignore_patterns(".*", "node_modules"))
     shutil.copy(CHECKOUT / ".gitignore", repository)
     git = ["git", "-c", "user.name=test", "-c", "user.email=test@localhost", "-c", "commit.gpgSign=false"]
     for arguments in (["init", "--quiet"], ["add", "."], ["commit", "--quiet", "--message", "Copy"]):

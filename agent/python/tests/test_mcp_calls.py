@@ -136,7 +136,8 @@ async def test_a_call_that_is_taken_too_late_returns_and_fails_when_the_server_e
         call = asyncio.create_task(aclient.calls.call(name, timeout=3600))
         taken = await asyncio.to_thread(wait, 3, 50)
         send("notifications/cancelled", {"requestId": 3})
-        assert wait(4, 50)["call"] == taken["call"]
+        again = wait(4, 50)
+        assert again["call"] == taken["call"] and taken["call"] in again["lost_calls"][0]
 
         assert server.stdin
         server.send_signal(signal.SIGTERM) if end == "signal" else server.stdin.close()

@@ -1,13 +1,11 @@
 """Assembles the tools, and turns failures and lost claims into lines that a model can act on."""
 
 import contextlib
+import functools
 import importlib.metadata
 import inspect
-import math
 from typing import Any
 
-import anyio
-from mcp.server.context import CallNext, HandlerResult, ServerRequestContext
 from mcp.server.mcpserver import Context, MCPServer
 from mcp.server.mcpserver.exceptions import ToolError
 from mcp.types import CallToolResult, InputRequiredResult, TextContent, Tool, ToolAnnotations
@@ -19,6 +17,7 @@ from .discovery import DiscoveryTools
 from .results import preview
 from .state import StateTools
 from .tasks import TaskTools
+from .undo import Undos
 from .voting import VotingTools
 
 _ERROR_CHARS_MAX = 1000
@@ -33,7 +32,7 @@ _LOSSES = {
     name: {"type": "array", "items": {"type": "string"}, "description": description}
     for name, description in [
         ("lost_claims", "Claims of tasks that were just lost."),
-        ("lost_calls", "Calls to you that just ended without an answer."),
+        ("lost_calls", "Calls that just ended without an answer, or were taken from you."),
     ]
 }
 
@@ -49,9 +48,10 @@ class SwarmServer(MCPServer[None]):
         restriction = f" This server only reads, because {read_only_reason}." if read_only_reason else ""
         super().__init__("murmur", version=_version(), instructions=_INSTRUCTIONS + restriction, log_level="WARNING")
         discovery, state, voting = DiscoveryTools(client), StateTools(client), VotingTools(client)
-        self._tasks = tasks = TaskTools(client, claim_ttl)
-        self.calls = calls = CallTools(client)
-        self.middleware.append(self._undo_cancelled)
+        self._undos = Undos()
+        self._tasks = tasks = TaskTools(client, claim_ttl, self._undos)
+        self.calls = calls = CallTools(client, self._undos)
+        self.middleware.append(self._undos.middleware)
         self._offer(_READS, discovery.find_agents, discovery.find_service, discovery.list_services)
         self._offer(_READS, state.read_state, state.list_state)
         self._offer(_READS, state.wait_for_state, tasks.list_tasks)
@@ -67,19 +67,6 @@ class SwarmServer(MCPServer[None]):
     def _offer(self, annotations: ToolAnnotations, *tools: Any) -> None:
         for tool in tools:
             self.add_tool(tool, description=inspect.getdoc(tool), annotations=annotations)
-
-    async def _undo_cancelled(self, ctx: ServerRequestContext[Any, Any], call_next: CallNext) -> HandlerResult:
-        """A cancellation can cross the response, or come too late to interrupt a tool. The client ignores both."""
-        if ctx.method == "notifications/cancelled":
-            await self._undo(str((ctx.params or {}).get("requestId")))
-        result = await call_next(ctx)
-        if anyio.current_effective_deadline() == -math.inf:
-            await self._undo(str(ctx.request_id))
-        return result
-
-    async def _undo(self, request: str) -> None:
-        self.calls.cancel(request)
-        await self._tasks.cancel(request)
 
     async def list_tools(self) -> list[Tool]:
         tools = await super().list_tools()
@@ -100,8 +87,11 @@ class SwarmServer(MCPServer[None]):
             result = _error(reason)
         # A model receives no notifications, so the next result of any tool reports a loss.
         if isinstance(result, CallToolResult):
-            lost = {"lost_claims": await self._tasks.take_losses(), "lost_calls": self.calls.take_losses()}
-            for kind, losses in lost.items():
+            self._tasks.find_losses()
+            for kind, unread in [("lost_claims", self._tasks.losses), ("lost_calls", self.calls.losses)]:
+                losses = [unread.popleft() for _ in range(len(unread))]
+                if losses and context:
+                    self._undos.add(context.request_id, functools.partial(unread.extend, losses))
                 result.content.extend(TextContent(text=loss) for loss in losses)
                 if losses and result.structured_content is not None:
                     result.structured_content[kind] = losses

@@ -3,6 +3,7 @@
 import asyncio
 import contextlib
 import secrets
+from collections import deque
 from dataclasses import dataclass
 from typing import Annotated, Any, Literal, NotRequired, cast
 
@@ -12,6 +13,7 @@ from typing_extensions import TypedDict
 
 from .. import AsyncClient, AsyncLock, LockHeld, LockLost, MurmurError, Transaction, TransactionRefused
 from .results import Excerpt, Limit, Listing, Offset, Wait, head, listing, preview, read_until, value_text
+from .undo import Undos
 
 CLAIMS_MAX = 64
 LOCK_PREFIX = "task/"
@@ -70,18 +72,19 @@ class Released(TypedDict):
 class _Held:
     lock: AsyncLock
     handle: str
-    request: str
     expiry: asyncio.Task[None]
 
 
 class TaskTools:
     """Several conversations may share one server, so only the claimant learns a claim's handle."""
 
-    def __init__(self, client: AsyncClient, ttl: float) -> None:
+    def __init__(self, client: AsyncClient, ttl: float, undos: Undos) -> None:
         self._client = client
         self._ttl = ttl
+        self._undos = undos
         self._claims: dict[str, _Held] = {}
         self._claiming = 0
+        self.losses: deque[str] = deque(maxlen=CLAIMS_MAX)
 
     async def add_task(
         self, task: Task, description: Annotated[str, Field(description="What is to be done.")] = ""
@@ -166,7 +169,8 @@ class TaskTools:
                     return _refused(state)
                 undo.pop_all()
                 handle, expiry = "claim-" + secrets.token_hex(8), asyncio.create_task(_expire(lock, hold_seconds))
-                self._claims[handle] = _Held(lock, handle, context.request_id, expiry)
+                self._claims[handle] = held = _Held(lock, handle, expiry)
+                self._undos.add(context.request_id, lambda: self._lose(held, ", because its request was cancelled"))
                 return cast(ClaimOutcome, {"claimed": True, "handle": handle, "token": lock.token, **state})
         except LockHeld:
             return _refused(await self._state(task))
@@ -201,21 +205,18 @@ class TaskTools:
         await self._end(self._claim(task, handle, token))
         return {"released": True}
 
-    async def cancel(self, request: str) -> None:
-        """Releases the claim that a request made, if any."""
-        await self._end(*(held for held in self._claims.values() if held.request == request))
+    def find_losses(self) -> None:
+        """Forgets the claims that were lost, and adds a line for each to `losses`."""
+        for held in [held for held in self._claims.values() if held.lock.lost or held.expiry.done()]:
+            self._lose(held, "" if held.lock.lost else ", because its hold_seconds have passed")
 
-    async def take_losses(self) -> list[str]:
-        """Forgets the claims that were lost, and returns a line for each."""
-        lost = [held for held in self._claims.values() if held.lock.lost or held.expiry.done()]
-        lines = [
-            f"The claim on the task {held.lock.name.removeprefix(LOCK_PREFIX)!r} with token {held.lock.token} is lost"
-            f"{'' if held.lock.lost else ', because its hold_seconds have passed'}. "
-            "Stop working on it: another agent may have it now."
-            for held in lost
-        ]
-        await self._end(*lost)
-        return lines
+    def _lose(self, held: _Held, reason: str) -> None:
+        if held.handle in self._claims:
+            self.losses.append(
+                f"The claim on the task {held.lock.name.removeprefix(LOCK_PREFIX)!r} with token {held.lock.token} "
+                f"is lost{reason}. Stop working on it: another agent may have it now."
+            )
+            self._end(held)
 
     async def _state(self, task: str, offset: int = 0) -> TaskState:
         # In this order, a task that is finished meanwhile cannot appear free.
@@ -244,12 +245,11 @@ class TaskTools:
                 return held
         raise _not_held(task)
 
-    async def _end(self, *claims: _Held) -> None:
-        for held in claims:
-            self._claims.pop(held.handle, None)
-            held.expiry.cancel()
+    def _end(self, held: _Held) -> asyncio.Future[None]:
+        self._claims.pop(held.handle, None)
+        held.expiry.cancel()
         # A cancelled call must still release what it has forgotten.
-        await asyncio.shield(asyncio.gather(*(held.lock.release() for held in claims)))
+        return asyncio.shield(held.lock.release())
 
 
 async def _expire(lock: AsyncLock, seconds: float) -> None:
