@@ -13,6 +13,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * HTTP or HTTPS over TCP. It uses {@link HttpURLConnection} because the JDK's newer client adds half a second to every
@@ -23,6 +24,7 @@ final class HttpTransport implements ApiTransport {
 
     private final String base;
     private final String authorities;
+    private @Nullable SSLSocketFactory sockets; // connections are reused only with the same factory
 
     /** @param authorities see {@link ApiTransport#to} */
     HttpTransport(String base, String authorities) {
@@ -54,7 +56,8 @@ final class HttpTransport implements ApiTransport {
             throw new IllegalArgumentException("invalid API address " + base);
         }
         if (!authorities.isEmpty() && connection instanceof HttpsURLConnection secure) {
-            secure.setSSLSocketFactory(trusting(Path.of(authorities)));
+            sockets = sockets == null ? trusting(Path.of(authorities)) : sockets;
+            secure.setSSLSocketFactory(sockets);
         }
         connection.setRequestMethod(request.method());
         connection.setInstanceFollowRedirects(false);
