@@ -7,7 +7,20 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 from functools import partial
 
-from measure import agents, builds, calls, crowd, full, gossip, ledger, newcomers, simulator, starts, telemetry
+from measure import (
+    agents,
+    builds,
+    calls,
+    crowd,
+    full,
+    gossip,
+    ledger,
+    newcomers,
+    simulator,
+    starts,
+    telemetry,
+    transfer,
+)
 from measure.builds import Build, Unmeasured
 from measure.fleet import command as fleet
 from measure.options import positive
@@ -79,6 +92,7 @@ def figures(options: argparse.Namespace) -> dict[str, list[Measurement]]:
         "roll": [
             Measurement("three installed agents are replaced", partial(newcomers.roll, scale=options.percent / 100))
         ],
+        "transfer": [Measurement("export and import", partial(transfer.transfer, scale=options.percent / 100))],
         "ledger": [Measurement("the ledger beside etcd", partial(ledger.beside_etcd, scale=options.percent / 100))],
     }
 

@@ -30,7 +30,9 @@ import io.murmur.sidecar.cli.event.QueryCommand;
 import io.murmur.sidecar.cli.kv.BatchCommand;
 import io.murmur.sidecar.cli.kv.ConvergenceCommand;
 import io.murmur.sidecar.cli.kv.DeleteCommand;
+import io.murmur.sidecar.cli.kv.ExportCommand;
 import io.murmur.sidecar.cli.kv.GetCommand;
+import io.murmur.sidecar.cli.kv.ImportCommand;
 import io.murmur.sidecar.cli.kv.ListCommand;
 import io.murmur.sidecar.cli.kv.ProofCommand;
 import io.murmur.sidecar.cli.kv.PutCommand;
@@ -132,6 +134,8 @@ public final class Murmur implements Runnable {
             BatchCommand.class,
             ListCommand.class,
             WatchCommand.class,
+            ExportCommand.class,
+            ImportCommand.class,
             CounterCommand.class,
             SetCommand.class,
             MapCommand.class,

@@ -68,7 +68,8 @@ class LauncherPageTest {
     }
 
     private static String topic(String name, Object command) {
-        if (List.of("revoke", "delegate", "request", "ca", "patterns").contains(name)) {
+        if (List.of("revoke", "delegate", "request", "ca", "patterns", "export", "import")
+                .contains(name)) {
             return "Operation";
         }
         return switch (command.getClass().getPackageName().replaceAll(".*\\.", "")) {

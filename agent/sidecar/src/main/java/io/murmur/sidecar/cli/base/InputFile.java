@@ -1,5 +1,9 @@
 package io.murmur.sidecar.cli.base;
 
+import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import io.murmur.config.text.EncodingException;
 import io.murmur.config.text.TextFile;
 import io.murmur.sidecar.api.http.Json;
@@ -8,6 +12,8 @@ import io.murmur.sidecar.os.process.Libc;
 import io.murmur.sidecar.trust.security.SecretFile;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -78,6 +84,21 @@ public record InputFile(String name) {
             return (file == null ? System.in : file).readNBytes(length);
         } catch (IOException e) {
             throw new Failure(Failure.MISUSE, "cannot read " + this + ": " + reason(e));
+        }
+    }
+
+    /** Opens the content for several passes. A pipe is copied to a private file, which is unlinked once it is open. */
+    public FileChannel seekable() throws IOException {
+        if (!name.equals("-") && (Files.isRegularFile(path(name)) || !Files.exists(path(name)))) {
+            return FileChannel.open(path(name));
+        }
+        Path folder = Path.of(System.getenv().getOrDefault("TMPDIR", "/tmp"));
+        try (InputStream pipe = name.equals("-") ? null : Files.newInputStream(path(name))) {
+            var copy = FileChannel.open(Files.createTempFile(folder, "murmur", ""), READ, WRITE, DELETE_ON_CLOSE);
+            (pipe == null ? System.in : pipe).transferTo(Channels.newOutputStream(copy));
+            return copy;
+        } catch (IOException e) {
+            throw new Failure(Failure.MISUSE, "cannot copy " + this + " to TMPDIR, " + folder + ": " + reason(e));
         }
     }
 

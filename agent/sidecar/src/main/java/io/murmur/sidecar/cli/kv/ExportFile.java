@@ -1,0 +1,56 @@
+package io.murmur.sidecar.cli.kv;
+
+import static io.murmur.sidecar.cli.kv.ExportLine.require;
+
+import io.murmur.config.text.TextFile;
+import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.InputFile;
+import java.io.IOException;
+import java.io.LineNumberReader;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.CodingErrorAction;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Reads an export, with one line in memory. */
+record ExportFile(InputFile input, FileChannel content) {
+    static final String HEADER = "{\"murmurExport\":1}";
+
+    /** The last line, without which an export is truncated. {@code partial} says why it may lack values. */
+    record End(long records, @Nullable String partial) {}
+
+    /** Checks each record from the start of the file, and passes it on with its line number. */
+    End read(BiConsumer<Integer, ExportLine> visitor) throws IOException {
+        byte[] mark = Channels.newInputStream(content.position(0)).readNBytes(2);
+        // A decoder that throws does so while it reads ahead, which would name the wrong line. JSON has no raw zero.
+        var decoder = TextFile.charset(mark).newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
+        var lines = new LineNumberReader(Channels.newReader(content.position(0), decoder.replaceWith("\0"), -1));
+        try {
+            require(next(lines).replace(" ", "").equals(HEADER), "expected " + HEADER + ", which starts an export");
+            for (long count = 0; ; count++) {
+                String text = next(lines);
+                require(text.endsWith("}"), text.isEmpty() ? "the export is truncated" : "truncated, or not JSON");
+                if (text.matches("\\{\\s*\"(records|partial)\".*")) {
+                    End end = Json.readStrictly(text, End.class);
+                    require(end.records == count, "records is " + end.records + ", but the file has " + count);
+                    require(next(lines).isEmpty(), "the export has ended; import each file separately");
+                    return end;
+                }
+                ExportLine line = Json.readStrictly(text, ExportLine.class);
+                visitor.accept(lines.getLineNumber(), line.checked());
+            }
+        } catch (IllegalArgumentException e) {
+            throw new Failure(Failure.MISUSE, input + ":" + Math.max(1, lines.getLineNumber()) + ": " + e.getMessage());
+        }
+    }
+
+    /** Returns the next line that is not blank, or the empty string. A broken last character counts as truncation. */
+    private static String next(LineNumberReader lines) {
+        var rest = lines.lines().map(TextFile::withoutMark);
+        String line = rest.filter(each -> !each.isBlank()).findFirst().orElse("");
+        require(line.lastIndexOf(0, line.length() - 2) < 0, "the line is not UTF-8: save the file as UTF-8");
+        return line.strip();
+    }
+}

@@ -1,0 +1,112 @@
+package io.murmur.sidecar.cli.kv;
+
+import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.InputFile;
+import io.murmur.sidecar.feature.admin.HealthDocuments.HealthDocument;
+import io.murmur.sidecar.feature.kv.BatchDocuments.ChangesDocument;
+import io.murmur.sidecar.feature.merging.CounterDocuments.AdditionDocument;
+import io.murmur.sidecar.feature.merging.CounterDocuments.CounterDocument;
+import io.murmur.sidecar.feature.merging.MergingDocuments.OfferDocument;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.TreeMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "import", description = "Check an export, and then write its values. It is safe to repeat.")
+public final class ImportCommand extends TransferCommand {
+    @Parameters(paramLabel = "FILE", arity = "0..1", description = "The export, or - for standard input (the default).")
+    private String file = "-";
+
+    private final TreeMap<Integer, ExportLine> batch = new TreeMap<>();
+    private long records;
+    private long expired;
+    private int copies;
+
+    @Override
+    public Integer call() {
+        InputFile input = new InputFile(file);
+        try (var content = input.seekable()) {
+            ExportFile export = new ExportFile(input, content);
+            String partial = export.read((_, _) -> {}).partial();
+            HealthDocument health = Json.read(send(Client::health), HealthDocument.class);
+            if (!health.ready()) {
+                throw new Failure(Failure.NEGATIVE, "the agent is not ready; `murmur health` says why");
+            }
+            copies = Math.clamp(health.members(), 1, 128);
+            export.read(this::add);
+            flush();
+            String summary = "records imported: " + records + "; expired keys skipped: " + expired;
+            warn(partial == null ? summary : summary + "; the export was partial: " + partial);
+            return 0;
+        } catch (IOException e) {
+            throw new Failure(Failure.MISUSE, "cannot read " + input + ": " + InputFile.reason(e));
+        }
+    }
+
+    private void add(int number, ExportLine line) {
+        if (line.endsMillis() != null && line.endsMillis() <= System.currentTimeMillis()) {
+            expired++;
+        } else if (line.kind().equals("key") && line.valueBytes().length <= 4_096) { // 128 of these fit into a batch
+            batch.put(number, line);
+        } else {
+            flush();
+            write(number, line);
+        }
+        if (batch.size() == 128) {
+            flush();
+        }
+        showProgress(records);
+    }
+
+    private void flush() {
+        try {
+            send(api -> {
+                var changes = batch.values().stream().map(ExportLine::change).toList(); // each attempt has shorter TTLs
+                return changes.isEmpty() ? "" : api.post("/v1/entries", Json.bytes(new ChangesDocument(changes)));
+            });
+            records += batch.size();
+        } catch (Failure e) {
+            batch.forEach(this::write); // finds the line at fault, or succeeds if only the batch was
+        }
+        batch.clear();
+    }
+
+    private void write(int number, ExportLine line) {
+        try {
+            send(api -> switch (line.kind()) {
+                case "key" -> api.put(line.path() + Client.parameter("ttl", line.ttl()), line.valueBytes());
+                case "set", "map" -> isPresent(line) ? "" : api.put(line.path(), line.valueBytes());
+                case "counter" -> setCounter(api, line);
+                default -> api.post(line.path(), Json.bytes(new OfferDocument(Long.parseLong(line.value()))));
+            });
+        } catch (Failure e) {
+            if (!e.is("copies")) {
+                String where = "stopped at line " + number + ", after " + records + " records: ";
+                throw new Failure(e.code(), where + e.getMessage());
+            }
+            warn("not every member has confirmed the counters, so repeat this import only at this agent");
+            copies = 1;
+        }
+        records++;
+    }
+
+    /** Writing an element again would take room, and leave a tombstone. */
+    private boolean isPresent(ExportLine line) {
+        try {
+            return Arrays.equals(read(line.path(), ExportLine.class).valueBytes(), line.valueBytes());
+        } catch (Failure e) {
+            return false; // the write reports any cause other than absence
+        }
+    }
+
+    /** Adds the difference. The copies keep an import at another member from adding it again. */
+    private String setCounter(Client api, ExportLine line) {
+        CounterDocument held = read(line.path(), CounterDocument.class);
+        long amount = Long.parseLong(line.value()) - held.value().longValue(); // the agent refuses an overflow
+        byte[] body = Json.bytes(new AdditionDocument(amount, null));
+        return amount == 0 && held.additions() > 0 ? "" : api.post(line.path() + "?copies=" + copies, body);
+    }
+}

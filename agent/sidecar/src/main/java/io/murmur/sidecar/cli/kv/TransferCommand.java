@@ -1,0 +1,44 @@
+package io.murmur.sidecar.cli.kv;
+
+import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.os.process.Libc;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The base class of export and import, which retry under back-pressure, and show their progress. */
+abstract class TransferCommand extends ApiCommand {
+    private @Nullable Client api;
+    private long shownNanos = System.nanoTime();
+
+    /** Repeats a request for a minute while the agent is busy. Such a request has had no effect. */
+    <T> T send(Function<Client, T> request) {
+        api = api == null ? client() : api;
+        for (long pauseMillis = 5; ; pauseMillis += 5) {
+            try {
+                return request.apply(api);
+            } catch (Failure e) {
+                if (pauseMillis > 775 || !(e.is("busy") || e.is("bodies") || e.is("connections"))) {
+                    throw e;
+                }
+                LockSupport.parkNanos(pauseMillis * 1_000_000);
+            }
+        }
+    }
+
+    <T> T read(String path, Class<T> type) {
+        return Json.read(this.<String>send(client -> client.get(path)), type);
+    }
+
+    /** Acts twice a second. The cursor stays at the start of the line, so that the next message overwrites it. */
+    void showProgress(long records) {
+        if (System.nanoTime() - shownNanos > 500_000_000) {
+            shownNanos = System.nanoTime();
+            System.gc(); // otherwise each page is promoted, and the heap grows to its maximum
+            System.err.print(Libc.call("isatty", 2).asInt() == 1 ? "murmur: " + records + " records\r" : "");
+        }
+    }
+}
