@@ -59,16 +59,20 @@ def median_millis(callee: Machine, calls: int) -> float:
         return statistics.median(post(connection, f"/v1/calls?agent={callee.name}&service=quick") for _ in range(calls))
 
 
-def succeeded(request: Callable[[int], bool]) -> tuple[list[float], int]:
-    """Makes up to five requests a second. Returns the milliseconds of those that succeed, and the number of all."""
-    millis, began, made = [], time.monotonic(), 0
+def succeeded(request: Callable[[int], str]) -> tuple[list[float], list[str]]:
+    """Makes up to five requests a second. Returns the milliseconds of those that succeed, and why the others failed."""
+    millis, failures, began, made = [], [], time.monotonic(), 0
     while made < REQUESTS and time.monotonic() < began + SECONDS_MAX:
         time.sleep(max(0, began + made / 5 - time.monotonic()))
         sent = time.perf_counter()
-        if request(made):
-            millis.append(1000 * (time.perf_counter() - sent))
+        failure = request(made)
+        took = 1000 * (time.perf_counter() - sent)
+        if failure:
+            failures.append(f"{failure} at {time.monotonic() - began:.1f} s, after {took:.0f} ms")
+        else:
+            millis.append(took)
         made += 1
-    return millis, made
+    return millis, failures
 
 
 def used(machines: list[Machine]) -> tuple[int, int]:
@@ -125,29 +129,26 @@ class Costs(InternetTest):
             self.assertEqual(200, callees[number % 3].http("PUT", f"services/service{number}", b'{"port":1}')[0])
         self.assertLess(caller.http("PUT", "entries/balance?copies=6", b"1")[0], 300)
 
-        def looks_up(number: int) -> bool:
-            status, body = caller.http("GET", f"services/service{number}")
-            return (
-                status == 200
-                and len((found := json.loads(body))["instances"]) == 1
-                and not found["coverage"]["partial"]
-            )
+        def failure(method: str, path: str, instances: int = 0) -> str:
+            status, body = caller.http(method, path, BODY) if method == "POST" else caller.http(method, path)
+            found = json.loads(body) if status == 200 and method == "GET" else {}
+            if found.get("coverage", {}).get("partial") or len(found.get("instances", ())) != instances:
+                return f"{status} {found.get('coverage')}"
+            return "" if status == 200 else str(status)
 
         signers = ",".join(each.name for each in (caller, laptop, server))
-        kinds: dict[str, Callable[[int], bool]] = {
-            "calls": lambda _: (
-                caller.http("POST", f"calls?agent={server.name}&service=quick&timeout=3s", BODY)[0] == 200
-            ),
-            "lookups": looks_up,
-            "gathers": lambda _: not caller.get("members")["coverage"]["partial"],
-            "proofs": lambda _: caller.http("GET", f"signed-proofs/balance?signer={signers}")[0] == 200,
+        kinds: dict[str, Callable[[int], str]] = {
+            "calls": lambda _: failure("POST", f"calls?agent={server.name}&service=quick&timeout=3s"),
+            "lookups": lambda number: failure("GET", f"services/service{number}", instances=1),
+            "gathers": lambda _: failure("GET", "members"),
+            "proofs": lambda _: failure("GET", f"signed-proofs/balance?signer={signers}"),
         }
         with writing([*callees, *callees], math.inf, 700), ThreadPoolExecutor(len(kinds)) as pool:
             time.sleep(5)
             results = list(pool.map(succeeded, kinds.values()))
-        for kind, (millis, made) in zip(kinds, results, strict=True):
+        for kind, (millis, failures) in zip(kinds, results, strict=True):
             times = f", median {statistics.median(millis):.0f} ms, at most {max(millis):.0f} ms" if millis else ""
-            print(f"\n{kind}: {len(millis)} of {made}{times}", end=" ")
+            print(f"\n{kind}: {len(millis)} of {len(millis) + len(failures)}{times}", *failures, sep="\n  ", end=" ")
 
     def test_twenty_laptops_change_their_relay(self) -> None:
         servers = [self.machine(f"server{n}").plug(self.internet, f"10.{n}.0.") for n in range(2)]
