@@ -53,6 +53,13 @@ class ManyWritesScenarioTest {
     }
 
     @Test
+    @Tag("thorough")
+    void longLinksDuplicateNoEntryThatIsInFlight() {
+        Result result = run(ScenarioReader.read("tree-calm").withAgents(12_000));
+        assertTrue(result.payloadsPerAgent() < 1.02, result.payloadsPerAgent() + " copies");
+    }
+
+    @Test
     void announcementsRepairAStreamWithLoss() {
         run("""
                 network: {loss: 0.05}
