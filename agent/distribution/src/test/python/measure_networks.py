@@ -9,6 +9,7 @@ import math
 import os
 import statistics
 import time
+from collections import Counter
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
@@ -129,11 +130,16 @@ class Costs(InternetTest):
             self.assertEqual(200, callees[number % 3].http("PUT", f"services/service{number}", b'{"port":1}')[0])
         self.assertLess(caller.http("PUT", "entries/balance?copies=6", b"1")[0], 300)
 
+        marked: Counter[str] = Counter()
+
         def failure(method: str, path: str, instances: int = 0) -> str:
             status, body = caller.http(method, path, BODY) if method == "POST" else caller.http(method, path)
             found = json.loads(body) if status == 200 and method == "GET" else {}
-            if found.get("coverage", {}).get("partial") or len(found.get("instances", ())) != instances:
-                return f"{status} {found.get('coverage')}"
+            coverage = found.get("coverage", {})
+            if coverage.get("missingGroups") or len(found.get("instances", ())) != instances:
+                return f"{status} {coverage}"
+            if coverage.get("partial"):
+                marked[path.split("/")[0]] += 1
             return "" if status == 200 else str(status)
 
         signers = ",".join(each.name for each in (caller, laptop, server))
@@ -149,6 +155,7 @@ class Costs(InternetTest):
         for kind, (millis, failures) in zip(kinds, results, strict=True):
             times = f", median {statistics.median(millis):.0f} ms, at most {max(millis):.0f} ms" if millis else ""
             print(f"\n{kind}: {len(millis)} of {len(millis) + len(failures)}{times}", *failures, sep="\n  ", end=" ")
+        print(f"\nwith all groups, but marked as partial: {dict(marked)}", end=" ")
 
     def test_twenty_laptops_change_their_relay(self) -> None:
         servers = [self.machine(f"server{n}").plug(self.internet, f"10.{n}.0.") for n in range(2)]
