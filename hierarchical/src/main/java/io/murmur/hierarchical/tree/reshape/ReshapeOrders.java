@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.tree.reshape;
 
+import io.murmur.protocol.wire.Message;
 import io.murmur.hierarchical.tree.election.Configuration;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.group.LocalGroup;
@@ -138,6 +139,9 @@ public final class ReshapeOrders {
                 groups.absences().former().onSplit(members(order.mirrored().side()));
             }
             groups.enter(founded, Roster.of(members(order.side())), order.group(), initial);
+            if (local.roster().find(first.id()) == null) { // agents that joined together may know nobody in their half
+                local.send(first.address(), new Message.Join(local.self()));
+            }
         } else {
             groups.enterUnit(level, founded, order.group(), initial);
             groups.expedite();
