@@ -3440,7 +3440,7 @@ paths:
           $ref: "#/components/responses/Problem"
     get:
       operationId: getRevocations
-      summary: Lists the revocations that the agent has received.
+      summary: Lists the revocations and retirements that the agent has received.
       security:
         - token:
             - read
@@ -9743,6 +9743,17 @@ components:
           items:
             $ref: "#/components/schemas/Revocation"
           description: ordered by agent id
+        retiredIds:
+          type: array
+          items:
+            type: string
+          description: the ids of the retired issuers that are not revoked; older releases omit it
+        file:
+          type: string
+          description: "both with their signatures, as the text to save for `murmur verify`; older releases omit it"
+        partial:
+          type: boolean
+          description: "whether the agent may lack some, because it is joining, leaving, full or out of sync"
     Roll:
       description: A list of agents that the authority has signed.
       type: object
@@ -9969,6 +9980,11 @@ components:
           items:
             $ref: "#/components/schemas/ProofSigner"
           description: "the agents that were asked, but disagreed, refused or did not respond"
+        warnings:
+          type: array
+          items:
+            type: string
+          description: why a verifier with the authority's key and revocations would not count some signers; older releases omit it
     SpanRow:
       description: "A span, or several that are folded."
       type: object

@@ -27,7 +27,7 @@ USUAL = next(vector for vector in VALID if "authority" in vector)
 
 
 def verify(vector: Vector, file: File, **changes: Any) -> VerifiedProof:
-    names = ("authority", "identities", "root", "signers", "swarm", "key")
+    names = ("authority", "revocations", "identities", "root", "signers", "swarm", "key")
     conditions: Vector = {name: vector.get(name) for name in names}
     max_age = vector["maxAgeMillis"] / 1000 if "maxAgeMillis" in vector else None
     conditions.update(max_age=max_age, now=vector["nowMillis"] / 1000, **changes)
@@ -52,6 +52,9 @@ def test_a_valid_vector_gives_its_report(vector: Vector) -> None:
     assert (proof.verdict, proof.swarm) == (report["verdict"], report.get("swarm"))
     signers = [Signer(s["identity"], s.get("name"), s["signedMillis"], s["root"]) for s in report["signers"]]
     assert list(proof.signers) == signers
+    issuers = [tuple(s["issuerIds"]) if "issuerIds" in s else None for s in report["signers"]]
+    assert [each.issuer_ids for each in proof.signers] == issuers
+    assert proof.revocations_millis == report.get("revocationsMillis")
     entry, content = proof.entry, report.get("content")
     assert (entry is None) == (content is None)
     if entry:
@@ -137,6 +140,16 @@ def test_an_unusable_file_is_refused_with_the_reason(reason: str) -> None:
         verify(USUAL, UNUSABLE[reason])
 
 
+def test_revocations_that_are_forged_truncated_or_of_another_authority_are_refused() -> None:
+    vector = next(vector for vector in VALID if vector["name"] == "a revoked stranger")
+    content = content_of(vector["revocations"])
+    forged = content[:-9] + bytes([content[-9] ^ 1]) + content[-8:]
+    foreign = content[:10] + bytes(32) + bytes(12)
+    for changed, reason in (forged, "another authority"), (foreign, "another authority"), (content[:-8], "missing"):
+        with pytest.raises(InvalidProof, match=reason):
+            verify(vector, vector["file"], revocations=armour(changed, "REVOCATION LIST"))
+
+
 @pytest.mark.parametrize("empty", [{"identities": []}, {"authority": "", "signers": 1}])
 def test_an_empty_condition_trusts_nobody(empty: Vector) -> None:
     with pytest.raises(InvalidProof):
@@ -154,6 +167,7 @@ def test_an_empty_condition_trusts_nobody(empty: Vector) -> None:
         {"root": "0" * 64, "max_age": 60},
         {"root": "0" * 64, "signers": 2},
         {"root": "0" * 64, "swarm": "bank"},
+        {"identities": ["0" * 32], "revocations": ""},
         {"identities": ["0" * 16]},
         {"identities": [], "signers": 0},
         {"identities": [], "max_age": float("nan")},

@@ -3,7 +3,7 @@
 import os
 import time
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Literal, Self, TypeAlias
 
 from ._wire import Document
@@ -30,26 +30,34 @@ class AskedAgent:
 
 @dataclass(frozen=True, slots=True)
 class SignedProof:
-    """What an agent has collected, unverified. `file` is the text to save, or to pass to `verify_proof`."""
+    """What an agent has collected, unverified. `file` is the text to save, or to pass to `verify_proof`.
+
+    `warnings` name the signers that an auditor with the authority's key and revocations would not count.
+    """
 
     file: str
     signers: tuple[AskedAgent, ...]
     others: tuple[AskedAgent, ...]
+    warnings: tuple[str, ...] = ()
 
     @classmethod
     def _read(cls, d: Document) -> Self:
-        signers, others = (tuple(map(AskedAgent._read, d.get(field, ()))) for field in ("signers", "others"))
-        return cls(d["file"], signers, others)
+        signers, others = (tuple(map(AskedAgent._read, d.get(name, ()))) for name in ("signers", "others"))
+        return cls(d["file"], signers, others, tuple(d.get("warnings", ())))
 
 
 @dataclass(frozen=True, slots=True)
 class Signer:
-    """A trusted signer. It has a `name` only if an authority vouches for that."""
+    """A trusted signer. It has a `name` and `issuer_ids` only if its passport was checked. Agents choose their names.
+
+    `issuer_ids` has the issuer of its passport, and those that this renews. It is empty if the authority signed it.
+    """
 
     identity: str
     name: str | None
     signed_millis: int
     root: str
+    issuer_ids: tuple[str, ...] | None = field(default=None, compare=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,7 +78,10 @@ class ProvenEntry:
 
 @dataclass(frozen=True, slots=True)
 class VerifiedProof:
-    """What a proof shows. An owned key has `writers`, and `key` is its name. A root alone shows no swarm or signers."""
+    """What a proof shows. An owned key has `writers`, and `key` is its name. A root alone shows no swarm or signers.
+
+    `revocations_millis` is when the newest list of revocations was saved, or None if revocations were not checked.
+    """
 
     verdict: Verdict
     key: str
@@ -78,6 +89,7 @@ class VerifiedProof:
     entry: ProvenEntry | None
     swarm: str | None
     signers: tuple[Signer, ...]
+    revocations_millis: int | None = None
 
     @property
     def value(self) -> bytes:
@@ -104,6 +116,7 @@ def verify_proof(
     file: File,
     *,
     authority: File | None = None,
+    revocations: File | None = None,
     identities: str | Iterable[str] | None = None,
     root: str | None = None,
     signers: int | None = None,
@@ -118,6 +131,7 @@ def verify_proof(
     Name what you trust: an `authority.pub`, the `identities` of agents, or a swarm `root`. All that you name applies.
     At least `signers` trusted agents must have signed, at most `max_age` seconds before `now`, a Unix time.
     By default that is all `identities`. An authority alone has no default.
+    `revocations` is the file from `murmur revocations --out`. The signers that it excludes do not count.
     `key` and `swarm` are what the proof must be about. An owned key also takes the identities of its `writers`.
     """
     try:
@@ -133,6 +147,8 @@ def verify_proof(
         raise ValueError("a root vouches only for the entry: signers, max_age and swarm need authority or identities")
     if signers is None and authority is not None and identities is None:
         raise ValueError("say with signers how many holders of passports must have signed")
+    if revocations is not None and authority is None:
+        raise ValueError("revocations needs authority, whose key verifies them")
     if signers is not None and not 1 <= signers <= 16:
         raise ValueError(f"signers must be from 1 to 16, not {signers}")
     if max_age is not None and not max_age >= 0:
@@ -141,12 +157,12 @@ def verify_proof(
     if writers is not None and (key is None or not owners):
         raise ValueError("writers needs key, and at least one identity")
     roots = None if root is None else from_hex(root, 64, "root")
-    trust = Trust(authority, identities, max_age, time.time() if now is None else now)
+    trust = Trust(authority, revocations, identities, max_age, time.time() if now is None else now)
 
     proof = ProofFile(file)
     if roots is not None and roots.isdisjoint(statement.root for statement in proof.statements):
         raise InvalidProof("no path leads to the trusted root")
-    report = proof.report(trust.signers(proof.statements, signers) if trusts_signers else ())
+    report = proof.report(trust.signers(proof.statements, signers) if trusts_signers else (), trust.revocations_millis)
     if key is not None and (report.key, report.writers) != (key, owners):
         raise InvalidProof(f"the proof is of the key {_named(report.key, report.writers)}, not {_named(key, owners)}")
     if swarm is not None and report.swarm != swarm:

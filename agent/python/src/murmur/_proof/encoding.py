@@ -29,6 +29,10 @@ def identity(public_key: bytes) -> bytes:
     return digest("identity", public_key)[:16]
 
 
+def agent_id(public_key: bytes) -> str:
+    return identity(public_key)[:8].hex()
+
+
 def is_signed(public_key: bytes, subject: bytes, signature: bytes) -> bool:
     try:
         VerifyKey(public_key).verify(subject, signature)
@@ -37,16 +41,16 @@ def is_signed(public_key: bytes, subject: bytes, signature: bytes) -> bool:
     return True
 
 
-def unarmour(file: File, title: str, what: str) -> list[bytes]:
+def unarmour(file: File, title: str, what: str, bytes_max: int = FILE_BYTES_MAX) -> list[bytes]:
     """Returns the content of each block with this title, of which there is at least one."""
     hint = ""
     if isinstance(file, os.PathLike):
         with open(file, "rb") as stream:
-            file = stream.read(FILE_BYTES_MAX + 1)
+            file = stream.read(bytes_max + 1)
     elif isinstance(file, str):
         hint = "" if "\n" in file else ": pass its content, or its name as a pathlib.Path"
-        file = file[: FILE_BYTES_MAX + 1].encode(errors="replace")
-    require(len(file) <= FILE_BYTES_MAX, f"{what} is larger than 1 MiB")
+        file = file[: bytes_max + 1].encode(errors="replace")
+    require(len(file) <= bytes_max, f"{what} is larger than {bytes_max >> 20} MiB")
     text = file.decode("latin-1").replace("\0", "")  # which also reads UTF-16
     require(not re.match("[^!-~]*{", text), f"{what} is JSON: pass its field `file`, or use `murmur verify`")
     _, *blocks = text.split(f"-----BEGIN MURMUR {title}-----")

@@ -47,7 +47,7 @@ class ProofFile:
             require(swarm_root(each.path, self._key, entry) == each.root, f"the path of {signer} leads to another root")
             require(is_signed(each.public_key, each.subject, each.signature), f"the signature of {signer} is not valid")
 
-    def report(self, signers: tuple[Signer, ...]) -> VerifiedProof:
+    def report(self, signers: tuple[Signer, ...], revocations_millis: int | None) -> VerifiedProof:
         """Only signers vouch for the swarm's name and the expiry."""
         verdict: Verdict = "absent"
         proven = None
@@ -64,4 +64,5 @@ class ProofFile:
             )
         writers, name = split_key(self._key)
         key, swarm = name.decode(errors="surrogateescape"), self._swarm if signers else None
-        return VerifiedProof(verdict, key, tuple(writer.hex() for writer in writers), proven, swarm, signers)
+        owners = tuple(writer.hex() for writer in writers)
+        return VerifiedProof(verdict, key, owners, proven, swarm, signers, revocations_millis)

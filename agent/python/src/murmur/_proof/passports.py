@@ -1,11 +1,11 @@
 """Passports, which an authority signs itself or through an issuer."""
 
-from .encoding import Reader, digest, is_signed
+from .encoding import Reader, agent_id, digest, is_signed
 
 _BACKDATED_MILLIS = 3_600_000
 
 
-class _Delegation:
+class Delegation:
     def __init__(self, fields: Reader) -> None:
         start = fields.offset
         fields.number(1, 1, 1)
@@ -18,9 +18,11 @@ class _Delegation:
 class Passport:
     def __init__(self, encoded: bytes) -> None:
         fields = Reader(encoded, "a passport")
-        self._delegation = _Delegation(fields) if fields.number(1, 1, 2) == 2 else None
+        self._delegation = Delegation(fields) if fields.number(1, 1, 2) == 2 else None
+        self.issuer_ids: tuple[str, ...] = ()
         if self._delegation:
-            fields.take(32 * fields.number(1, 0, 5))  # the former issuers
+            former = [fields.take(32) for _ in range(fields.number(1, 0, 5))]
+            self.issuer_ids = tuple(map(agent_id, [self._delegation.issuer, *former]))
             self.public_key, self.name = fields.take(32), fields.text(64)
         else:
             self.public_key, _serial, self.name = fields.take(32), fields.take(8), fields.text(64)

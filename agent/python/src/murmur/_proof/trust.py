@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from ..proofs import File, Signer
 from .encoding import require, unarmour
 from .file import Statement
+from .revocations import read_lists
 
 _AHEAD_MILLIS_MAX = 60_000
 
@@ -20,10 +21,17 @@ def from_hex(texts: str | Iterable[str], digits: int, what: str) -> set[bytes]:
 
 class Trust:
     def __init__(
-        self, authority: File | None, identities: str | Iterable[str] | None, max_age: float | None, now: float
+        self,
+        authority: File | None,
+        revocations: File | None,
+        identities: str | Iterable[str] | None,
+        max_age: float | None,
+        now: float,
     ) -> None:
         self._authorities = [] if authority is None else unarmour(authority, "AUTHORITY PUBLIC KEY", "authority")
         require(all(len(key) == 32 for key in self._authorities), "authority is malformed: a key must have 32 bytes")
+        self._lists = [] if revocations is None else read_lists(revocations, self._authorities)
+        self.revocations_millis = max((each.saved_millis for each in self._lists), default=None)
         self._identities = None if identities is None else from_hex(identities, 32, "an identity")
         self._max_age = max_age
         self._now_millis = round(now * 1000)
@@ -35,8 +43,9 @@ class Trust:
             if reason := self._objection(each):
                 reasons += f"; {each.identity.hex()} {reason}"
             else:
-                name = each.passport.name if each.passport and self._authorities else None
-                signers.append(Signer(each.identity.hex(), name, each.millis, each.root.hex()))
+                passport = each.passport if self._authorities else None
+                name, issuers = (passport.name, passport.issuer_ids) if passport else (None, None)
+                signers.append(Signer(each.identity.hex(), name, each.millis, each.root.hex(), issuers))
         require(len(signers) >= required, f"too few trusted signers: {len(signers)} of {required}{reasons}")
         return tuple(signers)
 
@@ -48,9 +57,13 @@ class Trust:
             if passport is None or passport.public_key != statement.public_key:
                 return "has no passport of its own"
             if not any(map(passport.chains_to, self._authorities)):
-                return "has no passport from this authority"
+                return "has a passport from another authority, perhaps one that has been replaced"
             if not passport.start <= statement.millis < passport.end:
-                return "signed while its passport was not valid"
+                early = statement.millis < passport.start
+                return "signed before its passport was valid" if early else "signed after its passport had expired"
+            for each in self._lists:
+                if reason := each.objection(passport):
+                    return reason
         if self._max_age is not None:
             age = self._now_millis - statement.millis
             if age / 1000 > self._max_age:

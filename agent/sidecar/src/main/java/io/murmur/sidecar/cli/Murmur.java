@@ -66,6 +66,7 @@ import io.murmur.sidecar.cli.voting.FoundCommand;
 import io.murmur.sidecar.cli.voting.ProposeCommand;
 import io.murmur.sidecar.cli.voting.QuestionsCommand;
 import io.murmur.sidecar.cli.voting.RequestCommand;
+import io.murmur.sidecar.cli.voting.RevocationsCommand;
 import io.murmur.sidecar.cli.voting.RevokeCommand;
 import io.murmur.sidecar.cli.voting.VerifyCommand;
 import io.murmur.sidecar.cli.voting.VoteCommand;
@@ -165,6 +166,7 @@ public final class Murmur implements Runnable {
             EvidenceCommand.class,
             AttestationCommand.class,
             RevokeCommand.class,
+            RevocationsCommand.class,
             ExpelCommand.class,
             InviteCommand.class,
             DelegateCommand.class,

@@ -35,6 +35,7 @@ import io.murmur.sidecar.feature.enrol.Enrolment;
 import io.murmur.sidecar.feature.enrol.IdentityRoutes;
 import io.murmur.sidecar.feature.enrol.IssuerDirectory;
 import io.murmur.sidecar.feature.enrol.IssuerEntries;
+import io.murmur.sidecar.feature.enrol.RevocationLists;
 import io.murmur.sidecar.feature.event.CallHandlers;
 import io.murmur.sidecar.feature.event.EventRoutes;
 import io.murmur.sidecar.feature.event.Handlers;
@@ -212,14 +213,16 @@ final class Features {
         add(new TreeTroubles(node));
         add(new SwarmRoutes(node, counts, keys));
         add(new MemberRoutes(node, catalogue));
-        startTrust(voting, entries, store);
+        RevocationLists lists =
+                new RevocationLists(node, admission.authorities(), admission.revocations(), issuerEntries);
+        startTrust(voting, entries, store, lists);
         LedgerHost ledger = startLedger(node, store, operations, instruments);
         add(new LedgerRoutes(node, ledger));
         add(EventRoutes.of(node, entries, counts, watches, tags, signals));
         add(new ResponderRoutes(node, handlers.programs()));
         add(CallRoutes.start(node, services, registrations, openCalls, workers, signals));
         workers.serve(ProofSigner.SERVICE, new ProofSigner(node, store.owner(), admission::credential));
-        add(new ProofRoutes(new Signers(node, openCalls, admission), entries, keys, signals));
+        add(new ProofRoutes(new Signers(node, openCalls, admission, lists), entries, keys, signals));
         startTraces(node, new RecentSpans(node, spans, instruments::flush));
         add(new AggregateRoutes(node, entries, signals));
         ReportRoutes reports = add(new ReportRoutes(node, entries, applications, signals));
@@ -256,12 +259,12 @@ final class Features {
                 Preflight::check);
     }
 
-    private void startTrust(Voting voting, Entries entries, Store store) {
+    private void startTrust(Voting voting, Entries entries, Store store, RevocationLists lists) {
         Node node = voting.node();
         add(DecisionRoutes.of(voting, entries));
         add(new PostQuantumRoutes(voting, entries, store.owner()));
         add(new CensusRoutes(voting, store.owner()));
-        add(new AdmissionRoutes(node, entries, admission, id -> IssuerDirectory.delegationOf(node, id)));
+        add(new AdmissionRoutes(node, entries, admission, id -> IssuerDirectory.delegationOf(node, id), lists));
         add(new Enforcement(node, admission));
         add(new AuthorityRoutes(voting, entries, admission, authorityEntries));
     }

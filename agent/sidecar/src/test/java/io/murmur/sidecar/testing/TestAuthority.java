@@ -1,7 +1,20 @@
 package io.murmur.sidecar.testing;
 
+import io.murmur.sidecar.trust.authority.Authority;
+import io.murmur.sidecar.trust.authority.RevocationList;
+import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.authority.SwarmFileException;
+import io.murmur.voting.epoch.Revocation;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The authority whose keys are in a folder, used through {@code murmur ca}. Agents have their data in subfolders. */
@@ -36,6 +49,21 @@ public record TestAuthority(Path folder) {
                         Stream.of("ca", command, keyOption()),
                         Stream.of(arguments).map(Object::toString))
                 .toArray(String[]::new));
+    }
+
+    /** Saves a list that revokes these agents at a time, and returns the option of {@code verify} for it. */
+    public String revocations(long millis, long... agents) throws SwarmFileException {
+        Authority authority = new Authority(
+                SwarmFile.AUTHORITY_KEY.read(folder.resolve("authority.key")),
+                InstantSource.fixed(Instant.ofEpochMilli(millis)),
+                new SecureRandom());
+        Map<Long, Revocation> byId = LongStream.of(agents)
+                .boxed()
+                .collect(Collectors.toMap(id -> id, id -> authority.revoke(id, Duration.ofDays(1))));
+        Path file = folder.resolve("swarm.revocations");
+        SwarmFile.REVOCATIONS.replace(
+                file, new RevocationList(millis, List.of(authority.publicKey()), byId, List.of(), Set.of()));
+        return "--revocations=" + file;
     }
 
     /** Issues a voter's passport beside each request, and returns the file that makes them the first voters. */

@@ -1,6 +1,5 @@
 package io.murmur.hierarchical.tree.reshape;
 
-import io.murmur.protocol.wire.Message;
 import io.murmur.hierarchical.tree.election.Configuration;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.group.LocalGroup;
@@ -18,6 +17,7 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -13,8 +13,10 @@ import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.EnrolmentsDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -67,6 +69,19 @@ public final class Enrolments {
 
     static EnrolmentsDocument log(Client client) {
         return Json.read(client.get("/v1/enrolments"), EnrolmentsDocument.class);
+    }
+
+    /** Returns the names in the log by agent id. There are none without the admin role. */
+    public static Map<String, String> names(Client client) {
+        Map<String, String> names = new HashMap<>();
+        try {
+            log(client).enrolments().forEach(each -> names.put(each.agentId(), Display.line(each.agentName())));
+        } catch (Failure e) {
+            if (!e.isProblem()) {
+                throw e;
+            }
+        }
+        return names;
     }
 
     /** Waits for the enrolments that another issuer has not published yet. */

@@ -165,6 +165,8 @@ public final class ProofCommand extends ApiCommand {
             OutputFile.write(file, proof.text());
         }
         document.others().forEach(other -> warn(Display.line(other.name() + " " + other.reason())));
+        Stream.ofNullable(document.warnings()).flatMap(List::stream).forEach(each -> warn(Display.line(each)));
+        warnOfNamesake(proof.claim().entry());
         if (json()) {
             out().println(response);
         } else if (file == null) {
@@ -200,6 +202,7 @@ public final class ProofCommand extends ApiCommand {
             out().println(Json.text(new OtherRoot(String.valueOf(e.getMessage()), document)));
             return Failure.NEGATIVE;
         }
+        warnOfNamesake(proof.entry());
         boolean verifies = verify || trusted != null;
         boolean ended = proof.entry() != null && Boolean.TRUE.equals(document.ended());
         if (json() ? verifies && proof.entry() != null : ended) {
@@ -219,6 +222,24 @@ public final class ProofCommand extends ApiCommand {
             out().println(proof.message());
         }
         return 0;
+    }
+
+    /** Counters, sets and maps have names of their own. Reading one as a maximum reveals its kind in one request. */
+    private void warnOfNamesake(@Nullable Entry entry) {
+        if ((entry != null && !entry.isTombstone()) || writers.isOwned()) {
+            return;
+        }
+        String namesake;
+        try {
+            var _ = client().get("/v1/maxima/" + Client.escaped(key));
+            namesake = "maximum";
+        } catch (Failure e) {
+            if (!e.is("wrong-kind")) {
+                return;
+            }
+            namesake = String.valueOf(e.getMessage()).replaceFirst("(?s).* is a (\\w+), not a maximum$", "$1");
+        }
+        warn("this proves only that there is no such key. The " + Display.line(namesake + " " + key) + " exists");
     }
 
     private static ProofDocument parse(String response) throws NotProvedException {

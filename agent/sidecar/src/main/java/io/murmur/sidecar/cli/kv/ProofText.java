@@ -8,6 +8,7 @@ import io.murmur.sidecar.feature.proof.ProofReport;
 import io.murmur.sidecar.trust.proof.ProofPolicy;
 import java.io.PrintWriter;
 import java.util.Base64;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Prints what a proof says. */
@@ -56,6 +57,11 @@ final class ProofText {
         for (ProofPolicy.Signer signer : report.signers()) {
             out.println("signer " + signer.identity() + " at " + Display.time(signer.signedMillis())
                     + (signer.name() == null ? "" : " " + Display.line(signer.name())));
+            List<String> issuers = signer.issuerIds();
+            if (issuers != null) {
+                out.println("       passport from "
+                        + (issuers.isEmpty() ? "the authority" : "issuer " + String.join(", before that ", issuers)));
+            }
         }
         conclude(report, out);
     }
@@ -65,7 +71,12 @@ final class ProofText {
         if (signers > 0) {
             out.println("verified: " + (signers == 1 ? "1 agent signed that it" : signers + " agents signed that they")
                     + " held this");
-            out.println("This does not prove that no newer write existed elsewhere, or that no signer is revoked.");
+            out.println("This does not prove that no newer write existed elsewhere.");
+            out.println(
+                    report.revocationsMillis() == null
+                            ? VerifyProof.UNCHECKED
+                            : "None of them is excluded by the revocations of "
+                                    + Display.time(report.revocationsMillis()) + ".");
         } else if (report.root() != null) {
             out.println("verified: the trusted root holds this");
             out.println("This does not prove when that root was current, or that an entry had not expired.");

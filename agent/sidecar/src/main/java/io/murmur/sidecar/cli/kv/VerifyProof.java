@@ -16,6 +16,7 @@ import io.murmur.sidecar.cli.base.StepTimeout;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.feature.kv.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.feature.proof.ProofReport;
+import io.murmur.sidecar.trust.authority.RevocationList;
 import io.murmur.sidecar.trust.proof.NotProvedException;
 import io.murmur.sidecar.trust.proof.ProofPolicy;
 import io.murmur.sidecar.trust.proof.SignedProof;
@@ -36,6 +37,9 @@ public final class VerifyProof {
     /** A default of one would let any member pass for the swarm. */
     public static final String SAY_SIGNERS =
             "for the proof of a key, say with --signers N how many agents must have signed it";
+
+    public static final String UNCHECKED =
+            "Revocations were not checked. That takes --authority, and --revocations from `murmur revocations --out`.";
 
     @Option(
             names = "--signers",
@@ -91,8 +95,9 @@ public final class VerifyProof {
     }
 
     /** Prints the report or the refusal, and returns the exit code. */
-    public int verify(InputFile file, List<Bytes> authorities, boolean json, PrintWriter out) {
-        ProofPolicy policy = policy(authorities);
+    public int verify(
+            InputFile file, List<Bytes> authorities, List<RevocationList> revocations, boolean json, PrintWriter out) {
+        ProofPolicy policy = policy(authorities, revocations);
         String expectedKey = expectedKey();
         try {
             ProofReport report = report(file.head(SignedProof.FILE_BYTES_MAX + 1), policy);
@@ -176,7 +181,7 @@ public final class VerifyProof {
                                 : Encodings.base64(bytes).equals(content.valueBase64()));
     }
 
-    private ProofPolicy policy(List<Bytes> authorities) {
+    private ProofPolicy policy(List<Bytes> authorities, List<RevocationList> revocations) {
         List<Writer> trusted = identities == null ? List.of() : identities("--signer", String.join(",", identities));
         if (signers == null && trusted.isEmpty() && !authorities.isEmpty()) {
             throw new Failure(Failure.MISUSE, SAY_SIGNERS);
@@ -188,7 +193,7 @@ public final class VerifyProof {
         Hash trustedRoot = root == null ? null : parse("--root", root, Hash::parse);
         Duration age = maxAge == null ? null : StepTimeout.duration("--max-age", maxAge);
         try {
-            return new ProofPolicy(authorities, trusted, trustedRoot, required, age, swarm);
+            return new ProofPolicy(authorities, trusted, trustedRoot, required, age, swarm, revocations);
         } catch (IllegalArgumentException e) {
             throw new Failure(
                     Failure.MISUSE,

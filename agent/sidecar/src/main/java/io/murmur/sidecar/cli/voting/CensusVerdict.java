@@ -25,7 +25,8 @@ record CensusVerdict(
         boolean accepted,
         @Nullable String reason,
         @Nullable String message,
-        @Nullable Result census) {
+        @Nullable Result census,
+        @Nullable Boolean revocationsChecked) {
     /**
      * A verified result.
      *
@@ -49,7 +50,8 @@ record CensusVerdict(
             long quorum,
             long weight) {}
 
-    static CensusVerdict of(Path file, Path rollFile, Bytes authority) throws SwarmFileException {
+    static CensusVerdict of(Path file, Path rollFile, Bytes authority, RevokedSigners revoked)
+            throws SwarmFileException {
         CensusCertificate certificate;
         try {
             certificate = CensusCertificate.read(SwarmFile.CENSUS.bytes(file));
@@ -64,13 +66,21 @@ record CensusVerdict(
         }
         // Before the roll is read, which would blame another authority's certificate on the roll.
         return certificate.question().roll().isSignedBy(authority, new VoteSignatures(), new Hasher())
-                ? of(certificate, RollFile.read(rollFile, authority), authority)
+                ? of(certificate, RollFile.read(rollFile, authority), authority, revoked)
                 : otherAuthority();
     }
 
-    private static CensusVerdict of(CensusCertificate certificate, Roll roll, Bytes authority) {
+    private static CensusVerdict of(CensusCertificate certificate, Roll roll, Bytes authority, RevokedSigners revoked) {
         return switch (certificate.verify(roll, authority, new VoteSignatures(), new Hasher())) {
-            case VALID -> new CensusVerdict(true, null, null, result(certificate, roll));
+            case VALID ->
+                revoked.leaveQuorum(certificate, roll)
+                        ? new CensusVerdict(
+                                true,
+                                null,
+                                null,
+                                result(certificate, roll),
+                                !revoked.lists().isEmpty())
+                        : rejected(RevokedSigners.REASON, RevokedSigners.MESSAGE);
             case WRONG_AUTHORITY -> otherAuthority();
             case WRONG_ROLL ->
                 rejected(
@@ -104,7 +114,7 @@ record CensusVerdict(
     }
 
     static CensusVerdict rejected(String reason, String message) {
-        return new CensusVerdict(false, reason, message, null);
+        return new CensusVerdict(false, reason, message, null, null);
     }
 
     /** Prints the human-readable form. */
@@ -121,5 +131,6 @@ record CensusVerdict(
         out.println("signed    by " + census.signers + " of " + census.agents + " agents, with " + census.signed
                 + " of a weight of " + census.weight + "; the quorum is " + census.quorum);
         out.println("id        " + census.id);
+        out.println(RevokedSigners.conclusion(revocationsChecked));
     }
 }

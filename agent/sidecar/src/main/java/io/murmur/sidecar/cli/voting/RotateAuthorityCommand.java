@@ -6,7 +6,9 @@ import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.MemberPages;
+import io.murmur.sidecar.cli.base.OutputFile;
 import io.murmur.sidecar.cli.base.StepTimeout;
+import io.murmur.sidecar.feature.admission.AdmissionDocuments.RevocationsDocument;
 import io.murmur.sidecar.feature.authority.AuthorityDocuments.AuthorityDocument;
 import io.murmur.sidecar.feature.authority.AuthorityDocuments.AuthoritySetDocument;
 import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuerDocument;
@@ -102,6 +104,7 @@ final class RotateAuthorityCommand extends ApiCommand {
         Authority successor = successor(isFirst, former);
         Bytes next = successor.publicKey();
         if (isFirst && old != null) {
+            saveFormer(old);
             order(old, List.of(former, next));
             awaitTrust(next);
             order(old, List.of(next, former));
@@ -150,6 +153,20 @@ final class RotateAuthorityCommand extends ApiCommand {
                             + ", but the old key is " + id(former) + " and the new one " + id(next));
         }
         return successor;
+    }
+
+    /** Saved proofs need the old key, which the agents overwrite, and its retirements, which they forget. */
+    private void saveFormer(Authority old) {
+        OutputFile.write(formerFile(old.publicKey(), ".pub"), old.publicKeys());
+        String revocations = Json.read(client().get("/v1/revocations"), RevocationsDocument.class)
+                .file();
+        if (revocations != null) {
+            OutputFile.write(formerFile(old.publicKey(), ".revocations"), revocations);
+        }
+    }
+
+    private Path formerFile(Bytes former, String suffix) {
+        return newFile.resolveSibling("authority-" + id(former) + suffix);
     }
 
     /** Has the agents trust other keys, and waits until this agent does. */
@@ -259,7 +276,13 @@ final class RotateAuthorityCommand extends ApiCommand {
                             .collect(Collectors.joining(", ")));
         }
         out.println("join tokens have ended: create new ones with `murmur invite`. Sign rolls and attestations again");
-        out.println("keep the old public key to verify earlier certificates");
+        String saved = Stream.<@Nullable Path>of(
+                        formerFile, formerFile(former, ".pub"), formerFile(former, ".revocations"))
+                .filter(file -> file != null && Files.exists(file))
+                .map(String::valueOf)
+                .collect(Collectors.joining(" and "));
+        out.println(
+                "to verify earlier proofs and certificates, keep " + (saved.isEmpty() ? "the old public key" : saved));
         if (Files.exists(votersFile())) {
             out.println("to replace voters, pass " + votersFile() + " to `murmur ca found --after`");
         }

@@ -6,6 +6,7 @@ import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.cli.kv.VerifyProof;
+import io.murmur.sidecar.trust.authority.RevocationList;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
 import io.murmur.sidecar.trust.security.VoteSignatures;
@@ -55,6 +56,13 @@ public final class VerifyCommand implements Callable<Integer> {
             description = "The public key of the swarm's authority, from a source that you trust.")
     private @Nullable Path authority;
 
+    @Option(
+            names = "--revocations",
+            paramLabel = "FILE",
+            description = "The output of `murmur revocations --out`, from a source that you trust."
+                    + " The signers that it excludes do not count.")
+    private @Nullable Path revocations;
+
     @Mixin
     private VerifyProof proof = new VerifyProof();
 
@@ -96,10 +104,10 @@ public final class VerifyCommand implements Callable<Integer> {
                 throw new Failure(
                         Failure.MISUSE, "the proof of a key takes no --roll, --voters, --passport or --post-quantum");
             }
-            List<Bytes> authorities = authority == null ? List.of() : SwarmFile.AUTHORITY.readAll(authority);
             return proof.verify(
                     new InputFile(file.toString()),
-                    authorities,
+                    authorities(),
+                    revocations(),
                     json,
                     spec.commandLine().getOut());
         }
@@ -114,7 +122,7 @@ public final class VerifyCommand implements Callable<Integer> {
         if (roll != null || SwarmFile.CENSUS.matches(file)) {
             return census(trusted);
         }
-        VerifyResult verdict = verdict(trusted, names(trusted));
+        VerifyResult verdict = verdict(trusted, names(trusted)).checked(revocations != null);
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             out.println(Json.text(verdict));
@@ -124,13 +132,24 @@ public final class VerifyCommand implements Callable<Integer> {
         return verdict.accepted() ? 0 : Failure.NEGATIVE;
     }
 
+    private List<Bytes> authorities() throws SwarmFileException {
+        return authority == null ? List.of() : SwarmFile.AUTHORITY.readAll(authority);
+    }
+
+    private List<RevocationList> revocations() throws SwarmFileException {
+        if (revocations != null && authority == null) {
+            throw new Failure(Failure.MISUSE, "--revocations needs --authority, whose key verifies them");
+        }
+        return revocations == null ? List.of() : RevocationList.readAll(revocations, authorities(), signatures);
+    }
+
     private int census(Bytes trusted) throws SwarmFileException {
         if (roll == null || voters != null || !passports.isEmpty() || postQuantum) {
             throw new Failure(
                     Failure.MISUSE,
                     "the certificate of a census needs --roll, and takes no --voters, --passport or --post-quantum");
         }
-        CensusVerdict verdict = CensusVerdict.of(file, roll, trusted);
+        CensusVerdict verdict = CensusVerdict.of(file, roll, trusted, new RevokedSigners(revocations()));
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             out.println(Json.text(verdict));
@@ -160,6 +179,9 @@ public final class VerifyCommand implements Callable<Integer> {
             case Verification.Accepted accepted
             when current != null && !CertificateCheck.isByPresentVoters(accepted.decision(), current) ->
                 VerifyResult.rejected(RejectionReason.FORMER_VOTERS, explain(RejectionReason.FORMER_VOTERS));
+            case Verification.Accepted accepted
+            when !new RevokedSigners(revocations()).leaveQuorum(accepted.decision()) ->
+                VerifyResult.rejected(RevokedSigners.REASON, RevokedSigners.MESSAGE);
             case Verification.Accepted accepted -> countersigned.verdict(file, accepted, current, names);
             case Verification.Rejected(RejectionReason why) -> VerifyResult.rejected(why, explain(why));
         };

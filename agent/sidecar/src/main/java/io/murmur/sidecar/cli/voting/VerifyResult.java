@@ -33,7 +33,8 @@ record VerifyResult(
         @Nullable String reason,
         @Nullable String message,
         @Nullable Decision decision,
-        @Nullable Liar liar) {
+        @Nullable Liar liar,
+        @Nullable Boolean revocationsChecked) {
     /**
      * A voter that signed conflicting messages.
      *
@@ -83,7 +84,7 @@ record VerifyResult(
     }
 
     static VerifyResult rejected(String reason, String message) {
-        return new VerifyResult(false, reason, message, null, null);
+        return new VerifyResult(false, reason, message, null, null, null);
     }
 
     static VerifyResult accepted(EquivocationProof found, Map<Bytes, String> names) {
@@ -91,7 +92,7 @@ record VerifyResult(
                 Display.id(found.key()),
                 names.get(found.key()),
                 Encodings.lower(found.evidence().kind()));
-        return new VerifyResult(true, null, null, null, liar);
+        return new VerifyResult(true, null, null, null, liar, null);
     }
 
     /** Describes a valid result. {@code countersigners} is null unless their signatures were verified. */
@@ -133,7 +134,13 @@ record VerifyResult(
                         all.total(),
                         voters,
                         postQuantum),
+                null,
                 null);
+    }
+
+    /** Records whether a decision's signers were compared with revocations. */
+    VerifyResult checked(boolean revocations) {
+        return decision == null ? this : new VerifyResult(accepted, reason, message, decision, liar, revocations);
     }
 
     private static @Nullable String choice(Question question, int number) {
@@ -169,6 +176,7 @@ record VerifyResult(
                     signatures(voter));
         }
         table.print(out);
+        out.println(RevokedSigners.conclusion(revocationsChecked));
     }
 
     private static String signatures(Voter voter) {

@@ -39,6 +39,13 @@ public final class AdmissionDocuments {
      * The revocations that an agent has received.
      *
      * @param revocations ordered by agent id
+     * @param retiredIds the ids of the retired issuers that are not revoked; older releases omit it
+     * @param file both with their signatures, as the text to save for {@code murmur verify}; older releases omit it
+     * @param partial whether the agent may lack some, because it is joining, leaving, full or out of sync
      */
-    public record RevocationsDocument(List<RevocationDocument> revocations) {}
+    public record RevocationsDocument(
+            List<RevocationDocument> revocations,
+            @Nullable List<String> retiredIds,
+            @Nullable String file,
+            @Nullable Boolean partial) {}
 }

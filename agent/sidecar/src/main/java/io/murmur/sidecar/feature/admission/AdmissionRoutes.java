@@ -4,6 +4,7 @@ import static io.murmur.sidecar.api.http.ProblemKind.FORGED;
 import static io.murmur.sidecar.api.http.ProblemKind.NO_AUTHORITY;
 
 import io.murmur.config.Config;
+import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
@@ -26,6 +27,7 @@ import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.write.Condition;
 import io.murmur.sidecar.trust.access.AccessRole;
 import io.murmur.sidecar.trust.authority.Delegation;
+import io.murmur.sidecar.trust.authority.RevocationList;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
 import io.murmur.sidecar.trust.security.VoteSignatures;
@@ -38,6 +40,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +49,11 @@ import org.jspecify.annotations.Nullable;
  * @param delegations returns the unverified delegation that the agent with an id has published, or null
  */
 public record AdmissionRoutes(
-        Node node, Entries entries, PassportAdmission admission, LongFunction<@Nullable Delegation> delegations)
+        Node node,
+        Entries entries,
+        PassportAdmission admission,
+        LongFunction<@Nullable Delegation> delegations,
+        Supplier<RevocationList> lists)
         implements Feature {
     private static final int NAMES_MAX = 20;
     private static final Parameter FORCE =
@@ -64,7 +71,7 @@ public record AdmissionRoutes(
                         .writesEntries()
                         .problems(NO_AUTHORITY, FORGED, ProblemKind.ISSUER),
                 Route.get("/v1/revocations", _ -> ApiResponse.json(200, list()))
-                        .summary("Lists the revocations that the agent has received.")
+                        .summary("Lists the revocations and retirements that the agent has received.")
                         .responds(RevocationsDocument.class)
                         .problems(NO_AUTHORITY),
                 Route.get("/v1/admission", _ -> ApiResponse.json(200, describe()))
@@ -98,10 +105,19 @@ public record AdmissionRoutes(
 
     private RevocationsDocument list() throws ApiException {
         new VotingPreconditions(node).requireAuthority();
-        return new RevocationsDocument(admission.revocations().all().values().stream()
-                .map(this::document)
-                .sorted(Comparator.comparing(RevocationDocument::agent))
-                .toList());
+        boolean partial =
+                node.view().lifecycle() != Lifecycle.READY || !node.view().complete();
+        RevocationList list = lists.get();
+        return new RevocationsDocument(
+                list.revocations().values().stream()
+                        .map(this::document)
+                        .sorted(Comparator.comparing(RevocationDocument::agent))
+                        .toList(),
+                list.retirements().stream()
+                        .map(each -> Encodings.hex(each.id()))
+                        .toList(),
+                SwarmFile.REVOCATIONS.text(list),
+                partial);
     }
 
     private RevocationDocument publish(ApiRequest request) throws ApiException {

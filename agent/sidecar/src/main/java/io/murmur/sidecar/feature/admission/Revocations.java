@@ -101,28 +101,18 @@ public final class Revocations {
         return table.get(id);
     }
 
-    /**
-     * Returns whether a passport is revoked. Any revocation of its agent or of an issuer covers a delegated passport:
-     * otherwise a renewal between the signing of a revocation and its arrival would escape it.
-     */
+    /** Returns whether a passport is revoked. */
     public boolean covers(Credential credential) {
         return covering(credential) != null;
     }
 
     /** Returns a revocation that {@link #covers} a passport, or null. */
     synchronized @Nullable Revocation covering(Credential credential) {
-        Revocation own = table.get(credential.passport().key());
-        if (own != null && (credential.delegation() != null || own.covers(credential.passport(), hasher))) {
-            return own;
-        }
-        return credential.issuers().stream()
-                .flatMap(issuer -> Stream.ofNullable(table.get(issuer)))
-                .findFirst()
-                .orElse(null);
+        return credential.revocation(table::get);
     }
 
     /** Returns all revocations, by agent id. */
-    synchronized Map<Long, Revocation> all() {
+    public synchronized Map<Long, Revocation> all() {
         return table.toMap();
     }
 

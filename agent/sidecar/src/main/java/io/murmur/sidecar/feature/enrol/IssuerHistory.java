@@ -53,7 +53,7 @@ record IssuerHistory(List<Delegation> signed) {
         String agent = Encodings.hex(OwnerKey.idOf(key));
         return log.get().stream().filter(each -> each.agentId().equals(agent)).anyMatch(each -> {
             Delegation issuer = latest().get(HexFormat.fromHexDigitsToLong(each.issuerId()));
-            return issuer != null && (!issuer.isRetirement() || each.atMillis() <= issuer.lifetimeMillis());
+            return issuer != null && issuer.countsEnrolment(each.atMillis());
         });
     }
 }

@@ -2,10 +2,13 @@ package io.murmur.sidecar.feature.enrol;
 
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.feature.admission.Revocations;
 import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.authority.OwnPassport;
+import io.murmur.sidecar.trust.security.OwnerKey;
+import io.murmur.sidecar.trust.security.VoteSignatures;
 import io.murmur.voting.epoch.Passport;
 import io.murmur.voting.epoch.SignatureCheck;
 import java.time.Duration;
@@ -21,6 +24,14 @@ import org.jspecify.annotations.Nullable;
  * @param revoked whether the authority has revoked a public key
  */
 record Trust(Authorities authorities, Predicate<Bytes> revoked, SignatureCheck signatures, InstantSource clock) {
+    static Trust of(Authorities authorities, Revocations revocations) {
+        return new Trust(
+                authorities,
+                agent -> revocations.get(OwnerKey.idOf(agent)) != null,
+                new VoteSignatures(),
+                InstantSource.system());
+    }
+
     /** Returns the key of the current authority. */
     Bytes authority() {
         return authorities.current();

@@ -207,15 +207,16 @@ final class ProofCollector {
 
     private SignedProofDocument document(KeyClaim claim) {
         List<Candidate> signers = signers(claim);
-        List<Statement> statements = signers.stream()
-                .map(each -> Objects.requireNonNull(each.proof).statements().getFirst())
-                .toList();
+        Map<Statement, String> names = new LinkedHashMap<>();
+        signers.forEach(each ->
+                names.put(Objects.requireNonNull(each.proof).statements().getFirst(), each.name));
         return new SignedProofDocument(
-                new SignedProof(claim, statements).text(),
+                new SignedProof(claim, List.copyOf(names.keySet())).text(),
                 signers.stream()
                         .map(each -> new ProofSignerDocument(each.id, each.name, null))
                         .toList(),
-                others(claim));
+                others(claim),
+                swarm.warnings(names));
     }
 
     private static String describe(KeyClaim claim) {

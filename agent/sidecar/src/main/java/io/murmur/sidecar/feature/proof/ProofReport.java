@@ -10,6 +10,7 @@ import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.feature.kv.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.feature.kv.UnsignedProof;
+import io.murmur.sidecar.trust.authority.RevocationList;
 import io.murmur.sidecar.trust.proof.KeyClaim;
 import io.murmur.sidecar.trust.proof.NotProvedException;
 import io.murmur.sidecar.trust.proof.ProofPolicy;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param swarm absent unless trusted agents signed it
  * @param root the trusted root, if one was given
  * @param writer the identity of the entry's owner; absent if the proof lacks its signature
+ * @param revocationsMillis when the newest list of revocations was saved; absent unless they were checked
  */
 public record ProofReport(
         boolean verified,
@@ -36,7 +38,9 @@ public record ProofReport(
         @Nullable String root,
         @Nullable String writer,
         @Nullable EntryDocument content,
-        List<ProofPolicy.Signer> signers) {
+        List<ProofPolicy.Signer> signers,
+        boolean revocationsChecked,
+        @Nullable Long revocationsMillis) {
 
     /** Verifies the file of a signed proof. */
     public static ProofReport of(byte[] file, ProofPolicy policy, long nowMillis, SignatureCheck signatures)
@@ -74,6 +78,11 @@ public record ProofReport(
                 root == null ? null : root.hex(),
                 writer == null ? null : writer.hex(),
                 entry == null ? null : EntryDocument.of(entry, ExpiryIndex.NONE),
-                signers);
+                signers,
+                !policy.revocations().isEmpty(),
+                policy.revocations().stream()
+                        .map(RevocationList::savedMillis)
+                        .max(Long::compare)
+                        .orElse(null));
     }
 }

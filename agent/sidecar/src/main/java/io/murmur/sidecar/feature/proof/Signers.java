@@ -11,6 +11,7 @@ import io.murmur.sidecar.feature.admission.PassportAdmission;
 import io.murmur.sidecar.feature.call.OpenCalls;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.trust.authority.Credential;
+import io.murmur.sidecar.trust.authority.RevocationList;
 import io.murmur.sidecar.trust.proof.KeyClaim;
 import io.murmur.sidecar.trust.proof.NotProvedException;
 import io.murmur.sidecar.trust.proof.ProofPolicy;
@@ -21,19 +22,24 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Finds the agents that can sign a proof, calls them, and verifies their responses. Thread-safe. */
 public final class Signers {
     private final Node node;
     private final OpenCalls calls;
     private final PassportAdmission admission;
+    private final Supplier<RevocationList> revocations;
     private final RecentGathers gathers;
 
-    public Signers(Node node, OpenCalls calls, PassportAdmission admission) {
+    public Signers(Node node, OpenCalls calls, PassportAdmission admission, Supplier<RevocationList> revocations) {
         this.node = node;
         this.calls = calls;
         this.admission = admission;
+        this.revocations = revocations;
         this.gathers = new RecentGathers(node);
     }
 
@@ -92,5 +98,18 @@ public final class Signers {
                     credential != null && !admission.revocations().covers(credential), "it has no valid passport");
         }
         return proof;
+    }
+
+    /** Returns why an auditor who trusts the authority would not count some of these signers, by their names. */
+    List<String> warnings(Map<Statement, String> signers) {
+        if (admission.credential().length() == 0) {
+            return List.of();
+        }
+        ProofPolicy audit = new ProofPolicy(
+                admission.authorities().all(), List.of(), null, 1, null, null, List.of(revocations.get()));
+        return signers.entrySet().stream()
+                .flatMap(signer -> Stream.ofNullable(audit.objection(signer.getKey(), 0, admission.signatures()))
+                        .map(objection -> "an audit will not count " + signer.getValue() + ", which " + objection))
+                .toList();
     }
 }

@@ -10,8 +10,10 @@ import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.voting.epoch.EpochVoter;
 import io.murmur.voting.epoch.Passport;
+import io.murmur.voting.epoch.Revocation;
 import io.murmur.voting.epoch.SignatureCheck;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +74,21 @@ public record Credential(Passport passport, @Nullable Delegation delegation, Lis
                 ? List.of()
                 : Stream.concat(Stream.of(delegation.issuer()), formerIssuers.stream())
                         .toList();
+    }
+
+    /**
+     * Returns a revocation that ends this passport, or null. Any revocation of its agent or of an issuer ends a delegated
+     * one: otherwise a renewal between the signing of a revocation and its arrival would escape it.
+     */
+    public @Nullable Revocation revocation(Function<Bytes, @Nullable Revocation> byKey) {
+        Revocation own = byKey.apply(passport.key());
+        if (own != null && (delegation != null || own.covers(passport, new Hasher()))) {
+            return own;
+        }
+        return issuers().stream()
+                .flatMap(issuer -> Stream.ofNullable(byKey.apply(issuer)))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Checks the signatures and the validity period. Returns null if the passport is valid. */

@@ -39,6 +39,11 @@ public record Delegation(Bytes issuer, String principal, long untilMillis, long 
         return untilMillis == RETIRED;
     }
 
+    /** Returns whether an enrolment in this issuer's log counts. A retirement closes the log. */
+    public boolean countsEnrolment(long millis) {
+        return !isRetirement() || millis <= lifetimeMillis;
+    }
+
     Delegation signed(Bytes by) {
         return new Delegation(issuer, principal, untilMillis, lifetimeMillis, by);
     }

@@ -101,6 +101,13 @@ public final class SwarmFile<T> {
             Revocation::encode,
             (bytes, hasher) -> Revocation.read(bytes));
 
+    /** All revocations and retirements that an agent knows. */
+    public static final SwarmFile<RevocationList> REVOCATIONS = new SwarmFile<>(
+            "REVOCATION LIST",
+            "Whom a swarm's authority no longer trusts. To use it: murmur verify --revocations FILE",
+            RevocationList::encode,
+            RevocationList::read);
+
     /** The authority's permit for an agent to change the swarm's keys. */
     public static final SwarmFile<KeyPermit> KEY_PERMIT = new SwarmFile<>(
             "KEY PERMIT",

@@ -5,11 +5,15 @@ import io.murmur.protocol.state.Writer;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.authority.Credential;
+import io.murmur.sidecar.trust.authority.RevocationList;
+import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.voting.epoch.SignatureCheck;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param identities a signer must be one of them; may be empty
  * @param root some path must lead to it
  * @param signers how many signers must meet the conditions
+ * @param revocations verified lists, none of which may exclude a signer; may be empty
  */
 public record ProofPolicy(
         List<Bytes> authorities,
@@ -26,7 +31,8 @@ public record ProofPolicy(
         @Nullable Hash root,
         int signers,
         @Nullable Duration maxAge,
-        @Nullable String swarm) {
+        @Nullable String swarm,
+        List<RevocationList> revocations) {
     /** How far a signer's clock may be ahead. */
     public static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
@@ -35,10 +41,27 @@ public record ProofPolicy(
      *
      * @param identity the hash of its public key, as {@code murmur version} shows it
      * @param name the name in its passport; absent without an authority
+     * @param issuerIds who issued its passport, and those that this renews. Empty if the authority did; absent without one
      * @param signedMillis when it signed, by its own clock
      * @param root its swarm root at that time
      */
-    public record Signer(String identity, @Nullable String name, long signedMillis, String root) {}
+    public record Signer(
+            String identity,
+            @Nullable String name,
+            @Nullable List<String> issuerIds,
+            long signedMillis,
+            String root) {}
+
+    /** Creates a policy that checks no revocations. */
+    public ProofPolicy(
+            List<Bytes> authorities,
+            List<Writer> identities,
+            @Nullable Hash root,
+            int signers,
+            @Nullable Duration maxAge,
+            @Nullable String swarm) {
+        this(authorities, identities, root, signers, maxAge, swarm, List.of());
+    }
 
     public ProofPolicy {
         if (authorities.isEmpty()
@@ -64,24 +87,31 @@ public record ProofPolicy(
         List<Signer> counted = new ArrayList<>();
         StringBuilder others = new StringBuilder();
         for (Statement each : proof.statements()) {
-            Credential credential = each.credential(new Authorities(authorities), signatures);
-            String name = credential == null ? null : credential.passport().name();
-            String identity = each.identity().hex();
-            String objection = objection(each, credential != null, nowMillis);
+            String objection = objection(each, nowMillis, signatures);
             if (objection == null) {
-                counted.add(
-                        new Signer(identity, name, each.millis(), each.root().hex()));
+                counted.add(signer(each));
             } else {
-                others.append("; ")
-                        .append(name == null ? identity : name)
-                        .append(' ')
-                        .append(objection);
+                others.append("; ").append(each.identity().hex()).append(' ').append(objection);
             }
         }
         NotProvedException.unless(
                 counted.size() >= Math.max(1, signers),
                 "the proof has " + counted.size() + " of " + signers + " required signers" + others);
         return counted;
+    }
+
+    private Signer signer(Statement trusted) {
+        Credential credential = authorities.isEmpty() ? null : Credential.read(trusted.passport());
+        return new Signer(
+                trusted.identity().hex(),
+                credential == null ? null : credential.passport().name(),
+                credential == null
+                        ? null
+                        : credential.issuers().stream()
+                                .map(key -> HexFormat.of().toHexDigits(OwnerKey.idOf(key)))
+                                .toList(),
+                trusted.millis(),
+                trusted.root().hex());
     }
 
     /** Fails unless the trusted root, if any, is among those that a sound proof leads to. */
@@ -92,9 +122,11 @@ public record ProofPolicy(
                         + ". Every write changes the root; a proof with --signers does not depend on that");
     }
 
-    private @Nullable String objection(Statement statement, boolean hasPassport, long nowMillis) {
-        if (!authorities.isEmpty() && !hasPassport) {
-            return "had no valid passport from this authority";
+    /** Returns why a signer does not count, or null. */
+    public @Nullable String objection(Statement statement, long nowMillis, SignatureCheck signatures) {
+        String ofPassport = authorities.isEmpty() ? null : passportObjection(statement, signatures);
+        if (ofPassport != null) {
+            return ofPassport;
         }
         if (!identities.isEmpty() && !identities.contains(statement.identity())) {
             return "is not among the trusted identities";
@@ -105,5 +137,24 @@ public record ProofPolicy(
                     + (ageMillis < 0 ? ", which is ahead of this machine's clock" : ", which is too long ago");
         }
         return null;
+    }
+
+    private @Nullable String passportObjection(Statement statement, SignatureCheck signatures) {
+        Credential credential = Credential.read(statement.passport());
+        if (credential == null || !credential.passport().key().equals(statement.publicKey())) {
+            return "has no passport of its own";
+        }
+        return switch (new Authorities(authorities).validate(credential, statement.millis(), signatures)) {
+            case FOREIGN -> "has a passport from another authority, perhaps one that has been replaced";
+            case EARLY -> "signed before its passport was valid";
+            case EXPIRED ->
+                "signed after its passport had expired, at "
+                        + Instant.ofEpochSecond(credential.passport().untilMillis() / 1_000);
+            case null ->
+                revocations.stream()
+                        .flatMap(list -> Stream.ofNullable(list.objection(credential)))
+                        .findFirst()
+                        .orElse(null);
+        };
     }
 }

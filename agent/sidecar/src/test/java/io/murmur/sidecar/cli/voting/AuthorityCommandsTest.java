@@ -12,6 +12,7 @@ import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.cli.Murmur;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.testing.TestAuthority;
 import io.murmur.sidecar.trust.authority.Authority;
 import io.murmur.sidecar.trust.authority.PassportRequest;
 import io.murmur.sidecar.trust.authority.SwarmFile;
@@ -196,6 +197,25 @@ class AuthorityCommandsTest {
         assertEquals(5, decision.get("quorum").asInt());
         assertEquals(7, decision.get("voters").size());
         assertEquals(List.of("agent-3"), decision.findValuesAsText("name"));
+    }
+
+    @Test
+    void aVoterThatWasRevokedAfterItsAppointmentDoesNotCount() throws IOException {
+        found();
+        decide("v2.certificate");
+        Epoch epoch = SwarmFile.FOUNDING.read(folder.resolve("founding.epoch")).epoch();
+        long signer = OwnerKey.idOf(epoch.voters().getFirst().key());
+        long other = OwnerKey.idOf(epoch.voters().getLast().key());
+        TestAuthority authority = new TestAuthority(folder);
+        String certificate = file("v2.certificate");
+        String trusted = "--authority=" + authority.publicFile();
+
+        assertEquals(0, run("verify", certificate, trusted));
+        assertTrue(output.contains("Revocations were not checked"), output);
+        assertEquals(0, run("verify", certificate, trusted, authority.revocations(epoch.millis() + 1, other)));
+        assertEquals(0, run("verify", certificate, trusted, authority.revocations(epoch.millis() - 1, signer)));
+        assertEquals(1, run("verify", certificate, trusted, authority.revocations(epoch.millis() + 1, signer)));
+        assertTrue(output.contains("without those that are revoked"), output);
     }
 
     @Test

@@ -67,7 +67,7 @@ class SignedProofIT {
         String value = "--value-file=" + Files.writeString(folder.resolve("value"), "100");
         String report =
                 CommandRun.succeed("verify", file, authority, "--signers=2", "--max-age=1h", "--key=balance", value);
-        List.of("present = 100\n", " ada\n", " cleo\n", "2 agents signed", "does not prove")
+        List.of("present = 100\n", " ada\n", " cleo\n", "2 agents signed", "does not prove", "were not checked")
                 .forEach(part -> assertHas(part, report));
 
         assertHas(
@@ -140,6 +140,22 @@ class SignedProofIT {
             assertHas(
                     "readable fields differ",
                     CommandRun.of("verify", file, root).expect(1));
+        }
+    }
+
+    @Test
+    void aProofOfAbsencePointsOutAMergingValueOfThatName() throws Exception {
+        try (TestSwarm swarm = new TestSwarm()) {
+            Sidecar agent = swarm.start();
+            CommandRun.soon(agent, "counter", "add", "debt", "3");
+            CommandRun.soon(agent, "set", "add", "teams", "red");
+            CommandRun.soon(agent, "proof", "other", "--signers=1");
+
+            assertHas(
+                    "The counter debt exists",
+                    swarm.at(0, "proof", "debt", "--signers=1").err());
+            assertHas("The set teams exists", swarm.at(0, "proof", "teams").err());
+            assertEquals("", swarm.at(0, "proof", "other").err());
         }
     }
 

@@ -17,6 +17,7 @@ import static io.murmur.sidecar.trust.proof.SampleProofs.sealed;
 import static io.murmur.sidecar.trust.proof.SampleProofs.sealedInBatch;
 import static io.murmur.sidecar.trust.proof.SampleProofs.statement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.manual.Page;
@@ -29,13 +30,28 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.feature.proof.ProofReport;
+import io.murmur.sidecar.trust.authority.Authority;
+import io.murmur.sidecar.trust.authority.Credential;
+import io.murmur.sidecar.trust.authority.Delegation;
+import io.murmur.sidecar.trust.authority.RevocationList;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.security.VoteSignatures;
+import io.murmur.voting.epoch.Passport;
+import io.murmur.voting.epoch.Revocation;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +67,7 @@ class ProofVectorsTest {
     record Vector(
             String name,
             @Nullable String authority,
+            @Nullable String revocations,
             @Nullable List<String> identities,
             @Nullable String root,
             int signers,
@@ -67,6 +84,8 @@ class ProofVectorsTest {
         falseSigners();
         policies();
         damagedFiles();
+        revocations();
+        retirements();
         String text = "[\n" + String.join(",\n", vectors) + "\n]\n";
         if (!Files.exists(FILE)) {
             Files.writeString(FILE, text);
@@ -150,7 +169,7 @@ class ProofVectorsTest {
                 "an expired passport",
                 proof(BALANCE, statement(BALANCE, 2, passport, MILLIS + DAY)).text(),
                 anyAge,
-                "no valid passport");
+                "signed after its passport had expired");
     }
 
     private void policies() {
@@ -195,6 +214,82 @@ class ProofVectorsTest {
         expect("no signers", new SignedProof(BALANCE, List.of()), "malformed");
     }
 
+    /** The first signer has its passport from the authority, and has issued those of the others. */
+    private void revocations() {
+        String file = proof(BALANCE).text();
+        expect("no revocations", file, given(3, revoking()), "3 signers");
+        expect("a revoked stranger", file, given(3, revoking(revocation(9, MILLIS))), "3 signers");
+        expect("a signer that was revoked later", file, given(3, revoking(revocation(2, MILLIS + DAY))), "is revoked");
+        expect("two suffice beside a revoked signer", file, given(2, revoking(revocation(2, MILLIS))), "2 signers");
+        expect("a passport that is dated after its revocation", file, given(3, revoking(revocation(2, 0))), "2 of 3");
+        expect("one of two lists", file, given(3, revoking(), revoking(revocation(1, MILLIS))), "2 of 3");
+        Passport first = Objects.requireNonNull(Passport.read(passport(AUTHORITY, 0)));
+        expect("a revoked issuer", file, given(1, revoking(authorityAt(MILLIS).revoke(first))), "0 of 1");
+        expect("the authority has admitted an agent again", file, given(1, revoking(revocation(0, 0))), "1 signers");
+        expect(
+                "a passport that another issuer renewed",
+                renewed(),
+                given(3, revoking(revocation(7, 0))),
+                "revoked issuer");
+    }
+
+    private void retirements() {
+        String file = proof(BALANCE).text();
+        expect("a retired issuer's agents", file, given(2, retiring(0, 1, 2)), "2 signers");
+        expect("a retired issuer", file, given(3, retiring(0, 1, 2)), "is a retired issuer");
+        expect("an enrolment after a retirement", file, given(2, retiring(0, 1)), "no enrolment");
+        expect("a renewal after a retirement", renewed(), given(3, retiring(7)), "no enrolment");
+        expect("a renewal of an earlier enrolment", renewed(), given(3, retiring(7, 2)), "3 signers");
+    }
+
+    /** Returns a proof whose third signer had its first passport from agent 7. */
+    private static String renewed() {
+        Bytes passport = Credential.issue(
+                        key(0), delegation(0), key(2).publicKey(), "cleo", List.of(key(7).publicKey()), MILLIS)
+                .encode();
+        return proof(BALANCE, statement(BALANCE, 2, passport, MILLIS)).text();
+    }
+
+    private static Authority authorityAt(long millis) {
+        return new Authority(AUTHORITY, InstantSource.fixed(Instant.ofEpochMilli(millis)), new SecureRandom());
+    }
+
+    private static Delegation delegation(int issuer) {
+        return authorityAt(MILLIS).delegate(key(issuer).publicKey(), "ops", Duration.ofDays(30), Duration.ofDays(1));
+    }
+
+    private static Revocation revocation(int agent, long millis) {
+        return authorityAt(millis).revoke(key(agent).id(), Duration.ofDays(1));
+    }
+
+    private static RevocationList revoking(Revocation... revocations) {
+        Map<Long, Revocation> byId =
+                Stream.of(revocations).collect(Collectors.toMap(each -> each.id(new Hasher()), each -> each));
+        return new RevocationList(MILLIS, List.of(AUTHORITY.publicKey()), byId, List.of(), Set.of());
+    }
+
+    private static RevocationList retiring(int issuer, int... enrolled) {
+        return new RevocationList(
+                MILLIS + 1,
+                List.of(AUTHORITY.publicKey()),
+                Map.of(),
+                List.of(authorityAt(MILLIS).retire(delegation(issuer), MILLIS + DAY)),
+                IntStream.of(enrolled).mapToObj(agent -> key(agent).id()).collect(Collectors.toSet()));
+    }
+
+    private static ProofPolicy given(int signers, RevocationList... lists) {
+        return new ProofPolicy(List.of(AUTHORITY.publicKey()), List.of(), null, signers, null, null, List.of(lists));
+    }
+
+    @Test
+    void aListNeedsTheSignaturesOfATrustedAuthority() {
+        List<Bytes> trusted = List.of(AUTHORITY.publicKey());
+        Revocation real = revocation(1, MILLIS);
+        assertTrue(revoking(real).isFrom(trusted, new VoteSignatures()));
+        assertFalse(revoking(revocation(2, MILLIS).signed(real.signature())).isFrom(trusted, new VoteSignatures()));
+        assertFalse(revoking().isFrom(List.of(key(101).publicKey()), new VoteSignatures()));
+    }
+
     private void expect(String name, SignedProof proof, String outcome) {
         expect(name, proof.text(), policy(3), outcome);
     }
@@ -217,6 +312,11 @@ class ProofVectorsTest {
                 policy.authorities().isEmpty()
                         ? null
                         : SwarmFile.AUTHORITY.text(policy.authorities().getFirst()),
+                policy.revocations().isEmpty()
+                        ? null
+                        : policy.revocations().stream()
+                                .map(SwarmFile.REVOCATIONS::text)
+                                .collect(Collectors.joining()),
                 policy.identities().isEmpty()
                         ? null
                         : policy.identities().stream().map(Writer::hex).toList(),
