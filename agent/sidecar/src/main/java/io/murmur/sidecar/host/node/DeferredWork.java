@@ -28,6 +28,8 @@ final class DeferredWork {
 
     private static final int GREETING_SLICES_MAX = 20;
 
+    private static final int REQUEST_SLICES_MAX = 100;
+
     /** Small enough that the caches still hold a window's entries and signatures when it is handled. */
     private static final int WINDOW_MAX = 64;
 
@@ -45,6 +47,9 @@ final class DeferredWork {
     /** Whether the last time slice left work undone. */
     private boolean behind;
 
+    /** When requests last ran. */
+    private long servedNanos;
+
     /** When greetings last ran. */
     private long greetedNanos;
 
@@ -57,6 +62,7 @@ final class DeferredWork {
         this.nanos = nanos;
         this.prepare = prepare;
         this.greetedNanos = nanos.getAsLong();
+        this.servedNanos = greetedNanos;
     }
 
     boolean isEmpty() {
@@ -101,14 +107,22 @@ final class DeferredWork {
             }
         }
         behind = !queue.isEmpty();
-        end = nanos.getAsLong() + SLICE_NANOS;
-        while (!requests.isEmpty() && nanos.getAsLong() - end < 0) {
-            requests.remove().run();
-        }
+        runRequests();
         if (!greetings.isEmpty()) {
             runGreetings();
         }
         return !greetings.isEmpty() || !requests.isEmpty() || (!queue.isEmpty() && prepared.isDone());
+    }
+
+    /** They may run for as long as they have waited. A starved event loop turns too seldom for one slice to keep up. */
+    private void runRequests() {
+        long start = nanos.getAsLong();
+        long end = start + Math.clamp(start - servedNanos, SLICE_NANOS, REQUEST_SLICES_MAX * SLICE_NANOS);
+        servedNanos = start;
+        while (!requests.isEmpty() && servedNanos - end < 0) {
+            requests.remove().run();
+            servedNanos = nanos.getAsLong();
+        }
     }
 
     /** A backlog may run for as long as it has waited, or a seed on a slow event loop would let its cookies expire. */

@@ -151,6 +151,25 @@ class DeferredWorkTest {
         assertEquals(List.of(51, 50), List.of(entries.get(), calls.get()));
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 1", "30, 31", "500, 100"})
+    void requestsRunForAsLongAsTheyHaveWaited(long pauseMillis, int ranMillis) {
+        long millisecond = SECOND / 1_000;
+        AtomicInteger calls = new AtomicInteger();
+        IntStream.range(0, 3).forEach(_ -> work.add(new byte[1], () -> nowNanos += millisecond));
+        assertTrue(work.runSlice());
+        IntStream.range(0, 300)
+                .forEach(_ -> work.add(datagram(extension(Family.CALL)), () -> {
+                    calls.incrementAndGet();
+                    nowNanos += millisecond;
+                }));
+        nowNanos += pauseMillis * millisecond;
+
+        assertTrue(work.runSlice());
+
+        assertEquals(ranMillis, calls.get());
+    }
+
     @Test
     void aHeartbeatOvertakesTheGreetingsThatWait() {
         List<String> handled = new ArrayList<>();
