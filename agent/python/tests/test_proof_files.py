@@ -145,9 +145,16 @@ def test_revocations_that_are_forged_truncated_or_of_another_authority_are_refus
     content = content_of(vector["revocations"])
     forged = content[:-9] + bytes([content[-9] ^ 1]) + content[-8:]
     foreign = content[:10] + bytes(32) + bytes(12)
-    for changed, reason in (forged, "another authority"), (foreign, "another authority"), (content[:-8], "missing"):
+    for changed, reason in (forged, "or authority"), (foreign, "or authority"), (content[:-8], "missing"):
         with pytest.raises(InvalidProof, match=reason):
             verify(vector, vector["file"], revocations=armour(changed, "REVOCATION LIST"))
+    whole = vector["revocations"]
+    for rest in whole[:50], whole[150:]:
+        with pytest.raises(InvalidProof, match="is damaged"):
+            verify(vector, vector["file"], revocations=whole + rest)
+    both = vector["authority"] + armour(bytes(32), "AUTHORITY PUBLIC KEY")
+    with pytest.raises(InvalidProof, match="list of revocations is missing"):
+        verify(vector, vector["file"], authority=both, revocations=armour(foreign, "REVOCATION LIST"))
 
 
 @pytest.mark.parametrize("empty", [{"identities": []}, {"authority": "", "signers": 1}])

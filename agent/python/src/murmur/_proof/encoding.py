@@ -41,8 +41,11 @@ def is_signed(public_key: bytes, subject: bytes, signature: bytes) -> bool:
     return True
 
 
-def unarmour(file: File, title: str, what: str, bytes_max: int = FILE_BYTES_MAX) -> list[bytes]:
-    """Returns the content of each block with this title, of which there is at least one."""
+def unarmour(file: File, title: str, what: str, bytes_max: int = FILE_BYTES_MAX, *marks: str) -> list[bytes]:
+    """Returns the content of each block with this title, of which there is at least one.
+
+    Each block has one of each of the `marks`. A further one shows that a block has lost its first line.
+    """
     hint = ""
     if isinstance(file, os.PathLike):
         with open(file, "rb") as stream:
@@ -58,6 +61,7 @@ def unarmour(file: File, title: str, what: str, bytes_max: int = FILE_BYTES_MAX)
         if other := re.search("-----BEGIN MURMUR ([A-Z ]{1,40})-----", text):
             raise InvalidProof(f"{what} contains a murmur {other[1].lower()}, not a murmur {title.lower()}")
         raise InvalidProof(f"{what} contains no murmur {title.lower()}{hint}")
+    require(all(text.count(mark) <= len(blocks) for mark in marks), f"{what} is damaged: a part of it is missing")
     contents = []
     for block in blocks:
         lines, end, _ = block.partition(f"-----END MURMUR {title}-----")

@@ -6,6 +6,7 @@ from .passports import Delegation, Passport
 
 _FILE_BYTES_MAX = 16 << 20
 _RETIRED = 1
+_TITLE = "REVOCATION LIST"
 
 
 class _Revocation:
@@ -23,7 +24,7 @@ class RevocationList:
         fields = Reader(encoded, "revocations")
         fields.number(1, 1, 1)
         self.saved_millis = fields.number(8)
-        authorities = {fields.take(32) for _ in range(fields.number(1))}
+        self.authorities = {fields.take(32) for _ in range(fields.number(1))}
         revocations = [_Revocation(fields.sized()) for _ in range(fields.number(4))]
         retirements = [Delegation(fields) for _ in range(fields.number(4))]
         self._enrolled = {fields.take(8).hex() for _ in range(fields.number(4))}
@@ -33,9 +34,9 @@ class RevocationList:
         fields.check(len(self._starts) == len(revocations) and all(each.end == _RETIRED for each in retirements))
         signed: list[_Revocation | Delegation] = [*revocations, *retirements]
         require(
-            not authorities.isdisjoint(trusted)
+            not self.authorities.isdisjoint(trusted)
             and all(any(is_signed(key, each.subject, each.signature) for key in trusted) for each in signed),
-            "revocations is from another authority. If that was replaced, give authority both keys",
+            "revocations is from another swarm or authority. After `murmur ca rotate`, give authority both keys",
         )
 
     def objection(self, passport: Passport) -> str | None:
@@ -55,4 +56,5 @@ class RevocationList:
 
 
 def read_lists(file: File, trusted: list[bytes]) -> list[RevocationList]:
-    return [RevocationList(each, trusted) for each in unarmour(file, "REVOCATION LIST", "revocations", _FILE_BYTES_MAX)]
+    blocks = unarmour(file, _TITLE, "revocations", _FILE_BYTES_MAX, "Whom a swarm", f"END MURMUR {_TITLE}")
+    return [RevocationList(each, trusted) for each in blocks]

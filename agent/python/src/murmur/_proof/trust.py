@@ -61,6 +61,9 @@ class Trust:
             if not passport.start <= statement.millis < passport.end:
                 early = statement.millis < passport.start
                 return "signed before its passport was valid" if early else "signed after its passport had expired"
+            listed = (key for each in self._lists for key in each.authorities)
+            if self._lists and not any(map(passport.chains_to, listed)):
+                return "has a passport from an authority whose list of revocations is missing"
             for each in self._lists:
                 if reason := each.objection(passport):
                     return reason

@@ -28,7 +28,10 @@ record ExportFile(InputFile input, FileChannel content) {
         var decoder = TextFile.charset(mark).newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
         var lines = new LineNumberReader(Channels.newReader(content.position(0), decoder.replaceWith("\0"), -1));
         try {
-            require(next(lines).replace(" ", "").equals(HEADER), "expected " + HEADER + ", which starts an export");
+            String first = next(lines).replace(" ", "");
+            require(
+                    first.equals(HEADER),
+                    (first.isEmpty() ? "it is empty: " : "") + "expected " + HEADER + ", which starts an export");
             for (long count = 0; ; count++) {
                 String text = next(lines);
                 require(text.endsWith("}"), text.isEmpty() ? "the export is truncated" : "truncated, or not JSON");

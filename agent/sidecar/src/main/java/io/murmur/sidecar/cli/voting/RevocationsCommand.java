@@ -5,6 +5,7 @@ import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.OutputFile;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.cli.enrol.Enrolments;
 import io.murmur.sidecar.feature.admission.AdmissionDocuments.RevocationsDocument;
@@ -38,7 +39,7 @@ public final class RevocationsCommand extends ApiCommand {
         }
         RevocationList list = SwarmFile.REVOCATIONS.parse(document.file());
         if (file != null) {
-            SwarmFile.REVOCATIONS.replace(file, list);
+            OutputFile.write(file, document.file());
         }
         show(response, RevocationsDocument.class, (_, _) -> print(list));
         if (file != null) {

@@ -38,10 +38,11 @@ public record RevocationList(
     /** Reads the lists in a file, and verifies them with the keys that the reader trusts. */
     public static List<RevocationList> readAll(Path file, List<Bytes> trusted, SignatureCheck signatures)
             throws SwarmFileException {
-        List<RevocationList> lists = SwarmFile.REVOCATIONS.readAll(file);
+        List<RevocationList> lists = SwarmFile.REVOCATIONS.readAllStrictly(file);
         if (!lists.stream().allMatch(list -> list.isFrom(trusted, signatures))) {
             throw new SwarmFileException(
-                    false, file + " is from another authority. If that was replaced, give --authority both keys");
+                    false,
+                    file + " is from another swarm or authority. After `murmur ca rotate`, give --authority both keys");
         }
         return lists;
     }

@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -247,12 +248,27 @@ public final class SwarmFile<T> {
 
     /** Reads a file that may hold several blocks of this kind. */
     public List<T> readAll(Path file) throws SwarmFileException {
-        String text = new String(load(file), StandardCharsets.ISO_8859_1);
+        return readAll(file, new String(load(file), StandardCharsets.ISO_8859_1));
+    }
+
+    private List<T> readAll(Path file, String text) throws SwarmFileException {
         try {
             return parseAll(text);
         } catch (SwarmFileException e) {
             throw new SwarmFileException(e.isDamaged(), file + " " + e.getMessage());
         }
+    }
+
+    /** Also refuses the note or the last line of a block that has lost its first line, which would pass for other text. */
+    List<T> readAllStrictly(Path file) throws SwarmFileException {
+        String text = new String(load(file), StandardCharsets.ISO_8859_1).replace("\0", "");
+        List<T> all = readAll(file, text);
+        for (String mark : List.of(note.substring(0, 12), "END MURMUR " + title)) {
+            if (text.split(Pattern.quote(mark), -1).length - 1 > all.size()) {
+                throw new SwarmFileException(true, file + " is damaged: a part of it is missing");
+            }
+        }
+        return all;
     }
 
     /** Returns whether a file is of this kind, even if it is damaged. */

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -150,11 +151,19 @@ public record ProofPolicy(
             case EXPIRED ->
                 "signed after its passport had expired, at "
                         + Instant.ofEpochSecond(credential.passport().untilMillis() / 1_000);
-            case null ->
-                revocations.stream()
-                        .flatMap(list -> Stream.ofNullable(list.objection(credential)))
-                        .findFirst()
-                        .orElse(null);
+            case null -> revocations.isEmpty() ? null : exclusion(credential, signatures);
         };
+    }
+
+    /** A successor's list lacks the retirements of the authority that it replaced. */
+    private @Nullable String exclusion(Credential credential, SignatureCheck signatures) {
+        Bytes authority = Objects.requireNonNull(new Authorities(authorities).signerOf(credential, signatures));
+        if (revocations.stream().noneMatch(list -> list.authorities().contains(authority))) {
+            return "has a passport from an authority whose list of revocations is missing";
+        }
+        return revocations.stream()
+                .flatMap(list -> Stream.ofNullable(list.objection(credential)))
+                .findFirst()
+                .orElse(null);
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.proof;
 
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -75,7 +76,8 @@ class AuditIT {
             String issuer = Encodings.hex(ada.node().self().id());
             CommandRun.soon(ada, "delegate", "--member=ben", swarm.key());
             CommandRun.soon(cleo, "proof", "balance", "--signer=cleo", "--out", file("honest"));
-            assertHas("no agent is revoked", CommandRun.soon(cleo, "revocations", "--out", file("list")));
+            Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("list"));
+            assertHas("no agent is revoked", CommandRun.soon(cleo, "revocations", "--out", link.toString()));
             swarm.leave(ada);
             forge("ada", "forged", startMillis);
             assertHas("passport from issuer " + issuer, audit("forged").expect(0));
@@ -90,6 +92,12 @@ class AuditIT {
             Eventually.until(() ->
                     CommandRun.soon(ben, "revocations", "--out", file("list")).contains(" cleo "));
             assertHas("is revoked", audit("honest").expect(1));
+
+            String list = Files.readString(folder.resolve("list"));
+            for (String rest : List.of(list.substring(0, 50), list.substring(150))) {
+                Files.writeString(folder.resolve("list"), list + rest);
+                assertHas("is damaged", audit("honest").expectError(2));
+            }
         }
     }
 
@@ -127,6 +135,8 @@ class AuditIT {
 
             CommandRun.soon(ada, "revocations", "--out", named.group(2));
             assertHas("give --authority both keys", CommandRun.of(verify).expectError(2));
+            Files.writeString(Path.of(named.group(1)), Files.readString(folder.resolve("next.pub")), APPEND);
+            assertHas("list of revocations is missing", CommandRun.of(verify).expect(1));
         }
     }
 }
