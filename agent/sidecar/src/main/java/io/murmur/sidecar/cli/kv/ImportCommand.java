@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.kv;
 
+import java.math.BigInteger;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
@@ -105,8 +106,11 @@ public final class ImportCommand extends TransferCommand {
     /** Adds the difference. The copies keep an import at another member from adding it again. */
     private String setCounter(Client api, ExportLine line) {
         CounterDocument held = read(line.path(), CounterDocument.class);
-        long amount = Long.parseLong(line.value()) - held.value().longValue(); // the agent refuses an overflow
+        BigInteger difference = new BigInteger(line.value()).subtract(held.value());
+        boolean fits = difference.bitLength() < Long.SIZE; // otherwise it takes several additions
+        long amount = fits ? difference.longValue() : difference.signum() * Long.MAX_VALUE;
         byte[] body = Json.bytes(new AdditionDocument(amount, null));
-        return amount == 0 && held.additions() > 0 ? "" : api.post(line.path() + "?copies=" + copies, body);
+        String added = amount == 0 && held.additions() > 0 ? "" : api.post(line.path() + "?copies=" + copies, body);
+        return fits ? added : setCounter(api, line);
     }
 }

@@ -330,6 +330,9 @@ public final class SwarmFile<T> {
 
     /** Creates or atomically replaces a file of several blocks. */
     static void replaceText(Path file, String content) throws SwarmFileException {
+        if (Files.exists(file) && !Files.isRegularFile(file)) { // the rename would remove a device or a pipe
+            throw new SwarmFileException(false, "cannot write " + file + ": it is not a regular file");
+        }
         try {
             DurableFiles.createDirectories(DurableFiles.parent(file));
             DurableFiles.replace(file, content.getBytes(StandardCharsets.UTF_8), Readers.ALL);

@@ -103,6 +103,16 @@ class TransferIT {
     }
 
     @Test
+    void aCounterIsSetEvenIfTheDifferenceExceeds64Bits() throws IOException {
+        start("{}");
+        for (long value : List.of(-9L, Long.MAX_VALUE, Long.MIN_VALUE)) {
+            importAt(0, export(List.of("{\"kind\":\"counter\",\"key\":\"jobs\",\"value\":\"" + value + "\"}")))
+                    .expect(0);
+            assertEquals("" + value, swarm.at(0, "counter", "get", "jobs").assertSuccess());
+        }
+    }
+
+    @Test
     void aRepeatWritesNoElementOrNumberAgain() throws Exception {
         start("{}");
         String export = export(ExportFileTest.fixture().lines().skip(1).limit(9).toList());
