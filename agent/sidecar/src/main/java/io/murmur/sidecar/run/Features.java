@@ -213,9 +213,7 @@ final class Features {
         add(new TreeTroubles(node));
         add(new SwarmRoutes(node, counts, keys));
         add(new MemberRoutes(node, catalogue));
-        RevocationLists lists =
-                new RevocationLists(node, admission.authorities(), admission.revocations(), issuerEntries);
-        startTrust(voting, entries, store, lists);
+        RevocationLists lists = startTrust(voting, entries, store);
         LedgerHost ledger = startLedger(node, store, operations, instruments);
         add(new LedgerRoutes(node, ledger));
         add(EventRoutes.of(node, entries, counts, watches, tags, signals));
@@ -259,14 +257,17 @@ final class Features {
                 Preflight::check);
     }
 
-    private void startTrust(Voting voting, Entries entries, Store store, RevocationLists lists) {
+    private RevocationLists startTrust(Voting voting, Entries entries, Store store) {
         Node node = voting.node();
+        RevocationLists lists =
+                new RevocationLists(node, admission.authorities(), admission.revocations(), issuerEntries);
         add(DecisionRoutes.of(voting, entries));
         add(new PostQuantumRoutes(voting, entries, store.owner()));
         add(new CensusRoutes(voting, store.owner()));
         add(new AdmissionRoutes(node, entries, admission, id -> IssuerDirectory.delegationOf(node, id), lists));
         add(new Enforcement(node, admission));
         add(new AuthorityRoutes(voting, entries, admission, authorityEntries));
+        return lists;
     }
 
     private void startEnrolment(Node node, Store store, Operations operations) {
