@@ -1,6 +1,5 @@
 package io.murmur.sidecar.cli.kv;
 
-import java.math.BigInteger;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
@@ -11,6 +10,7 @@ import io.murmur.sidecar.feature.merging.CounterDocuments.AdditionDocument;
 import io.murmur.sidecar.feature.merging.CounterDocuments.CounterDocument;
 import io.murmur.sidecar.feature.merging.MergingDocuments.OfferDocument;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
