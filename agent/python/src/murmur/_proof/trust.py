@@ -57,10 +57,10 @@ class Trust:
             if passport is None or passport.public_key != statement.public_key:
                 return "has no passport of its own"
             if not any(map(passport.chains_to, self._authorities)):
-                return "has a passport from another authority, perhaps one that has been replaced"
+                return "has no passport from this authority (after a rotation, use the old key)"
             if not passport.start <= statement.millis < passport.end:
-                early = statement.millis < passport.start
-                return "signed before its passport was valid" if early else "signed after its passport had expired"
+                cause = "not begun" if statement.millis < passport.start else "expired"
+                return f"signed while its passport was not valid: it had {cause}"
             listed = (key for each in self._lists for key in each.authorities)
             if self._lists and not any(map(passport.chains_to, listed)):
                 return "has a passport from an authority whose list of revocations is missing"

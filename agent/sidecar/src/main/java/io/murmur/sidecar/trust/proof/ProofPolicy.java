@@ -146,7 +146,7 @@ public record ProofPolicy(
             return "has no passport of its own";
         }
         return switch (new Authorities(authorities).validate(credential, statement.millis(), signatures)) {
-            case FOREIGN -> "has a passport from another authority, perhaps one that has been replaced";
+            case FOREIGN -> "has no passport from this authority (after a rotation, use the old key)";
             case EARLY -> "signed before its passport was valid";
             case EXPIRED ->
                 "signed after its passport had expired, at "

@@ -127,7 +127,7 @@ class AuditIT {
             assertTrue(named.find(), output);
 
             String[] verify = {"verify", file("proof"), "--signers=1", "--authority=" + file("next.pub"), "--json"};
-            assertHas("one that has been replaced", CommandRun.of(verify).expect(1));
+            assertHas("use the old key", CommandRun.of(verify).expect(1));
             verify[3] = "--authority=" + named.group(1);
             assertHas("\"revocationsChecked\":false", CommandRun.succeed(verify).replace(" ", ""));
             verify[4] = "--revocations=" + named.group(2);
