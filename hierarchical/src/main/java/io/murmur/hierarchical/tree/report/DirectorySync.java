@@ -63,12 +63,20 @@ public final class DirectorySync {
         return false;
     }
 
-    private boolean isAuthoritative(long from, int level) {
+    /** Returns whether another agent leads one of this agent's groups up to a level. */
+    private boolean follows(long agent, int level) {
         for (int at = 0; at <= groups.highest() && at <= level; at++) {
             LocalGroup membership = groups.at(at);
-            if (membership != null && membership.election().leader() == from && from != local.id()) {
+            if (membership != null && membership.election().leader() == agent && agent != local.id()) {
                 return true;
             }
+        }
+        return false;
+    }
+
+    private boolean isAuthoritative(long from, int level) {
+        if (follows(from, level)) {
+            return true;
         }
         Descriptor unit = groups.tree().unit(level);
         boolean peer = local.roster().find(from) != null || (unit != null && unit.numberOf(from) >= 0);
@@ -104,7 +112,11 @@ public final class DirectorySync {
         KnownTree tree = groups.tree();
         Descriptor known = tree.unit(unit.level());
         LocalGroup membership = groups.at(unit.level());
-        if (membership != null && membership.election().leader() == from && membership.group() != unit.group()) {
+        // a retired member's own leader may have led the unit, and moved their group to another
+        if (membership != null
+                && membership.election().leader() == from
+                && membership.group() != unit.group()
+                && !follows(from, unit.level() - 1)) {
             return false;
         }
         // a leader in contact with the unit overrides whatever a peer claimed before
