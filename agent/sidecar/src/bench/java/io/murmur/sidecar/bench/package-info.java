@@ -1,7 +1,4 @@
-/**
- * Benchmarks of real agents on loopback, with the LAN defaults. {@link io.murmur.sidecar.bench.Measure} is the entry
- * point.
- */
+/** Microbenchmarks of the sidecar. */
 @NullMarked
 package io.murmur.sidecar.bench;
 

@@ -31,7 +31,8 @@ public final class GreetingCost {
     private GreetingCost() {}
 
     /** Pairs all agents, and prints the means of the first pair, of those up to the 10th, the 100th, and so on. */
-    public static void measure(int agents) throws IOException {
+    public static void main(String[] args) throws IOException {
+        int agents = Integer.parseInt(args[0]);
         LogManager.getLogManager().reset(); // each agent would log its passport
         Wire wire = new Wire();
         List<Wire.End> ends = start(wire, agents);

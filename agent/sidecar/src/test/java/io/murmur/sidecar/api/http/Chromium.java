@@ -16,7 +16,6 @@ import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -222,11 +221,6 @@ public final class Chromium implements AutoCloseable, WebSocket.Listener {
 
     void type(String text) throws Exception {
         call("Input.insertText", Map.of("text", text));
-    }
-
-    void screenshot(Path file) throws Exception {
-        JsonNode picture = call("Page.captureScreenshot", Map.of("format", "png"));
-        Files.write(file, Base64.getDecoder().decode(picture.get("data").asText()));
     }
 
     /** Returns the page's uncaught exceptions and security policy violations. */
