@@ -11,7 +11,7 @@ from nacl.exceptions import BadSignatureError
 from nacl.signing import VerifyKey
 
 from ..errors import InvalidProof
-from ..proofs import File
+from . import File
 
 FILE_BYTES_MAX = 1 << 20
 

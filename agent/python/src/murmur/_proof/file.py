@@ -2,10 +2,11 @@
 
 from itertools import pairwise
 
-from ..proofs import File, ProvenEntry, Signer, Verdict, VerifiedProof
+from . import File
 from .encoding import Reader, digest, identity, is_signed, require, unarmour
 from .entries import INLINE, REFERENCE, TOMBSTONE, CheckedEntry, split_key, swarm_root
 from .passports import Passport
+from .report import ProvenEntry, Signer, Verdict, VerifiedProof
 
 _YEAR_10000_MILLIS = 253_402_300_800_000
 

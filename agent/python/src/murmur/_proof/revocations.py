@@ -1,6 +1,6 @@
 """Lists of the agents and issuers that an authority no longer trusts."""
 
-from ..proofs import File
+from . import File
 from .encoding import Reader, agent_id, digest, is_signed, require, unarmour
 from .passports import Delegation, Passport
 

@@ -3,9 +3,10 @@
 import re
 from collections.abc import Iterable
 
-from ..proofs import File, Signer
+from . import File
 from .encoding import require, unarmour
 from .file import Statement
+from .report import Signer
 from .revocations import read_lists
 
 _AHEAD_MILLIS_MAX = 60_000

@@ -2,6 +2,7 @@ package io.murmur.voting;
 
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.testing.TestKey;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.voting.epoch.Epoch;
 import io.murmur.voting.epoch.Nominee;

@@ -1,6 +1,7 @@
 package io.murmur.voting;
 
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.Bytes;
@@ -8,7 +9,6 @@ import io.murmur.voting.agreement.Block;
 import io.murmur.voting.chain.Chain;
 import io.murmur.voting.chain.DecisionNames;
 import io.murmur.voting.chain.DecisionSettings;
-import io.murmur.voting.epoch.SignatureCheck;
 import io.murmur.voting.epoch.SignedEpoch;
 import io.murmur.voting.proof.Certificate;
 import io.murmur.voting.voter.Voter;

@@ -1,6 +1,9 @@
 package io.murmur.voting;
 
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.RecordStore;
+import io.murmur.protocol.identity.IdentitySigner;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.voting.agreement.Block;
@@ -9,7 +12,6 @@ import io.murmur.voting.chain.Chain;
 import io.murmur.voting.chain.ChainPublisher;
 import io.murmur.voting.chain.DecisionEvent;
 import io.murmur.voting.chain.DecisionSettings;
-import io.murmur.voting.chain.DecisionStore;
 import io.murmur.voting.chain.Epochs;
 import io.murmur.voting.chain.EvidencePool;
 import io.murmur.voting.chain.NextEpoch;
@@ -21,9 +23,7 @@ import io.murmur.voting.chain.Republisher;
 import io.murmur.voting.chain.SupportSurvey;
 import io.murmur.voting.chain.VoterDirectory;
 import io.murmur.voting.epoch.Epoch;
-import io.murmur.voting.epoch.SignatureCheck;
 import io.murmur.voting.epoch.SignedEpoch;
-import io.murmur.voting.epoch.VoteSigner;
 import io.murmur.voting.proof.AskedQuestion;
 import io.murmur.voting.proof.Certificate;
 import io.murmur.voting.proof.Evidence;
@@ -42,9 +42,9 @@ final class ChainFollower {
 
     private final AgentContext local;
     private final DecisionSettings settings;
-    private final VoteSigner own;
+    private final IdentitySigner own;
     private final SignatureCheck signatures;
-    private final DecisionStore store;
+    private final RecordStore store;
     private final Questions questions;
     private final Passports passports;
     private final Runnable onProgress;
@@ -69,9 +69,9 @@ final class ChainFollower {
     ChainFollower(
             AgentContext local,
             DecisionSettings settings,
-            VoteSigner own,
+            IdentitySigner own,
             SignatureCheck signatures,
-            DecisionStore store,
+            RecordStore store,
             Questions questions,
             Passports passports,
             Runnable onProgress) {

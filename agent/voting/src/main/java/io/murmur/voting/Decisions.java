@@ -1,8 +1,11 @@
 package io.murmur.voting;
 
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.RecordStore;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.TimerKinds;
+import io.murmur.protocol.identity.IdentitySigner;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
@@ -17,7 +20,6 @@ import io.murmur.voting.chain.ChainPublisher;
 import io.murmur.voting.chain.DecisionEvent;
 import io.murmur.voting.chain.DecisionNames;
 import io.murmur.voting.chain.DecisionSettings;
-import io.murmur.voting.chain.DecisionStore;
 import io.murmur.voting.chain.DecisionView;
 import io.murmur.voting.chain.DroppedQuestions;
 import io.murmur.voting.chain.Epochs;
@@ -34,9 +36,7 @@ import io.murmur.voting.countersign.Collected;
 import io.murmur.voting.countersign.Countersigner;
 import io.murmur.voting.countersign.Countersigning;
 import io.murmur.voting.epoch.Epoch;
-import io.murmur.voting.epoch.SignatureCheck;
 import io.murmur.voting.epoch.SignedEpoch;
-import io.murmur.voting.epoch.VoteSigner;
 import io.murmur.voting.proof.DecisionCodec;
 import io.murmur.voting.proof.DecisionCodec.Content;
 import io.murmur.voting.proof.Evidence;
@@ -87,10 +87,10 @@ public final class Decisions {
     public Decisions(
             AgentContext local,
             DecisionSettings settings,
-            VoteSigner own,
+            IdentitySigner own,
             SignatureCheck signatures,
             Bytes authority,
-            DecisionStore store) {
+            RecordStore store) {
         this.local = local;
         this.signatures = signatures;
         this.authorities = List.of(authority);

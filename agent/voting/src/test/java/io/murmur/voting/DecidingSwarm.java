@@ -9,6 +9,10 @@ import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.RecordStore;
+import io.murmur.protocol.identity.IdentitySigner;
+import io.murmur.protocol.identity.Revocation;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -26,16 +30,11 @@ import io.murmur.voting.agreement.QuestionResult;
 import io.murmur.voting.chain.DecisionEvent;
 import io.murmur.voting.chain.DecisionNames;
 import io.murmur.voting.chain.DecisionSettings;
-import io.murmur.voting.chain.DecisionStore;
 import io.murmur.voting.chain.VoteOutcome;
 import io.murmur.voting.chain.VoterDirectory;
 import io.murmur.voting.epoch.Epoch;
-import io.murmur.voting.epoch.EpochVoter;
 import io.murmur.voting.epoch.Nominee;
-import io.murmur.voting.epoch.Revocation;
-import io.murmur.voting.epoch.SignatureCheck;
 import io.murmur.voting.epoch.SignedEpoch;
-import io.murmur.voting.epoch.VoteSigner;
 import io.murmur.voting.epoch.WeightRule;
 import io.murmur.voting.proof.Ballot;
 import io.murmur.voting.proof.DecisionCodec;
@@ -197,16 +196,16 @@ public final class DecidingSwarm {
     }
 
     static Bytes key(int index) {
-        byte[] key = new byte[EpochVoter.KEY_BYTES];
+        byte[] key = new byte[SignatureCheck.PUBLIC_KEY_BYTES];
         key[0] = (byte) index;
         key[1] = (byte) (index >> 8);
         return Bytes.of(key);
     }
 
     private Bytes sign(Bytes key, Hash subject) {
-        byte[] both = new byte[EpochVoter.KEY_BYTES + Hash.BYTES];
+        byte[] both = new byte[SignatureCheck.PUBLIC_KEY_BYTES + Hash.BYTES];
         key.copyTo(both, 0);
-        subject.write(both, EpochVoter.KEY_BYTES);
+        subject.write(both, SignatureCheck.PUBLIC_KEY_BYTES);
         byte[] signature = new byte[64];
         hasher.hash(Domain.VALUE, both, 0, both.length).write(signature, 0);
         return Bytes.of(signature);
@@ -224,7 +223,7 @@ public final class DecidingSwarm {
     private Extension extension(AgentContext local) {
         contexts.put(local.id(), local);
         Bytes key = Objects.requireNonNull(keys.get(local.id()));
-        VoteSigner own = new VoteSigner() {
+        IdentitySigner own = new IdentitySigner() {
             @Override
             public Bytes publicKey() {
                 return key;
@@ -249,7 +248,7 @@ public final class DecidingSwarm {
     }
 
     /** What survives a crash of an agent. */
-    static final class Disk implements DecisionStore {
+    static final class Disk implements RecordStore {
         private final Map<String, Bytes> records = new HashMap<>();
         private Map<String, Bytes> asked = Map.of();
         private int failures;

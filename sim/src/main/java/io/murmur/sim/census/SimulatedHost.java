@@ -1,28 +1,28 @@
 package io.murmur.sim.census;
 
+import io.murmur.protocol.host.RecordStore;
 import io.murmur.protocol.host.ValueInterner;
+import io.murmur.protocol.identity.IdentitySigner;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.voting.census.CensusHost;
 import io.murmur.voting.census.proof.AggregateScheme;
 import io.murmur.voting.census.proof.Place;
 import io.murmur.voting.census.proof.Roll;
-import io.murmur.voting.chain.DecisionStore;
-import io.murmur.voting.epoch.SignatureCheck;
-import io.murmur.voting.epoch.VoteSigner;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** One agent's keys and disk. Both outlast its restarts. */
-final class SimulatedHost implements CensusHost, DecisionStore {
+final class SimulatedHost implements CensusHost, RecordStore {
     private final SimulatedRoll roll;
     private final int index;
     private final long id;
     private final ValueInterner interner;
     private final Map<String, Bytes> disk = new TreeMap<>();
 
-    private record ReceiptSigner(SimulatedRoll roll, Bytes publicKey) implements VoteSigner {
+    private record ReceiptSigner(SimulatedRoll roll, Bytes publicKey) implements IdentitySigner {
         @Override
         public Bytes sign(Hash subject) {
             return roll.sign(publicKey, subject);
@@ -47,7 +47,7 @@ final class SimulatedHost implements CensusHost, DecisionStore {
     }
 
     @Override
-    public VoteSigner signer() {
+    public IdentitySigner signer() {
         return new ReceiptSigner(roll, IdealKeys.encode(id, SimulatedRoll.PUBLIC_KEY_BYTES));
     }
 
@@ -82,7 +82,7 @@ final class SimulatedHost implements CensusHost, DecisionStore {
     }
 
     @Override
-    public DecisionStore store() {
+    public RecordStore store() {
         return this;
     }
 

@@ -1,6 +1,7 @@
 package io.murmur.sim.census;
 
 import io.murmur.protocol.host.ValueInterner;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.random.SplitMix64;
@@ -11,7 +12,6 @@ import io.murmur.voting.census.proof.CensusCertificate;
 import io.murmur.voting.census.proof.Place;
 import io.murmur.voting.census.proof.Roll;
 import io.murmur.voting.census.proof.RollHeader;
-import io.murmur.voting.epoch.SignatureCheck;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,9 @@
 package io.murmur.sim.decide;
 
-import static io.murmur.voting.epoch.SignatureCheck.SIGNATURE_BYTES;
+import static io.murmur.protocol.identity.SignatureCheck.SIGNATURE_BYTES;
 
+import io.murmur.protocol.identity.IdentitySigner;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -10,8 +12,6 @@ import io.murmur.voting.agreement.Signed;
 import io.murmur.voting.countersign.Countersignature;
 import io.murmur.voting.countersign.Countersigner;
 import io.murmur.voting.epoch.Epoch;
-import io.murmur.voting.epoch.EpochVoter;
-import io.murmur.voting.epoch.VoteSigner;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -29,13 +29,14 @@ public final class IdealSignatures {
 
     /** Returns a voter's public key. Keys sort by voter index. */
     public static Bytes key(int voter) {
-        return Bytes.of(ByteBuffer.allocate(EpochVoter.KEY_BYTES).putInt(voter).array());
+        return Bytes.of(
+                ByteBuffer.allocate(SignatureCheck.PUBLIC_KEY_BYTES).putInt(voter).array());
     }
 
     /** Returns an agent's signer. */
-    public VoteSigner of(int agent) {
+    public IdentitySigner of(int agent) {
         Bytes key = key(agent);
-        return new VoteSigner() {
+        return new IdentitySigner() {
             @Override
             public Bytes publicKey() {
                 return key;
@@ -75,7 +76,7 @@ public final class IdealSignatures {
     }
 
     private Bytes countersign(Bytes key, Hash subject) {
-        byte[] signature = sign(key.part(0, EpochVoter.KEY_BYTES), subject).toArray();
+        byte[] signature = sign(key.part(0, SignatureCheck.PUBLIC_KEY_BYTES), subject).toArray();
         return Bytes.of(Arrays.copyOf(signature, Countersignature.SIGNATURE_BYTES));
     }
 
@@ -94,9 +95,9 @@ public final class IdealSignatures {
     }
 
     private Bytes sign(Bytes key, Hash subject) {
-        byte[] both = new byte[EpochVoter.KEY_BYTES + Hash.BYTES];
+        byte[] both = new byte[SignatureCheck.PUBLIC_KEY_BYTES + Hash.BYTES];
         key.copyTo(both, 0);
-        subject.write(both, EpochVoter.KEY_BYTES);
+        subject.write(both, SignatureCheck.PUBLIC_KEY_BYTES);
         byte[] signature = new byte[SIGNATURE_BYTES];
         hasher.hash(Domain.VALUE, both, 0, both.length).write(signature, 0);
         return Bytes.of(signature);

@@ -2,17 +2,17 @@ package io.murmur.sim.decide;
 
 import io.murmur.hierarchical.tree.group.ElectionStore;
 import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.host.RecordStore;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sim.store.InMemoryElectionStore;
-import io.murmur.voting.chain.DecisionStore;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** The data directory of a simulated agent. Every write is immediately durable. */
-final class SimulatedDisk implements DecisionStore {
+final class SimulatedDisk implements RecordStore {
     private final Map<String, Bytes> decisions = new TreeMap<>();
     private InMemoryElectionStore elections = new InMemoryElectionStore();
     private State state;

@@ -1,6 +1,7 @@
 package io.murmur.sim.program;
 
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.RecordStore;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
@@ -12,7 +13,6 @@ import io.murmur.sim.decide.IdealSignatures;
 import io.murmur.voting.Decisions;
 import io.murmur.voting.chain.DecisionNames;
 import io.murmur.voting.chain.DecisionSettings;
-import io.murmur.voting.chain.DecisionStore;
 import io.murmur.voting.chain.VoterDirectory;
 import io.murmur.voting.epoch.Epoch;
 import io.murmur.voting.epoch.Nominee;
@@ -29,7 +29,7 @@ public final class Voters {
     private static final int AUTHORITY = -1;
 
     /** Other agents can recover from the swarm all that they would store. */
-    private static final DecisionStore FORGETFUL = new DecisionStore() {
+    private static final RecordStore FORGETFUL = new RecordStore() {
         @Override
         public Map<String, Bytes> readAll() {
             return Map.of();
@@ -44,7 +44,7 @@ public final class Voters {
     private final List<Disk> disks;
 
     /** Survives every restart: a voter that lost its ballots would have lost its key too. */
-    private static final class Disk implements DecisionStore {
+    private static final class Disk implements RecordStore {
         private final Map<String, Bytes> records = new TreeMap<>();
 
         @Override

@@ -1,10 +1,10 @@
 package io.murmur.sidecar.testing;
 
+import io.murmur.protocol.identity.Revocation;
 import io.murmur.sidecar.trust.authority.Authority;
 import io.murmur.sidecar.trust.authority.RevocationList;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
-import io.murmur.voting.epoch.Revocation;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;

@@ -1,14 +1,14 @@
 package io.murmur.voting.census;
 
+import io.murmur.protocol.host.RecordStore;
 import io.murmur.protocol.host.ValueInterner;
+import io.murmur.protocol.identity.IdentitySigner;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.voting.census.proof.AggregateScheme;
 import io.murmur.voting.census.proof.Place;
 import io.murmur.voting.census.proof.Roll;
-import io.murmur.voting.chain.DecisionStore;
-import io.murmur.voting.epoch.SignatureCheck;
-import io.murmur.voting.epoch.VoteSigner;
 import org.jspecify.annotations.Nullable;
 
 /** The keys, rolls and storage that an agent needs for a census. Called during an input, so nothing may take long. */
@@ -20,7 +20,7 @@ public interface CensusHost {
     Hash identity();
 
     /** Returns the agent's own signer. An asker signs receipts with it. */
-    VoteSigner signer();
+    IdentitySigner signer();
 
     /** Returns the check for the signatures of the authority and of {@link #signer}. */
     SignatureCheck signatures();
@@ -43,7 +43,7 @@ public interface CensusHost {
     Roll roll(Hash root);
 
     /** Returns durable storage. Censuses use only the names that start with {@code census/}. */
-    DecisionStore store();
+    RecordStore store();
 
     /** Returns the interner that the agents of this host share. */
     default ValueInterner interner() {

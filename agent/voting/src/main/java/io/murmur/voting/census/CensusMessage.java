@@ -1,5 +1,6 @@
 package io.murmur.voting.census;
 
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -10,7 +11,6 @@ import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.voting.census.proof.AggregateScheme;
 import io.murmur.voting.census.proof.Place;
-import io.murmur.voting.epoch.SignatureCheck;
 import org.jspecify.annotations.Nullable;
 
 /** The messages of a census, with their codec. */

@@ -1,12 +1,12 @@
 package io.murmur.voting.census;
 
+import io.murmur.protocol.host.RecordStore;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.voting.census.proof.CensusCertificate;
-import io.murmur.voting.chain.DecisionStore;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,7 +26,7 @@ final class CensusRecords {
     private static final int CHOICES_MAX = 16_384;
     private static final int CHOICES_PER_ASKER = 2_048;
 
-    private final DecisionStore store;
+    private final RecordStore store;
     private final Map<String, Bytes> records = new TreeMap<>();
 
     private record Choice(int choice, long asker, long endMillis) {
@@ -40,7 +40,7 @@ final class CensusRecords {
         }
     }
 
-    CensusRecords(DecisionStore store) {
+    CensusRecords(RecordStore store) {
         this.store = store;
         store.readAll().forEach((name, bytes) -> {
             if (name.startsWith(PREFIX)) {

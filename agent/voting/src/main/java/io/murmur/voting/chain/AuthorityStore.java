@@ -1,10 +1,11 @@
 package io.murmur.voting.chain;
 
+import io.murmur.protocol.host.RecordStore;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
-import io.murmur.voting.epoch.SignatureCheck;
 import io.murmur.voting.epoch.SignedEpoch;
 import java.util.HexFormat;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
  *
  * <p>The records of an agent's first authority have no prefix, as in release 0.2.
  */
-public final class AuthorityStore implements DecisionStore {
+public final class AuthorityStore implements RecordStore {
 
     private static final String OF_AUTHORITY = "authority/";
 
@@ -29,10 +30,10 @@ public final class AuthorityStore implements DecisionStore {
 
     private static final int PREFIX_BYTES_MAX = 128;
 
-    private final DecisionStore store;
+    private final RecordStore store;
     private String prefix = "";
 
-    public AuthorityStore(DecisionStore store) {
+    public AuthorityStore(RecordStore store) {
         this.store = store;
     }
 

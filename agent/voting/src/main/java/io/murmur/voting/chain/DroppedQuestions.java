@@ -1,6 +1,7 @@
 package io.murmur.voting.chain;
 
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.RecordStore;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.Bytes;
 import java.util.Collections;
@@ -17,10 +18,10 @@ public final class DroppedQuestions {
     private static final String DROPPED = "dropped/";
 
     private final AgentContext local;
-    private final DecisionStore store;
+    private final RecordStore store;
     private final Map<Bytes, Entry> byKey = new LinkedHashMap<>();
 
-    public DroppedQuestions(AgentContext local, DecisionStore store) {
+    public DroppedQuestions(AgentContext local, RecordStore store) {
         this.local = local;
         this.store = store;
     }

@@ -1,10 +1,10 @@
 package io.murmur.voting.chain;
 
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.voting.epoch.Epoch;
 import io.murmur.voting.epoch.EpochVoter;
-import io.murmur.voting.epoch.SignatureCheck;
 import io.murmur.voting.proof.Evidence;
 import java.util.BitSet;
 import java.util.Collections;

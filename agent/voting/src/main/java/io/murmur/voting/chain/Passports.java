@@ -1,16 +1,16 @@
 package io.murmur.voting.chain;
 
+import io.murmur.protocol.identity.Passport;
+import io.murmur.protocol.identity.Revocation;
+import io.murmur.protocol.identity.RevocationTable;
+import io.murmur.protocol.identity.SignatureCheck;
+import io.murmur.protocol.identity.TrustedRevocations;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedKey;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.voting.epoch.Passport;
-import io.murmur.voting.epoch.Revocation;
-import io.murmur.voting.epoch.RevocationTable;
-import io.murmur.voting.epoch.SignatureCheck;
-import io.murmur.voting.epoch.TrustedRevocations;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;

@@ -1,7 +1,7 @@
 package io.murmur.voting.chain;
 
+import io.murmur.protocol.identity.Revocation;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.voting.epoch.Revocation;
 import io.murmur.voting.epoch.SignedEpoch;
 import io.murmur.voting.proof.Certificate;
 import io.murmur.voting.proof.StartedEpoch;

@@ -1,6 +1,7 @@
 package io.murmur.voting.chain;
 
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.identity.IdentitySigner;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
@@ -8,7 +9,6 @@ import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.voting.epoch.SignedEpoch;
 import io.murmur.voting.epoch.Support;
-import io.murmur.voting.epoch.VoteSigner;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class SupportSurvey {
     private static final long FRESH_MILLIS = 2 * PERIOD_MILLIS;
 
     private final AgentContext local;
-    private final VoteSigner own;
+    private final IdentitySigner own;
     private final Epochs epochs;
     private final Passports passports;
     private long announcedMillis = -PERIOD_MILLIS;
@@ -39,7 +39,7 @@ public final class SupportSurvey {
      */
     public record Responses(List<Support> statements, List<Bytes> missing) {}
 
-    public SupportSurvey(AgentContext local, VoteSigner own, Epochs epochs, Passports passports) {
+    public SupportSurvey(AgentContext local, IdentitySigner own, Epochs epochs, Passports passports) {
         this.local = local;
         this.own = own;
         this.epochs = epochs;

@@ -1,5 +1,7 @@
 package io.murmur.voting.countersign;
 
+import io.murmur.protocol.identity.IdentitySigner;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -8,8 +10,6 @@ import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.voting.chain.DecisionNames;
 import io.murmur.voting.epoch.Epoch;
-import io.murmur.voting.epoch.SignatureCheck;
-import io.murmur.voting.epoch.VoteSigner;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +32,8 @@ public record Attestation(
             Epoch epoch,
             long millis,
             List<Hash> fingerprints,
-            VoteSigner postQuantum,
-            VoteSigner classical,
+            IdentitySigner postQuantum,
+            IdentitySigner classical,
             Hasher hasher) {
         Attestation unsigned = new Attestation(epoch.hash(), millis, List.copyOf(fingerprints), Bytes.NONE, Bytes.NONE);
         Bytes first = postQuantum.sign(subject(unsigned.statement(), hasher));

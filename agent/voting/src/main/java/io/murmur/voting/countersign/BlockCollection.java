@@ -1,12 +1,12 @@
 package io.murmur.voting.countersign;
 
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.voting.agreement.VoterSet;
 import io.murmur.voting.chain.DecisionEvent;
 import io.murmur.voting.chain.VoterDirectory;
-import io.murmur.voting.epoch.SignatureCheck;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

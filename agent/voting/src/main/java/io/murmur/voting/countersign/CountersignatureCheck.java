@@ -1,12 +1,12 @@
 package io.murmur.voting.countersign;
 
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.voting.agreement.Block;
 import io.murmur.voting.agreement.VoterSet;
 import io.murmur.voting.epoch.Epoch;
-import io.murmur.voting.epoch.SignatureCheck;
 import io.murmur.voting.proof.DecisionProof;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

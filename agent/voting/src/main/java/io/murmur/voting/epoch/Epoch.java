@@ -1,5 +1,6 @@
 package io.murmur.voting.epoch;
 
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -232,7 +233,7 @@ public record Epoch(
         from.check(number >= 0 && millis >= 0 && size > 0 && size <= VoterSet.MAX);
         List<Bytes> keys = new ArrayList<>();
         List<Standing> standings = from.list(size, each -> {
-            keys.add(each.bytes(EpochVoter.KEY_BYTES));
+            keys.add(each.bytes(SignatureCheck.PUBLIC_KEY_BYTES));
             return Standing.read(each, factors.terms().size());
         });
         boolean sorted = IntStream.range(1, keys.size()).allMatch(i -> compare(keys.get(i - 1), keys.get(i)) < 0);

@@ -9,7 +9,4 @@ import io.murmur.protocol.wire.Bytes;
  * @param weight its voting power
  * @param standing the inputs of its weight
  */
-public record EpochVoter(Bytes key, int weight, Standing standing) {
-    /** The length of a public key, in bytes. */
-    public static final int KEY_BYTES = 32;
-}
+public record EpochVoter(Bytes key, int weight, Standing standing) {}

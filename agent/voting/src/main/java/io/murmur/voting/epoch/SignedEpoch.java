@@ -1,7 +1,8 @@
 package io.murmur.voting.epoch;
 
-import static io.murmur.voting.epoch.SignatureCheck.SIGNATURE_BYTES;
+import static io.murmur.protocol.identity.SignatureCheck.SIGNATURE_BYTES;
 
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;

@@ -1,5 +1,6 @@
 package io.murmur.voting.epoch;
 
+import io.murmur.protocol.identity.Passport;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import java.util.List;

@@ -1,7 +1,10 @@
 package io.murmur.voting.epoch;
 
-import static io.murmur.voting.epoch.SignatureCheck.SIGNATURE_BYTES;
+import static io.murmur.protocol.identity.SignatureCheck.SIGNATURE_BYTES;
 
+import io.murmur.protocol.identity.IdentitySigner;
+import io.murmur.protocol.identity.SignatureCheck;
+import io.murmur.protocol.identity.SignedRecord;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
@@ -19,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record Support(Bytes key, long millis, Bytes signature) implements SignedRecord {
     private static final int FORMAT = 1;
 
-    public static Support of(VoteSigner agent, long millis, Hasher hasher) {
+    public static Support of(IdentitySigner agent, long millis, Hasher hasher) {
         Support unsigned = new Support(agent.publicKey(), millis, Bytes.NONE);
         return new Support(agent.publicKey(), millis, agent.sign(unsigned.subject(hasher)));
     }
@@ -54,7 +57,7 @@ public record Support(Bytes key, long millis, Bytes signature) implements Signed
         RecordReader from = new RecordReader(bytes);
         List<Support> statements = from.list(from.u16(), each -> {
             each.check(each.u8() == FORMAT && each.u8() == WeightRule.FACTORS.number());
-            return new Support(each.bytes(EpochVoter.KEY_BYTES), each.u64(), each.bytes(SIGNATURE_BYTES));
+            return new Support(each.bytes(SignatureCheck.PUBLIC_KEY_BYTES), each.u64(), each.bytes(SIGNATURE_BYTES));
         });
         return from.isComplete() ? statements : null;
     }

@@ -1,7 +1,8 @@
 package io.murmur.voting.proof;
 
-import static io.murmur.voting.epoch.SignatureCheck.SIGNATURE_BYTES;
+import static io.murmur.protocol.identity.SignatureCheck.SIGNATURE_BYTES;
 
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
@@ -13,7 +14,6 @@ import io.murmur.voting.agreement.Phase;
 import io.murmur.voting.agreement.Vote;
 import io.murmur.voting.agreement.VoterSet;
 import io.murmur.voting.epoch.Epoch;
-import io.murmur.voting.epoch.SignatureCheck;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;

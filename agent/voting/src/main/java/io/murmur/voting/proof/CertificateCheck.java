@@ -1,5 +1,6 @@
 package io.murmur.voting.proof;
 
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
@@ -8,7 +9,6 @@ import io.murmur.voting.agreement.QuestionResult;
 import io.murmur.voting.agreement.Vote;
 import io.murmur.voting.agreement.VoterSet;
 import io.murmur.voting.epoch.Epoch;
-import io.murmur.voting.epoch.SignatureCheck;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;

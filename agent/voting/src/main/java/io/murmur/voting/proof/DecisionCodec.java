@@ -1,6 +1,6 @@
 package io.murmur.voting.proof;
 
-import static io.murmur.voting.epoch.SignatureCheck.SIGNATURE_BYTES;
+import static io.murmur.protocol.identity.SignatureCheck.SIGNATURE_BYTES;
 
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;

@@ -1,10 +1,10 @@
 package io.murmur.voting.proof;
 
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
-import io.murmur.voting.epoch.SignatureCheck;
 import io.murmur.voting.proof.CertificateCheck.RejectionReason;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,6 @@
 package io.murmur.voting.proof;
 
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
@@ -9,7 +10,6 @@ import io.murmur.voting.agreement.Proposal;
 import io.murmur.voting.agreement.Signed;
 import io.murmur.voting.agreement.Vote;
 import io.murmur.voting.epoch.Epoch;
-import io.murmur.voting.epoch.SignatureCheck;
 import io.murmur.voting.proof.DecisionCodec.Content;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

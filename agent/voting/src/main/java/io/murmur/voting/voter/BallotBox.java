@@ -1,13 +1,13 @@
 package io.murmur.voting.voter;
 
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.identity.IdentitySigner;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.voting.chain.DecisionEvent;
 import io.murmur.voting.chain.OpenQuestion;
 import io.murmur.voting.chain.Questions;
 import io.murmur.voting.chain.VoteOutcome;
 import io.murmur.voting.epoch.Epoch;
-import io.murmur.voting.epoch.VoteSigner;
 import io.murmur.voting.proof.Ballot;
 import io.murmur.voting.proof.DecisionCodec.Content;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 /** Casts this voter's ballots and verifies those of other voters, for one epoch. */
 final class BallotBox {
     private final AgentContext local;
-    private final VoteSigner own;
+    private final IdentitySigner own;
     private final VoterSignatures signatures;
     private final Epoch epoch;
     private final Questions questions;
@@ -41,7 +41,7 @@ final class BallotBox {
      */
     BallotBox(
             AgentContext local,
-            VoteSigner own,
+            IdentitySigner own,
             VoterSignatures signatures,
             Epoch epoch,
             Questions questions,

@@ -1,12 +1,12 @@
 package io.murmur.voting.voter;
 
-import static io.murmur.voting.epoch.SignatureCheck.SIGNATURE_BYTES;
+import static io.murmur.protocol.identity.SignatureCheck.SIGNATURE_BYTES;
 
+import io.murmur.protocol.host.RecordStore;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
-import io.murmur.voting.chain.DecisionStore;
 import io.murmur.voting.proof.Ballot;
 import java.util.Collections;
 import java.util.HashMap;
@@ -23,13 +23,13 @@ public final class OwnBallots {
     /** More than can be open at once. Any excess is for questions whose results this agent missed. */
     private static final int BALLOTS_MAX = 10_000;
 
-    private final DecisionStore store;
+    private final RecordStore store;
     private final Map<Hash, Answer> answers = new HashMap<>();
 
     /** A ballot without the voter's index, which follows from the epoch. */
     private record Answer(int epoch, int choice, Bytes signature) {}
 
-    public OwnBallots(DecisionStore store) {
+    public OwnBallots(RecordStore store) {
         this.store = store;
     }
 

@@ -1,9 +1,12 @@
 package io.murmur.voting.voter;
 
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.RecordStore;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.host.TimerKinds;
+import io.murmur.protocol.identity.IdentitySigner;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
@@ -18,14 +21,11 @@ import io.murmur.voting.chain.Chain;
 import io.murmur.voting.chain.ChainPublisher;
 import io.murmur.voting.chain.DecisionEvent;
 import io.murmur.voting.chain.DecisionSettings;
-import io.murmur.voting.chain.DecisionStore;
 import io.murmur.voting.chain.NextEpoch;
 import io.murmur.voting.chain.OpenQuestion;
 import io.murmur.voting.chain.Questions;
 import io.murmur.voting.chain.VoteOutcome;
 import io.murmur.voting.chain.VoterDirectory;
-import io.murmur.voting.epoch.SignatureCheck;
-import io.murmur.voting.epoch.VoteSigner;
 import io.murmur.voting.proof.Certificate;
 import io.murmur.voting.proof.DecisionCodec;
 import io.murmur.voting.proof.DecisionCodec.Content;
@@ -50,10 +50,10 @@ public final class Voter implements OpenBlock.Context {
 
     private final AgentContext local;
     private final DecisionSettings settings;
-    private final VoteSigner own;
+    private final IdentitySigner own;
     private final VoterSignatures signatures;
     private final BallotBox box;
-    private final DecisionStore store;
+    private final RecordStore store;
     private final Chain chain;
     private final Questions questions;
     private final int self;
@@ -83,9 +83,9 @@ public final class Voter implements OpenBlock.Context {
     public Voter(
             AgentContext local,
             DecisionSettings settings,
-            VoteSigner own,
+            IdentitySigner own,
             SignatureCheck signatures,
-            DecisionStore store,
+            RecordStore store,
             Chain chain,
             Questions questions,
             int self,

@@ -1,12 +1,12 @@
 package io.murmur.voting.voter;
 
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.voting.chain.DecisionEvent;
 import io.murmur.voting.epoch.Epoch;
 import io.murmur.voting.epoch.EpochVoter;
-import io.murmur.voting.epoch.SignatureCheck;
 import java.util.List;
 
 /** Verifies that a message, possibly relayed, was signed by the voter that it names. */

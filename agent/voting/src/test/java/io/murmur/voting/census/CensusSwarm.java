@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.host.RecordStore;
+import io.murmur.protocol.identity.IdentitySigner;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Roster;
@@ -18,10 +21,7 @@ import io.murmur.voting.census.proof.AggregateScheme;
 import io.murmur.voting.census.proof.CensusCertificate;
 import io.murmur.voting.census.proof.Place;
 import io.murmur.voting.census.proof.Roll;
-import io.murmur.voting.chain.DecisionStore;
 import io.murmur.voting.chain.VoteOutcome;
-import io.murmur.voting.epoch.SignatureCheck;
-import io.murmur.voting.epoch.VoteSigner;
 import io.murmur.voting.proof.Question;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,7 +48,7 @@ final class CensusSwarm {
     private long nonces;
 
     /** One agent's keys and disk, which outlast its restarts. */
-    final class TestHost implements CensusHost, DecisionStore {
+    final class TestHost implements CensusHost, RecordStore {
         final Map<String, Bytes> disk = new TreeMap<>();
         boolean isFull;
 
@@ -73,8 +73,8 @@ final class CensusSwarm {
         }
 
         @Override
-        public VoteSigner signer() {
-            return new VoteSigner() {
+        public IdentitySigner signer() {
+            return new IdentitySigner() {
                 @Override
                 public Bytes publicKey() {
                     return TestRoll.key(id, 32);
@@ -118,7 +118,7 @@ final class CensusSwarm {
         }
 
         @Override
-        public DecisionStore store() {
+        public RecordStore store() {
             return this;
         }
 

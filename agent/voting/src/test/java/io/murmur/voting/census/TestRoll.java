@@ -1,5 +1,6 @@
 package io.murmur.voting.census;
 
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.random.SplitMix64;
@@ -9,7 +10,6 @@ import io.murmur.voting.census.proof.AggregateScheme;
 import io.murmur.voting.census.proof.Place;
 import io.murmur.voting.census.proof.Roll;
 import io.murmur.voting.census.proof.RollHeader;
-import io.murmur.voting.epoch.SignatureCheck;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;

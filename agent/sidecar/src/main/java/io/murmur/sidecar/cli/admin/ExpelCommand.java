@@ -1,11 +1,11 @@
 package io.murmur.sidecar.cli.admin;
 
+import io.murmur.sidecar.cli.authority.RevokeCommand;
+import io.murmur.sidecar.cli.authority.SigningCommand;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.enrol.Admissions;
 import io.murmur.sidecar.cli.enrol.Enrolments;
 import io.murmur.sidecar.cli.enrol.Expulsion;
-import io.murmur.sidecar.cli.voting.RevokeCommand;
-import io.murmur.sidecar.cli.voting.SigningCommand;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.EnrolmentDocument;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.demo;
 
+import io.murmur.protocol.identity.Passport;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Origin;
@@ -16,7 +17,6 @@ import io.murmur.sidecar.trust.proof.ProofPolicy;
 import io.murmur.sidecar.trust.proof.SignedProof;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.VoteSignatures;
-import io.murmur.voting.epoch.Passport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

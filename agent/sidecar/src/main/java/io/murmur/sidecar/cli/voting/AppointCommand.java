@@ -1,5 +1,7 @@
 package io.murmur.sidecar.cli.voting;
 
+import io.murmur.sidecar.cli.authority.Members;
+import io.murmur.sidecar.cli.authority.SigningCommand;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.EpochDocument;
 import io.murmur.sidecar.trust.authority.Authority;

@@ -3,6 +3,8 @@ package io.murmur.sidecar.cli.voting;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.cli.authority.Members;
+import io.murmur.sidecar.cli.authority.SigningCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.feature.admission.AdmissionDocuments.RevocationsDocument;

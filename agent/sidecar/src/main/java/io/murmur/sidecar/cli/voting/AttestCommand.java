@@ -1,6 +1,7 @@
 package io.murmur.sidecar.cli.voting;
 
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.sidecar.cli.authority.SigningCommand;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.OutputFile;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "attest",
         description = "Sign a voter set and its voters' post-quantum keys with the authority's post-quantum key.")
-final class AttestCommand extends SigningCommand {
+public final class AttestCommand extends SigningCommand {
 
     private static final String PUBLIC_KEYS = "authority-pq.pub";
 

@@ -2,6 +2,7 @@ package io.murmur.sidecar.cli.voting;
 
 import io.murmur.bls.Bls;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.cli.authority.SigningCommand;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.Table;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "roll", description = "Sign the roll: the list of the agents that vote in a census.")
-final class RollCommand extends SigningCommand {
+public final class RollCommand extends SigningCommand {
     @Parameters(
             paramLabel = "FILE",
             arity = "1..*",

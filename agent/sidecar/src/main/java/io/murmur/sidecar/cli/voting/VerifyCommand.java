@@ -1,5 +1,7 @@
 package io.murmur.sidecar.cli.voting;
 
+import io.murmur.protocol.identity.Passport;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Json;
@@ -11,8 +13,6 @@ import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import io.murmur.voting.epoch.Epoch;
-import io.murmur.voting.epoch.Passport;
-import io.murmur.voting.epoch.SignatureCheck;
 import io.murmur.voting.proof.CertificateCheck;
 import io.murmur.voting.proof.CertificateCheck.RejectionReason;
 import io.murmur.voting.proof.CertificateCheck.Verification;

@@ -1,7 +1,10 @@
 package io.murmur.sidecar.cli.voting;
 
+import io.murmur.protocol.identity.Passport;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.cli.authority.PassportCommands;
+import io.murmur.sidecar.cli.authority.SigningCommand;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.Table;
@@ -11,7 +14,6 @@ import io.murmur.sidecar.trust.authority.SwarmFileException;
 import io.murmur.voting.agreement.VoterSet;
 import io.murmur.voting.epoch.BaseWeights;
 import io.murmur.voting.epoch.Epoch;
-import io.murmur.voting.epoch.Passport;
 import io.murmur.voting.epoch.SignedEpoch;
 import io.murmur.voting.epoch.WeightRule;
 import io.murmur.voting.factor.FactorRule;
@@ -31,11 +33,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The subcommands of {@code murmur ca} that sign voter sets. */
-final class VoterSetCommands {
+public final class VoterSetCommands {
     private VoterSetCommands() {}
 
     @Command(name = "found", description = "Sign a voter set made of the agents with these passports.")
-    static final class Found extends SigningCommand {
+    public static final class Found extends SigningCommand {
 
         @Parameters(
                 paramLabel = "FILE",
@@ -173,7 +175,7 @@ final class VoterSetCommands {
     @Command(
             name = "checkpoint",
             description = "Sign the current voters and their weights, which shortens later certificates.")
-    static final class Checkpoint extends SigningCommand {
+    public static final class Checkpoint extends SigningCommand {
 
         @Parameters(paramLabel = "FILE", description = "The output of `murmur voters --out FILE`.")
         private Path file = Path.of("");

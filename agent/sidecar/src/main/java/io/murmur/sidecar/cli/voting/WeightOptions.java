@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.voting;
 
+import io.murmur.protocol.identity.Passport;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.cli.base.Display;
@@ -8,7 +9,6 @@ import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import io.murmur.voting.epoch.Epoch;
-import io.murmur.voting.epoch.Passport;
 import io.murmur.voting.epoch.Support;
 import io.murmur.voting.epoch.WeightRule;
 import io.murmur.voting.factor.FactorRule;

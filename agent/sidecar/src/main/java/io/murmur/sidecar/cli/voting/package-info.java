@@ -1,4 +1,4 @@
-/** The commands for questions, voters and the certificate authority. */
+/** The commands for questions, voters and censuses. */
 @NullMarked
 package io.murmur.sidecar.cli.voting;
 

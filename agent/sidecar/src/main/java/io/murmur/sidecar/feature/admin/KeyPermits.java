@@ -1,6 +1,8 @@
 package io.murmur.sidecar.feature.admin;
 
 import io.murmur.config.Config;
+import io.murmur.protocol.identity.Revocation;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.state.Version;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.feature.admin.OperationException.Reason;
@@ -9,8 +11,6 @@ import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.authority.DelegationFile;
 import io.murmur.sidecar.trust.authority.KeyPermit;
 import io.murmur.sidecar.trust.security.VoteSignatures;
-import io.murmur.voting.epoch.Revocation;
-import io.murmur.voting.epoch.SignatureCheck;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.murmur.sidecar.feature.admin;
 
 import io.murmur.config.Config;
+import io.murmur.protocol.identity.Revocation;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.security.Keyring;
-import io.murmur.voting.epoch.Revocation;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;

@@ -5,6 +5,8 @@ import static io.murmur.sidecar.api.http.ProblemKind.NO_AUTHORITY;
 
 import io.murmur.config.Config;
 import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.identity.Passport;
+import io.murmur.protocol.identity.Revocation;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
@@ -32,8 +34,6 @@ import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import io.murmur.voting.chain.Passports;
-import io.murmur.voting.epoch.Passport;
-import io.murmur.voting.epoch.Revocation;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;

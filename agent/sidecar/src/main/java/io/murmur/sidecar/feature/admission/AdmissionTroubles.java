@@ -2,12 +2,12 @@ package io.murmur.sidecar.feature.admission;
 
 import io.murmur.config.Config;
 import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.identity.RevocationTable;
 import io.murmur.sidecar.feature.admission.PassportAdmission.Rejection;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.trust.security.PassportAdvice;
-import io.murmur.voting.epoch.RevocationTable;
 import java.time.Duration;
 import java.time.InstantSource;
 

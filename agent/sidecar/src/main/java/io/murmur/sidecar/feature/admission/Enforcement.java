@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.admission;
 
+import io.murmur.protocol.identity.Revocation;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.Feature;
@@ -7,7 +8,6 @@ import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.View;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.pair.HostChannel;
-import io.murmur.voting.epoch.Revocation;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicBoolean;

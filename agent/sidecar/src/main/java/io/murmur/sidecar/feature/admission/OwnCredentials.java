@@ -2,6 +2,7 @@ package io.murmur.sidecar.feature.admission;
 
 import io.murmur.config.Config;
 import io.murmur.protocol.expiry.Lifetime;
+import io.murmur.protocol.identity.Passport;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.host.node.Node;
@@ -11,7 +12,6 @@ import io.murmur.sidecar.host.store.Store;
 import io.murmur.sidecar.trust.authority.PassportRequest;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
 import io.murmur.voting.chain.Passports;
-import io.murmur.voting.epoch.Passport;
 import java.lang.System.Logger;
 import java.nio.file.Path;
 import java.util.List;

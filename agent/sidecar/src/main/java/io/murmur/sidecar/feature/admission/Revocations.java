@@ -1,14 +1,14 @@
 package io.murmur.sidecar.feature.admission;
 
+import io.murmur.protocol.host.RecordStore;
+import io.murmur.protocol.identity.Revocation;
+import io.murmur.protocol.identity.TrustedRevocations;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.OwnPassport;
 import io.murmur.sidecar.trust.security.VoteSignatures;
-import io.murmur.voting.chain.DecisionStore;
-import io.murmur.voting.epoch.Revocation;
-import io.murmur.voting.epoch.TrustedRevocations;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ public final class Revocations {
     /** No authority's voting records have this prefix. */
     private static final String RECORD = "authority/revoked/";
 
-    private final DecisionStore store;
+    private final RecordStore store;
     private final Runnable onAdded;
     private final Hasher hasher = new Hasher();
     private final TrustedRevocations table;
@@ -33,7 +33,7 @@ public final class Revocations {
     private final Map<Long, Revocation> retired = new HashMap<>();
 
     /** Loads the saved revocations. {@code onAdded} runs after each new one, on the thread that added it. */
-    Revocations(List<Bytes> authorities, DecisionStore store, int capacity, Runnable onAdded) {
+    Revocations(List<Bytes> authorities, RecordStore store, int capacity, Runnable onAdded) {
         this.store = store;
         this.onAdded = onAdded;
         this.table = new TrustedRevocations(authorities, new VoteSignatures(), hasher, capacity);

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.feature.authority;
 
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.identity.Passport;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
@@ -8,7 +9,6 @@ import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.host.publish.PublishedIndex;
 import io.murmur.sidecar.trust.authority.AuthorityPlan;
-import io.murmur.voting.epoch.Passport;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 

@@ -1,6 +1,8 @@
 package io.murmur.sidecar.feature.authority;
 
 import io.murmur.hierarchical.query.facts.FactNames;
+import io.murmur.protocol.identity.Passport;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.feature.admission.PassportAdmission;
@@ -16,8 +18,6 @@ import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.security.KeyFile;
 import io.murmur.sidecar.trust.security.PassportAdvice;
 import io.murmur.sidecar.trust.security.VoteSignatures;
-import io.murmur.voting.epoch.Passport;
-import io.murmur.voting.epoch.SignatureCheck;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.murmur.sidecar.feature.authority;
 
+import io.murmur.protocol.identity.Passport;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.Scope;
@@ -13,8 +15,6 @@ import io.murmur.sidecar.trust.authority.OwnPassport;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import io.murmur.voting.chain.DecisionNames;
 import io.murmur.voting.chain.Passports;
-import io.murmur.voting.epoch.Passport;
-import io.murmur.voting.epoch.SignatureCheck;
 import io.murmur.voting.epoch.SignedEpoch;
 import io.murmur.voting.proof.StartedEpoch;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.murmur.sidecar.feature.dns;
 
 import io.murmur.sidecar.feature.service.Found;
+import io.murmur.sidecar.feature.service.Search;
 import io.murmur.sidecar.feature.service.Services;
-import io.murmur.sidecar.feature.service.Services.Search;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.netty.handler.codec.dns.DnsRecordType;

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.enrol;
 
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -9,7 +10,6 @@ import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import io.murmur.voting.epoch.EpochVoter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,7 +88,7 @@ record EnrolmentRequest(
         EnrolmentRequest request = new EnrolmentRequest(
                 from.u64(),
                 from.u64(),
-                from.bytes(EpochVoter.KEY_BYTES),
+                from.bytes(SignatureCheck.PUBLIC_KEY_BYTES),
                 from.text(Member.NAME_BYTES_MAX),
                 Credential.read(from.sized(Credential.BYTES_MAX)),
                 from.u64(),

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.enrol;
 
+import io.murmur.protocol.identity.Passport;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.trust.authority.Credential;
@@ -7,7 +8,6 @@ import io.murmur.sidecar.trust.authority.OwnPassport;
 import io.murmur.sidecar.trust.authority.PassportFile;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import io.murmur.voting.epoch.Passport;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.nio.file.Files;

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.feature.enrol;
 
 import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.identity.Passport;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
@@ -8,7 +9,6 @@ import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import io.murmur.voting.epoch.Passport;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.murmur.sidecar.feature.enrol;
 
+import io.murmur.protocol.identity.Passport;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.security.PassportAdvice;
 import io.murmur.sidecar.trust.security.SecretFile;
-import io.murmur.voting.epoch.Passport;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

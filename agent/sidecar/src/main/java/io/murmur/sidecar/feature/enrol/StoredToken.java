@@ -2,11 +2,11 @@ package io.murmur.sidecar.feature.enrol;
 
 import io.murmur.disk.DurableFiles;
 import io.murmur.disk.Readers;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.api.http.Encodings;
-import io.murmur.voting.epoch.EpochVoter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -31,7 +31,7 @@ final class StoredToken {
     static final String LOG = ".token";
 
     private static final int LOG_FORMAT = 1;
-    private static final int HEADER_BYTES = 1 + EpochVoter.KEY_BYTES + Long.BYTES + Integer.BYTES;
+    private static final int HEADER_BYTES = 1 + SignatureCheck.PUBLIC_KEY_BYTES + Long.BYTES + Integer.BYTES;
     private static final int NO_LOG = -1;
 
     private final Path directory;
@@ -85,7 +85,7 @@ final class StoredToken {
             RecordReader from = new RecordReader(Bytes.of(Files.readAllBytes(directory.resolve(name + LOG))));
             require(from.u8() == LOG_FORMAT);
             TokenTerms terms =
-                    new TokenTerms(from.bytes(EpochVoter.KEY_BYTES), authority, from.u64(), from.u32(), false);
+                    new TokenTerms(from.bytes(SignatureCheck.PUBLIC_KEY_BYTES), authority, from.u64(), from.u32(), false);
             token = new StoredToken(directory, TokenRecord.of(terms));
             require(token.name.equals(name));
             token.logged = 0;

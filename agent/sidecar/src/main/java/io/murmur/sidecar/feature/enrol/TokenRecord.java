@@ -1,8 +1,8 @@
 package io.murmur.sidecar.feature.enrol;
 
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
-import io.murmur.voting.epoch.EpochVoter;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -122,8 +122,8 @@ record TokenRecord(
     /** Reads a record, which is valid only if the reader ends complete. */
     static TokenRecord read(RecordReader from) {
         from.check(from.u8() == FORMAT);
-        TokenTerms terms =
-                new TokenTerms(from.bytes(EpochVoter.KEY_BYTES), from.u64(), from.u64(), from.u32(), from.u8() == 1);
+        TokenTerms terms = new TokenTerms(
+                from.bytes(SignatureCheck.PUBLIC_KEY_BYTES), from.u64(), from.u64(), from.u32(), from.u8() == 1);
         long deletedMillis = from.u64();
         boolean longLived = from.u8() == 1;
         from.check(terms.untilMillis() > 0 && terms.uses() > 0 && deletedMillis > 0);

@@ -1,5 +1,7 @@
 package io.murmur.sidecar.feature.enrol;
 
+import io.murmur.protocol.identity.Passport;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.feature.admission.Revocations;
@@ -9,8 +11,6 @@ import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.authority.OwnPassport;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.VoteSignatures;
-import io.murmur.voting.epoch.Passport;
-import io.murmur.voting.epoch.SignatureCheck;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Objects;

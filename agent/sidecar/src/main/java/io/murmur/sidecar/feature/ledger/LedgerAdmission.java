@@ -3,6 +3,7 @@ package io.murmur.sidecar.feature.ledger;
 import io.murmur.ledger.api.LedgerIdentity;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Refused;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -13,7 +14,6 @@ import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.VoteSignatures;
-import io.murmur.voting.epoch.SignatureCheck;
 import java.util.function.BooleanSupplier;
 
 /**

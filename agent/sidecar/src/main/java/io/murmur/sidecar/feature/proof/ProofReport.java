@@ -1,6 +1,7 @@
 package io.murmur.sidecar.feature.proof;
 
 import io.murmur.protocol.expiry.ExpiryIndex;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
@@ -16,7 +17,6 @@ import io.murmur.sidecar.trust.proof.NotProvedException;
 import io.murmur.sidecar.trust.proof.ProofPolicy;
 import io.murmur.sidecar.trust.proof.SignedProof;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import io.murmur.voting.epoch.SignatureCheck;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

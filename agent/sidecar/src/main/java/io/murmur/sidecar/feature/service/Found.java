@@ -1,7 +1,6 @@
 package io.murmur.sidecar.feature.service;
 
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
-import io.murmur.sidecar.feature.service.Services.Search;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

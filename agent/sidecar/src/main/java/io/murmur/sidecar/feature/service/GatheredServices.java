@@ -10,7 +10,6 @@ import io.murmur.hierarchical.query.gather.question.Page;
 import io.murmur.hierarchical.query.gather.question.PagedQuery;
 import io.murmur.hierarchical.query.gather.question.ServiceQuery;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
-import io.murmur.sidecar.feature.service.Services.Search;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.os.process.TaskThreads;
 import java.time.Duration;

@@ -3,7 +3,6 @@ package io.murmur.sidecar.feature.service;
 import io.murmur.hierarchical.agent.TreeView;
 import io.murmur.hierarchical.query.facts.Where;
 import io.murmur.hierarchical.tree.model.Descriptor;
-import io.murmur.sidecar.feature.service.Services.Search;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.View;
 import java.util.ArrayList;

@@ -47,7 +47,7 @@ public final class ServiceDocuments {
             @Nullable Integer total,
             @Nullable String next,
             @Nullable CoverageDocument coverage) {
-        static InstancesDocument of(String name, Found found, Services.Search search) {
+        static InstancesDocument of(String name, Found found, Search search) {
             List<InstanceDocument> nearest =
                     found.instances(search).stream().map(InstanceDocument::of).toList();
             return new InstancesDocument(name, nearest, found.total(), null, found.coverage());

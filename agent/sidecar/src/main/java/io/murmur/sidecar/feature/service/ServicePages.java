@@ -13,7 +13,6 @@ import io.murmur.sidecar.feature.service.ServiceDocuments.InstanceDocument;
 import io.murmur.sidecar.feature.service.ServiceDocuments.InstancesDocument;
 import io.murmur.sidecar.feature.service.ServiceDocuments.ServiceDocument;
 import io.murmur.sidecar.feature.service.ServiceDocuments.ServicesDocument;
-import io.murmur.sidecar.feature.service.Services.Search;
 import io.murmur.sidecar.host.node.Node;
 import java.util.List;
 import java.util.NavigableMap;

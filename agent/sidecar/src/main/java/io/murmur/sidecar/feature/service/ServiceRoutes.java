@@ -23,7 +23,6 @@ import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.service.ServiceDocuments.InstancesDocument;
 import io.murmur.sidecar.feature.service.ServiceDocuments.ServicesDocument;
 import io.murmur.sidecar.feature.service.ServiceDocuments.TargetDocument;
-import io.murmur.sidecar.feature.service.Services.Search;
 import io.murmur.sidecar.host.node.Node;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,6 @@ import io.murmur.sidecar.api.http.LatestValueStream;
 import io.murmur.sidecar.feature.service.GatheredServices.Result;
 import io.murmur.sidecar.feature.service.ServiceDocuments.InstanceDocument;
 import io.murmur.sidecar.feature.service.ServiceDocuments.InstancesDocument;
-import io.murmur.sidecar.feature.service.Services.Search;
 import io.murmur.sidecar.os.process.TaskThreads;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -2,7 +2,6 @@ package io.murmur.sidecar.feature.service;
 
 import io.murmur.config.Tags;
 import io.murmur.hierarchical.agent.TreeView;
-import io.murmur.hierarchical.query.facts.Where;
 import io.murmur.hierarchical.query.gather.Coverage;
 import io.murmur.hierarchical.query.gather.Gathered;
 import io.murmur.hierarchical.query.index.LookupStatus;
@@ -43,16 +42,6 @@ public final class Services implements Feature {
         this.proximity = new Proximity(node);
         this.index = new IndexedServices(node);
     }
-
-    /**
-     * The options of a lookup.
-     *
-     * @param where the conditions that the tags of an instance, or else of its agent, must meet
-     * @param includeUnhealthy whether to include unhealthy instances
-     * @param shuffled whether to shuffle equally near instances
-     * @param limit the maximum number of instances
-     */
-    public record Search(List<Where> where, boolean includeUnhealthy, boolean shuffled, int limit) {}
 
     /** Returns the instances of a service, nearest first. In a tree, it may block as {@link #lookUp} does. */
     public List<Instance> find(String service, Search search) {

@@ -10,7 +10,6 @@ import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.feature.service.ServiceDocuments.TargetDocument;
-import io.murmur.sidecar.feature.service.Services.Search;
 import io.murmur.sidecar.host.node.Node;
 import java.time.Duration;
 import java.util.LinkedHashMap;

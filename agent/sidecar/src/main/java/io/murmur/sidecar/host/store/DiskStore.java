@@ -5,6 +5,7 @@ import io.murmur.hierarchical.tree.group.ElectionStore;
 import io.murmur.hierarchical.tree.model.SavedTree;
 import io.murmur.hierarchical.tree.wire.SavedTreeCodec;
 import io.murmur.protocol.gossip.History;
+import io.murmur.protocol.host.RecordStore;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
@@ -12,7 +13,6 @@ import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import io.murmur.voting.chain.DecisionStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -294,7 +294,7 @@ public final class DiskStore implements Store, Saver.Source {
     }
 
     @Override
-    public DecisionStore decisions() {
+    public RecordStore decisions() {
         return decisions;
     }
 

@@ -1,9 +1,9 @@
 package io.murmur.sidecar.host.store;
 
 import io.murmur.hierarchical.tree.group.ElectionStore;
+import io.murmur.protocol.host.RecordStore;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import io.murmur.voting.chain.DecisionStore;
 import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.concurrent.CompletableFuture;
@@ -49,7 +49,7 @@ public final class EphemeralStore implements Store {
     }
 
     @Override
-    public DecisionStore decisions() {
+    public RecordStore decisions() {
         return decisions;
     }
 

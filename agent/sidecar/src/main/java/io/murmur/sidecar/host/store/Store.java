@@ -1,8 +1,8 @@
 package io.murmur.sidecar.host.store;
 
 import io.murmur.hierarchical.tree.group.ElectionStore;
+import io.murmur.protocol.host.RecordStore;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import io.murmur.voting.chain.DecisionStore;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -24,7 +24,7 @@ public interface Store extends AutoCloseable {
     ElectionStore elections();
 
     /** Returns the store of the agent's voting state. */
-    DecisionStore decisions();
+    RecordStore decisions();
 
     /**
      * Saves the incarnation unless a higher one is saved. Later runs start with a higher one, provided this save

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.host.store;
 
+import io.murmur.protocol.host.RecordStore;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.voting.chain.DecisionStore;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The agent's durable voting state. All of it is in memory, and only changes are written to the file, because it
  * includes thousands of closed questions.
  */
-final class StoredDecisions implements DecisionStore {
+final class StoredDecisions implements RecordStore {
     /** Null if there is no disk. */
     private final @Nullable Runnable save;
 

@@ -1,9 +1,9 @@
 package io.murmur.sidecar.trust.authority;
 
+import io.murmur.protocol.identity.Passport;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.voting.epoch.Passport;
-import io.murmur.voting.epoch.SignatureCheck;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,5 +1,8 @@
 package io.murmur.sidecar.trust.authority;
 
+import io.murmur.protocol.identity.Passport;
+import io.murmur.protocol.identity.Revocation;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
@@ -9,9 +12,6 @@ import io.murmur.sidecar.trust.security.VoteSignatures;
 import io.murmur.voting.countersign.Attestation;
 import io.murmur.voting.epoch.Epoch;
 import io.murmur.voting.epoch.Nominee;
-import io.murmur.voting.epoch.Passport;
-import io.murmur.voting.epoch.Revocation;
-import io.murmur.voting.epoch.SignatureCheck;
 import io.murmur.voting.epoch.SignedEpoch;
 import io.murmur.voting.epoch.WeightRule;
 import io.murmur.voting.factor.FactorRule;

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.trust.authority;
 
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -7,8 +8,6 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import io.murmur.voting.epoch.EpochVoter;
-import io.murmur.voting.epoch.SignatureCheck;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -94,7 +93,7 @@ public record AuthorityPlan(List<Bytes> before, List<Bytes> after, Bytes signatu
     private static List<Bytes> keys(RecordReader from) {
         int count = from.u8();
         from.check(count <= KEYS_MAX);
-        List<Bytes> keys = from.list(count, item -> item.bytes(EpochVoter.KEY_BYTES));
+        List<Bytes> keys = from.list(count, item -> item.bytes(SignatureCheck.PUBLIC_KEY_BYTES));
         from.check(Set.copyOf(keys).size() == count);
         return keys;
     }

@@ -1,5 +1,8 @@
 package io.murmur.sidecar.trust.authority;
 
+import io.murmur.protocol.identity.Passport;
+import io.murmur.protocol.identity.Revocation;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -8,10 +11,6 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import io.murmur.voting.epoch.EpochVoter;
-import io.murmur.voting.epoch.Passport;
-import io.murmur.voting.epoch.Revocation;
-import io.murmur.voting.epoch.SignatureCheck;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -140,9 +139,9 @@ public record Credential(Passport passport, @Nullable Delegation delegation, Lis
         Delegation delegation = Delegation.read(from);
         int count = from.u8();
         from.check(count <= FORMER_ISSUERS_MAX);
-        List<Bytes> former = from.list(count, item -> item.bytes(EpochVoter.KEY_BYTES));
+        List<Bytes> former = from.list(count, item -> item.bytes(SignatureCheck.PUBLIC_KEY_BYTES));
         Passport passport = new Passport(
-                from.bytes(EpochVoter.KEY_BYTES),
+                from.bytes(SignatureCheck.PUBLIC_KEY_BYTES),
                 0,
                 from.text(Member.NAME_BYTES_MAX),
                 delegation.principal(),

@@ -1,13 +1,13 @@
 package io.murmur.sidecar.trust.authority;
 
+import io.murmur.protocol.identity.Passport;
+import io.murmur.protocol.identity.SignatureCheck;
+import io.murmur.protocol.identity.SignedRecord;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import io.murmur.voting.epoch.EpochVoter;
-import io.murmur.voting.epoch.Passport;
-import io.murmur.voting.epoch.SignedRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +73,7 @@ public record Delegation(Bytes issuer, String principal, long untilMillis, long 
     static Delegation read(RecordReader from) {
         from.check(from.u8() == FORMAT);
         Delegation delegation = new Delegation(
-                from.bytes(EpochVoter.KEY_BYTES),
+                from.bytes(SignatureCheck.PUBLIC_KEY_BYTES),
                 from.text(Passport.PRINCIPAL_BYTES_MAX),
                 from.u64(),
                 from.u64(),

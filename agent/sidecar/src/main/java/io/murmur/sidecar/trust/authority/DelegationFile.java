@@ -1,12 +1,12 @@
 package io.murmur.sidecar.trust.authority;
 
 import io.murmur.config.Config;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import io.murmur.voting.epoch.SignatureCheck;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package io.murmur.sidecar.trust.authority;
 
+import io.murmur.protocol.identity.SignatureCheck;
+import io.murmur.protocol.identity.SignedRecord;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import io.murmur.voting.epoch.SignatureCheck;
-import io.murmur.voting.epoch.SignedRecord;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,12 +1,12 @@
 package io.murmur.sidecar.trust.authority;
 
+import io.murmur.protocol.identity.Passport;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.PassportAdvice;
 import io.murmur.sidecar.trust.security.VoteSignatures;
-import io.murmur.voting.epoch.Passport;
 import java.lang.System.Logger;
 import java.nio.file.Path;
 import java.time.Duration;

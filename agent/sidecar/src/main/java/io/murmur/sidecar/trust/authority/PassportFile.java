@@ -1,9 +1,9 @@
 package io.murmur.sidecar.trust.authority;
 
 import io.murmur.config.text.FileVersion;
+import io.murmur.protocol.identity.Passport;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.trust.security.VoteSignatures;
-import io.murmur.voting.epoch.Passport;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;

@@ -1,5 +1,7 @@
 package io.murmur.sidecar.trust.authority;
 
+import io.murmur.protocol.identity.SignatureCheck;
+import io.murmur.protocol.identity.SignedRecord;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
@@ -8,8 +10,6 @@ import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.VoteSignatures;
-import io.murmur.voting.epoch.EpochVoter;
-import io.murmur.voting.epoch.SignedRecord;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +64,7 @@ public record PassportRequest(Bytes key, String name, Bytes signature) implement
         RecordReader from = new RecordReader(bytes);
         from.check(from.u8() == FORMAT);
         PassportRequest request = new PassportRequest(
-                from.bytes(EpochVoter.KEY_BYTES), from.text(Member.NAME_BYTES_MAX), from.bytes(SIGNATURE_BYTES));
+                from.bytes(SignatureCheck.PUBLIC_KEY_BYTES), from.text(Member.NAME_BYTES_MAX), from.bytes(SIGNATURE_BYTES));
         return from.isComplete() ? request : null;
     }
 }

@@ -1,13 +1,12 @@
 package io.murmur.sidecar.trust.authority;
 
+import io.murmur.protocol.identity.Revocation;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import io.murmur.voting.epoch.EpochVoter;
-import io.murmur.voting.epoch.Revocation;
-import io.murmur.voting.epoch.SignatureCheck;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -95,7 +94,7 @@ public record RevocationList(
         RecordReader from = new RecordReader(bytes);
         from.check(from.u8() == FORMAT);
         long savedMillis = from.u64();
-        List<Bytes> authorities = from.list(from.u8(), item -> item.bytes(EpochVoter.KEY_BYTES));
+        List<Bytes> authorities = from.list(from.u8(), item -> item.bytes(SignatureCheck.PUBLIC_KEY_BYTES));
         Map<Long, Revocation> revocations = new TreeMap<>();
         for (Bytes encoded : from.list(from.u32(), item -> item.sized(Credential.BYTES_MAX))) {
             Revocation each = Revocation.read(encoded);

@@ -3,6 +3,8 @@ package io.murmur.sidecar.trust.authority;
 import io.murmur.bls.Bls;
 import io.murmur.bls.BlsPublicKey;
 import io.murmur.bls.BlsSecretKey;
+import io.murmur.protocol.identity.SignatureCheck;
+import io.murmur.protocol.identity.SignedRecord;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
@@ -11,8 +13,6 @@ import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.VoteSignatures;
-import io.murmur.voting.epoch.SignatureCheck;
-import io.murmur.voting.epoch.SignedRecord;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,6 +2,9 @@ package io.murmur.sidecar.trust.authority;
 
 import io.murmur.disk.DurableFiles;
 import io.murmur.disk.Readers;
+import io.murmur.protocol.identity.Passport;
+import io.murmur.protocol.identity.Revocation;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.trust.security.OwnerKey;
@@ -9,9 +12,6 @@ import io.murmur.voting.census.proof.CensusCertificate;
 import io.murmur.voting.countersign.Attestation;
 import io.murmur.voting.countersign.Countersignature;
 import io.murmur.voting.countersign.Countersignatures;
-import io.murmur.voting.epoch.EpochVoter;
-import io.murmur.voting.epoch.Passport;
-import io.murmur.voting.epoch.Revocation;
 import io.murmur.voting.epoch.SignedEpoch;
 import io.murmur.voting.epoch.Support;
 import io.murmur.voting.proof.DecisionProof;
@@ -51,7 +51,7 @@ public final class SwarmFile<T> {
             "AUTHORITY PUBLIC KEY",
             "The public key of a swarm's authority. Every agent and every verifier needs it.",
             key -> key,
-            (bytes, hasher) -> bytes.length() == EpochVoter.KEY_BYTES ? bytes : null);
+            (bytes, hasher) -> bytes.length() == SignatureCheck.PUBLIC_KEY_BYTES ? bytes : null);
 
     /** A step in the replacement of the authority. */
     public static final SwarmFile<AuthorityPlan> AUTHORITY_PLAN = new SwarmFile<>(

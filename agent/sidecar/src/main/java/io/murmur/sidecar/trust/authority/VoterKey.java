@@ -1,5 +1,6 @@
 package io.murmur.sidecar.trust.authority;
 
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -12,8 +13,6 @@ import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.PostQuantumKey;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import io.murmur.voting.countersign.Countersignature;
-import io.murmur.voting.epoch.EpochVoter;
-import io.murmur.voting.epoch.SignatureCheck;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +61,7 @@ public record VoterKey(Bytes key, String name, Bytes postQuantumKey, Bytes signa
         RecordReader from = new RecordReader(bytes);
         from.check(from.u8() == FORMAT);
         VoterKey read = new VoterKey(
-                from.bytes(EpochVoter.KEY_BYTES),
+                from.bytes(SignatureCheck.PUBLIC_KEY_BYTES),
                 from.text(Member.NAME_BYTES_MAX),
                 from.bytes(Countersignature.KEY_BYTES),
                 from.bytes(SignatureCheck.SIGNATURE_BYTES),

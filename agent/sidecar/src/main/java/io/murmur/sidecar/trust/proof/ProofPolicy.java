@@ -1,5 +1,6 @@
 package io.murmur.sidecar.trust.proof;
 
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Writer;
 import io.murmur.protocol.wire.Bytes;
@@ -7,7 +8,6 @@ import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.RevocationList;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import io.murmur.voting.epoch.SignatureCheck;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.murmur.sidecar.trust.proof;
 
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
-import io.murmur.voting.epoch.SignatureCheck;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;

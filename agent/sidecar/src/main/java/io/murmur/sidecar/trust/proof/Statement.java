@@ -1,5 +1,6 @@
 package io.murmur.sidecar.trust.proof;
 
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -13,7 +14,6 @@ import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import io.murmur.voting.epoch.SignatureCheck;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,6 +2,9 @@ package io.murmur.sidecar.trust.roll;
 
 import io.murmur.bls.Bls;
 import io.murmur.bls.BlsSecretKey;
+import io.murmur.protocol.host.RecordStore;
+import io.murmur.protocol.identity.IdentitySigner;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -14,9 +17,6 @@ import io.murmur.voting.census.CensusHost;
 import io.murmur.voting.census.proof.AggregateScheme;
 import io.murmur.voting.census.proof.Place;
 import io.murmur.voting.census.proof.Roll;
-import io.murmur.voting.chain.DecisionStore;
-import io.murmur.voting.epoch.SignatureCheck;
-import io.murmur.voting.epoch.VoteSigner;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -32,7 +32,7 @@ public final class AgentCensusHost implements CensusHost {
     private final OwnerKey owner;
     private final Authorities authorities;
     private final SignatureCheck signatures;
-    private final DecisionStore store;
+    private final RecordStore store;
     private final CensusBoard board;
     private @Nullable List<Place> places;
 
@@ -40,11 +40,7 @@ public final class AgentCensusHost implements CensusHost {
     private List<Bytes> checked = List.of();
 
     public AgentCensusHost(
-            OwnerKey owner,
-            Authorities authorities,
-            SignatureCheck signatures,
-            DecisionStore store,
-            CensusBoard board) {
+            OwnerKey owner, Authorities authorities, SignatureCheck signatures, RecordStore store, CensusBoard board) {
         this.owner = owner;
         this.authorities = authorities;
         this.signatures = authorities.asOne(signatures);
@@ -63,7 +59,7 @@ public final class AgentCensusHost implements CensusHost {
     }
 
     @Override
-    public VoteSigner signer() {
+    public IdentitySigner signer() {
         return owner;
     }
 
@@ -121,7 +117,7 @@ public final class AgentCensusHost implements CensusHost {
     }
 
     @Override
-    public DecisionStore store() {
+    public RecordStore store() {
         return store;
     }
 }

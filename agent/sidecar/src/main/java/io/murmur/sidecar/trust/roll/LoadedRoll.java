@@ -2,12 +2,12 @@ package io.murmur.sidecar.trust.roll;
 
 import io.murmur.bls.Bls;
 import io.murmur.bls.BlsPublicKey;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.voting.census.proof.Place;
 import io.murmur.voting.census.proof.Roll;
 import io.murmur.voting.census.proof.RollHeader;
-import io.murmur.voting.epoch.SignatureCheck;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -4,6 +4,8 @@ import io.murmur.bls.BlsPublicKey;
 import io.murmur.config.Platform;
 import io.murmur.disk.DraftFile;
 import io.murmur.disk.Readers;
+import io.murmur.protocol.identity.IdentitySigner;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
@@ -16,8 +18,6 @@ import io.murmur.sidecar.trust.security.VoteSignatures;
 import io.murmur.voting.census.proof.Place;
 import io.murmur.voting.census.proof.Roll;
 import io.murmur.voting.census.proof.RollHeader;
-import io.murmur.voting.epoch.SignatureCheck;
-import io.murmur.voting.epoch.VoteSigner;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -57,7 +57,7 @@ public final class RollFile {
      *
      * @param rows 1 to {@link RollHeader#SIZE_MAX} rows with different ids and keys, in any order
      */
-    public static RollHeader write(Path file, Collection<RollRow> rows, VoteSigner authority)
+    public static RollHeader write(Path file, Collection<RollRow> rows, IdentitySigner authority)
             throws SwarmFileException {
         List<RollRow> sorted = rows.stream()
                 .sorted(Comparator.comparing(row -> row.identity().id(), Long::compareUnsigned))
@@ -78,7 +78,7 @@ public final class RollFile {
         return header;
     }
 
-    private static void write(OutputStream file, RollHeader header, List<RollRow> rows, VoteSigner authority)
+    private static void write(OutputStream file, RollHeader header, List<RollRow> rows, IdentitySigner authority)
             throws IOException {
         CRC32 checksum = new CRC32();
         DataOutputStream out =

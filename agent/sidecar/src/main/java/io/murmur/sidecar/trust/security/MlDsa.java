@@ -1,10 +1,10 @@
 package io.murmur.sidecar.trust.security;
 
+import io.murmur.protocol.identity.IdentitySigner;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.voting.countersign.Countersignature;
-import io.murmur.voting.epoch.VoteSigner;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.security.KeyFactory;
@@ -21,7 +21,7 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /** A key pair of the JDK's ML-DSA-87, in the deterministic variant with an empty context. Keys are raw, as in FIPS 204. */
-public final class MlDsa implements VoteSigner {
+public final class MlDsa implements IdentitySigner {
 
     private static final String ALGORITHM = "ML-DSA-87";
 

@@ -1,14 +1,14 @@
 package io.murmur.sidecar.trust.security;
 
 import io.murmur.protocol.host.Signer;
+import io.murmur.protocol.identity.IdentitySigner;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Writer;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.voting.epoch.SignatureCheck;
-import io.murmur.voting.epoch.VoteSigner;
 import java.security.SecureRandom;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * seal   public key 32 bytes, signature of the content hash 64 bytes
  * </pre>
  */
-public final class OwnerKey implements Signer, VoteSigner {
+public final class OwnerKey implements Signer, IdentitySigner {
     /** The length of the secret from which a key pair is derived. */
     public static final int SECRET_BYTES = Ed25519.SECRET_KEY_SIZE;
 

@@ -2,9 +2,9 @@ package io.murmur.sidecar.trust.security;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.voting.epoch.SignatureCheck;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
 /**

@@ -8,7 +8,7 @@ import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.manual.Page;
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Encodings;
-import io.murmur.sidecar.cli.voting.SigningCommand;
+import io.murmur.sidecar.cli.authority.SigningCommand;
 import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.host.node.LyingAgent;
 import io.murmur.sidecar.host.store.DiskStore;

@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config;
+import io.murmur.protocol.host.RecordStore;
 import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.identity.Passport;
+import io.murmur.protocol.identity.Revocation;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
@@ -23,9 +26,6 @@ import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.authority.PassportRequest;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import io.murmur.voting.chain.DecisionStore;
-import io.murmur.voting.epoch.Passport;
-import io.murmur.voting.epoch.Revocation;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -215,7 +215,7 @@ class PassportAdmissionTest {
         }
         for (int seed = 0; seed < 10; seed++) {
             Collections.shuffle(all, new Random(seed));
-            DecisionStore saved = new EphemeralStore(0).decisions();
+            RecordStore saved = new EphemeralStore(0).decisions();
             Revocations revocations = new Revocations(List.of(authorityKey.publicKey()), saved, 3, () -> {});
             all.forEach(revocations::add);
             assertEquals(Set.of(4L, 5L, 6L), revocations.all().keySet());

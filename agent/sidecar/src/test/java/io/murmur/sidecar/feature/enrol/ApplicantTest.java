@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.HostPort;
+import io.murmur.protocol.identity.Passport;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.trust.authority.Authority;
 import io.murmur.sidecar.trust.authority.Credential;
@@ -14,7 +15,6 @@ import io.murmur.sidecar.trust.authority.OwnPassport;
 import io.murmur.sidecar.trust.authority.PassportRequest;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import io.murmur.voting.epoch.Passport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

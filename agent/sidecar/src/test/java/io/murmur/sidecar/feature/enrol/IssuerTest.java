@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.identity.Passport;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.os.health.Trouble;
@@ -17,7 +18,6 @@ import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.PassportRequest;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import io.murmur.voting.epoch.Passport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package io.murmur.sidecar.feature.enrol;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.protocol.identity.Passport;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.ShiftedAgent;
 import io.murmur.sidecar.trust.security.KeyFile;
 import io.murmur.sidecar.trust.security.Keyring;
-import io.murmur.voting.epoch.Passport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package io.murmur.sidecar.feature.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
@@ -12,7 +13,6 @@ import io.murmur.voting.chain.DecisionEvent;
 import io.murmur.voting.chain.DecisionView;
 import io.murmur.voting.chain.DecisionView.QuestionTally;
 import io.murmur.voting.epoch.Epoch;
-import io.murmur.voting.epoch.EpochVoter;
 import io.murmur.voting.epoch.Nominee;
 import io.murmur.voting.epoch.SignedEpoch;
 import io.murmur.voting.epoch.WeightRule;
@@ -31,7 +31,7 @@ class DecisionLinesTest {
     private static final Hash OPEN = Hash.of(0x61140b37a5c20000L, 0, 0, 0);
     private static final Hash CLOSED = Hash.of(0x7000000000000000L, 0, 0, 0);
     private static final Hash UNKNOWN = Hash.of(0x5000000000000000L, 0, 0, 0);
-    private static final Bytes BEN = Bytes.of(new byte[EpochVoter.KEY_BYTES]);
+    private static final Bytes BEN = Bytes.of(new byte[SignatureCheck.PUBLIC_KEY_BYTES]);
 
     private final Lines lines = new Lines(DecisionLines.class).all();
 

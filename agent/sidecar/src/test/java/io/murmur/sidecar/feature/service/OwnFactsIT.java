@@ -116,7 +116,7 @@ class OwnFactsIT {
     void aPeerNeverFindsTheHealthFromBeforeARestart() throws Exception {
         Sidecar peer = swarm.start();
         Sidecar first = start(FLAT);
-        Services.Search healthy = new Services.Search(List.of(), false, false, 1);
+        Search healthy = new Search(List.of(), false, false, 1);
         try (ServerSocket service = new ServerSocket(Ports.free(), 8, InetAddress.getLoopbackAddress())) {
             String spec = "{port: 80, check: {tcp: '127.0.0.1:%d', every: 1m}}".formatted(service.getLocalPort());
             first.registrations().register(ServiceSpec.read("web", spec)).join();

@@ -42,7 +42,7 @@ class ServicesIT extends InBothTopologies {
     void stop() {
         swarm.reset();
         // The index of a tree lags, and would list these instances in the next test.
-        Services.Search any = new Services.Search(List.of(), true, false, 1);
+        Search any = new Search(List.of(), true, false, 1);
         Eventually.until(() -> swarm.groups().stream()
                 .flatMap(List::stream)
                 .allMatch(agent -> agent.services().find("web", any).isEmpty()));
@@ -206,7 +206,7 @@ class ServicesIT extends InBothTopologies {
     }
 
     private static List<String> addresses(Services services, String name) {
-        return services.find(name, new Services.Search(List.of(), false, false, 10)).stream()
+        return services.find(name, new Search(List.of(), false, false, 10)).stream()
                 .map(instance -> instance.spec().address())
                 .toList();
     }

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.host.RecordStore;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.host.store.FaultyDisk.Fault;
 import io.murmur.sidecar.os.health.Troubles;
-import io.murmur.voting.chain.DecisionStore;
 import java.nio.file.Path;
 import java.util.Map;
 import org.h2.mvstore.MVStore;
@@ -91,7 +91,7 @@ class StoredDecisionsTest {
     @Test
     void savingFailsOnAFullDiskAndCatchesUpWhenSpaceIsFreed() throws StoreException {
         try (DiskStore store = open()) {
-            DecisionStore decisions = store.decisions();
+            RecordStore decisions = store.decisions();
             keep(store, Map.of("state", ONE));
             FaultyDisk.inject(Fault.FULL);
             assertFalse(decisions.persist(Map.of("state", TWO)));

@@ -20,6 +20,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.identity.Passport;
+import io.murmur.protocol.identity.Revocation;
 import io.murmur.protocol.manual.Page;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -36,8 +38,6 @@ import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.authority.RevocationList;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.security.VoteSignatures;
-import io.murmur.voting.epoch.Passport;
-import io.murmur.voting.epoch.Revocation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;

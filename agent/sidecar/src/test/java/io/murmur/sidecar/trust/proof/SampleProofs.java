@@ -1,5 +1,6 @@
 package io.murmur.sidecar.trust.proof;
 
+import io.murmur.protocol.identity.Passport;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Origin;
@@ -11,7 +12,6 @@ import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.security.BatchSigner;
 import io.murmur.sidecar.trust.security.OwnerKey;
-import io.murmur.voting.epoch.Passport;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.host.RecordStore;
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -19,8 +21,6 @@ import io.murmur.sidecar.trust.security.VoteSignatures;
 import io.murmur.voting.census.CensusHost;
 import io.murmur.voting.census.proof.Place;
 import io.murmur.voting.census.proof.Roll;
-import io.murmur.voting.chain.DecisionStore;
-import io.murmur.voting.epoch.SignatureCheck;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -126,14 +126,14 @@ class RollFileTest {
     void storedPlacesSurviveARestartButNotANewAuthority() throws IOException {
         Roll roll = TestRoll.write(folder.resolve("roll"), AUTHORITY, 1, 1);
         Place place = TestRoll.place(roll, 1);
-        DecisionStore store = new EphemeralStore(0).decisions();
+        RecordStore store = new EphemeralStore(0).decisions();
         assertNull(host(AUTHORITY, store).place(place.roll()));
         host(AUTHORITY, store).store(place);
         assertEquals(place, host(AUTHORITY, store).place(place.roll()));
         assertNull(host(TestRoll.key(99), store).place(place.roll()));
     }
 
-    private static CensusHost host(OwnerKey authority, DecisionStore store) {
+    private static CensusHost host(OwnerKey authority, RecordStore store) {
         return new AgentCensusHost(
                 TestRoll.key(1), Authorities.of(authority.publicKey()), new VoteSignatures(), store, new CensusBoard());
     }

@@ -1,12 +1,12 @@
 package io.murmur.voting.census.proof;
 
+import io.murmur.protocol.identity.SignatureCheck;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
-import io.murmur.voting.epoch.SignatureCheck;
 
 /**
  * What the authority signs of a roll: the list of the agents that may vote in a census.

@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.protocol.identity;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,68 @@
+package io.murmur.sidecar.cli.authority;
+
+import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.cli.base.Display;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.OutputFile;
+import io.murmur.sidecar.cli.base.Table;
+import io.murmur.sidecar.cli.enrol.Enrolments;
+import io.murmur.sidecar.feature.admission.AdmissionDocuments.RevocationsDocument;
+import io.murmur.sidecar.trust.authority.RevocationList;
+import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.authority.SwarmFileException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "revocations",
+        description = "List the revoked agents and retired issuers, and save them for `murmur verify`.",
+        footerHeading = "%nExample:%n",
+        footer = "  murmur revocations --out swarm.revocations")
+public final class RevocationsCommand extends ApiCommand {
+    @Option(names = "--out", paramLabel = "FILE", description = "Also save them, with the authority's signatures.")
+    private @Nullable Path file;
+
+    @Override
+    public Integer call() throws SwarmFileException {
+        String response = client().get("/v1/revocations");
+        RevocationsDocument document = Json.read(response, RevocationsDocument.class);
+        if (document.file() == null) {
+            throw new Failure(Failure.NEGATIVE, "the agent is of release 0.6 or earlier, and has no such list");
+        }
+        if (Boolean.TRUE.equals(document.partial())) {
+            warn("the list may be partial: the agent is joining, leaving, full or out of sync");
+        }
+        RevocationList list = SwarmFile.REVOCATIONS.parse(document.file());
+        if (file != null) {
+            OutputFile.write(file, document.file());
+        }
+        show(response, RevocationsDocument.class, (_, _) -> print(list));
+        if (file != null) {
+            say("saved " + file + " for `murmur verify --revocations`");
+        }
+        return 0;
+    }
+
+    private void print(RevocationList list) {
+        if (list.revocations().isEmpty() && list.retirements().isEmpty()) {
+            out().println("no agent is revoked, and no issuer is retired");
+            return;
+        }
+        Map<String, String> names = Enrolments.names(client());
+        Table table = new Table("ID", "NAME", "STATE", "SINCE");
+        list.revocations().forEach((agent, revocation) -> {
+            String id = Encodings.hex(agent);
+            table.row(id, names.getOrDefault(id, "-"), "revoked", Display.time(revocation.atMillis()));
+        });
+        list.retirements().forEach(retirement -> {
+            String id = Encodings.hex(retirement.id());
+            table.row(id, names.getOrDefault(id, "-"), "retired", "-");
+        });
+        table.print(out());
+    }
+}
