@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
-import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.RecordStore;
 import io.murmur.protocol.identity.IdentitySigner;
 import io.murmur.protocol.identity.Revocation;
@@ -57,9 +57,9 @@ public final class DecidingSwarm {
     private final Hasher hasher = new Hasher();
     private final Map<Long, Disk> disks = new HashMap<>();
     private final Map<Long, Bytes> keys = new HashMap<>();
-    private final Map<Long, AgentContext> contexts = new HashMap<>();
+    private final Map<Long, MutableContext> contexts = new HashMap<>();
     private final Swarm swarm;
-    private final BiFunction<AgentContext, Decisions, Extension> extensions;
+    private final BiFunction<MutableContext, Decisions, Extension> extensions;
     private final DecisionSettings settings;
     private final Map<String, Entry> asked = new HashMap<>();
     private Bytes authority = AUTHORITY;
@@ -82,7 +82,7 @@ public final class DecidingSwarm {
             int voters,
             long seed,
             DecisionSettings settings,
-            BiFunction<AgentContext, Decisions, Extension> extensions,
+            BiFunction<MutableContext, Decisions, Extension> extensions,
             int formingSeconds) {
         this.settings = settings;
         this.extensions = extensions;
@@ -220,7 +220,7 @@ public final class DecidingSwarm {
         return sign(key(index), subject);
     }
 
-    private Extension extension(AgentContext local) {
+    private Extension extension(MutableContext local) {
         contexts.put(local.id(), local);
         Bytes key = Objects.requireNonNull(keys.get(local.id()));
         IdentitySigner own = new IdentitySigner() {
@@ -306,7 +306,7 @@ public final class DecidingSwarm {
 
     /** Sends an arbitrary message from one agent to another. */
     void send(int from, int to, DecisionCodec.Content content) {
-        AgentContext sender = Objects.requireNonNull(contexts.get(id(from)));
+        MutableContext sender = Objects.requireNonNull(contexts.get(id(from)));
         swarm.act(from, _ -> {
             DatagramWriter datagram = sender.open(Swarm.address(to), Scope.SWARM);
             assertTrue(datagram.write(new Message.Extension(DecisionCodec.write(content))));

@@ -5,8 +5,8 @@ import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.gossip.GossipSettings;
-import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.ValueInterner;
 import io.murmur.voting.Decisions;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +46,7 @@ public record AgentFactory(Settings settings, HierarchySettings tree, boolean hi
      * @param decisions null if the agent takes no part in decisions
      */
     public Extension extension(
-            AgentContext local,
+            MutableContext local,
             KnownTree known,
             ElectionStore store,
             ValueInterner interner,

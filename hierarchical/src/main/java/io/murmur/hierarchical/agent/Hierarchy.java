@@ -27,7 +27,7 @@ import io.murmur.hierarchical.tree.reshape.LeaderDuties;
 import io.murmur.hierarchical.tree.spread.TreeDissemination;
 import io.murmur.hierarchical.tree.wire.RequestTrace;
 import io.murmur.protocol.agent.Settings;
-import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Timer;
@@ -50,6 +50,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The protocol extension for a hierarchical swarm. Dispatches every input to the component that handles it. */
 public final class Hierarchy extends MergingExtension implements Bridged, Decider {
+    private final MutableContext mutable;
     private final LocalGroups groups;
     private final TreeProtocol treeProtocol;
     private final TreeDissemination dissemination;
@@ -85,7 +86,7 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
      * @param interner deduplicates equal values among the agents of one host
      */
     public Hierarchy(
-            AgentContext local,
+            MutableContext local,
             HierarchySettings settings,
             KnownTree tree,
             ElectionStore store,
@@ -99,13 +100,14 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
      * @param decisions null if the agent takes no part in decisions
      */
     public Hierarchy(
-            AgentContext local,
+            MutableContext local,
             HierarchySettings settings,
             KnownTree tree,
             ElectionStore store,
             ValueInterner interner,
             @Nullable Decisions decisions) {
         super(local);
+        this.mutable = local;
         this.voting = decisions == null ? null : new VotingProtocols(local, decisions);
         this.groups = new LocalGroups(local, settings, store, interner, tree);
         this.treeProtocol = new TreeProtocol(local, settings, groups);
@@ -174,7 +176,7 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
 
     private FactKeeper keeper() {
         if (keeper == null) {
-            keeper = new FactKeeper(local, groups);
+            keeper = new FactKeeper(mutable, groups);
         }
         return keeper;
     }
@@ -209,7 +211,7 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
     /** Creates the bridge if it is needed and the swarm can have flat agents. */
     private void openBridgeIf(boolean needed) {
         if (needed && bridge == null && flatSettings != null) {
-            bridge = new FlatBridge(local, flatSettings, groups.settings().formation(), groups, treeProtocol.moves());
+            bridge = new FlatBridge(mutable, flatSettings, groups.settings().formation(), groups, treeProtocol.moves());
         }
     }
 

@@ -39,7 +39,7 @@ record TreeInbox(
                 // the sender has moved on, and a relay would multiply the request
                 boolean expired = message instanceof ElectionMessage.Relayable
                         && !(message instanceof ElectionMessage.Transfer)
-                        && local.isStale();
+                        && local.isInputLate();
                 if (own != null && message.group() == own.group()) {
                     treeProtocol.onElectionMessage(from, message);
                 }
@@ -78,7 +78,7 @@ record TreeInbox(
         int digest = TreeDigest.read(datagram, index);
         LocalGroup own = groups.at(0);
         if (digest != TreeDigest.NONE) {
-            if (own != null && !own.leads() && datagram.group() == local.group() && !local.isStale()) {
+            if (own != null && !own.leads() && datagram.group() == local.group() && !local.isInputLate()) {
                 own.digest(digest);
             }
         } else if (!treeProtocol.hellos().receive(index, datagram, reply)) {

@@ -11,8 +11,8 @@ import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.protocol.agent.Settings;
-import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.ValueInterner;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
@@ -106,7 +106,7 @@ public final class MixedSwarm {
         });
     }
 
-    private Hierarchy hierarchy(int index, AgentContext local) {
+    private Hierarchy hierarchy(int index, MutableContext local) {
         MemoryStore store = stores.computeIfAbsent(index, _ -> new MemoryStore());
         hierarchies.put(index, new Hierarchy(local, tree, KnownTree.NONE, store, ValueInterner.NONE));
         return hierarchy(index);

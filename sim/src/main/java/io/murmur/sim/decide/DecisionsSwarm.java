@@ -5,8 +5,8 @@ import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Identity;
 import io.murmur.protocol.agent.Settings;
-import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.host.Transitions;
 import io.murmur.protocol.host.ValueInterner;
@@ -90,7 +90,7 @@ final class DecisionsSwarm {
         return new Agent(identity, settings, host, tools, Roster.of(List.of(self)), disk.state(), home, extension);
     }
 
-    private Extension extension(AgentContext local, int index, SimulatedDisk disk) {
+    private Extension extension(MutableContext local, int index, SimulatedDisk disk) {
         Decisions decisions = new Decisions(
                 local, plan.settings(), signatures.of(index), signatures::verify, IdealSignatures.key(AUTHORITY), disk);
         CountersignPlan countersign = plan.countersign();

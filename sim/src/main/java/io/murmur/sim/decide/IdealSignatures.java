@@ -29,8 +29,9 @@ public final class IdealSignatures {
 
     /** Returns a voter's public key. Keys sort by voter index. */
     public static Bytes key(int voter) {
-        return Bytes.of(
-                ByteBuffer.allocate(SignatureCheck.PUBLIC_KEY_BYTES).putInt(voter).array());
+        return Bytes.of(ByteBuffer.allocate(SignatureCheck.PUBLIC_KEY_BYTES)
+                .putInt(voter)
+                .array());
     }
 
     /** Returns an agent's signer. */
@@ -76,7 +77,8 @@ public final class IdealSignatures {
     }
 
     private Bytes countersign(Bytes key, Hash subject) {
-        byte[] signature = sign(key.part(0, SignatureCheck.PUBLIC_KEY_BYTES), subject).toArray();
+        byte[] signature =
+                sign(key.part(0, SignatureCheck.PUBLIC_KEY_BYTES), subject).toArray();
         return Bytes.of(Arrays.copyOf(signature, Countersignature.SIGNATURE_BYTES));
     }
 

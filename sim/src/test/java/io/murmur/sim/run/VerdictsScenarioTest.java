@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.agent.Agent;
-import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.state.State;
 import io.murmur.sim.check.Coverage;
 import io.murmur.sim.scenario.Scenario;
@@ -130,7 +130,7 @@ class VerdictsScenarioTest {
         try {
             Field local = Agent.class.getDeclaredField("local");
             local.setAccessible(true);
-            ((AgentContext) local.get(agent)).state(State.of(List.of()));
+            ((MutableContext) local.get(agent)).state(State.of(List.of()));
         } catch (ReflectiveOperationException e) {
             throw new LinkageError("cannot reach the agent's state", e);
         }

@@ -3,6 +3,7 @@ package io.murmur.protocol.agent;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Endpoint;
@@ -44,7 +45,7 @@ final class DatagramHandler {
             agent.gossip().merger().mergeReceived(datagram, reply);
         }
         int digest = -1;
-        boolean stale = agent.local().isStale();
+        boolean stale = agent.local().isInputLate();
         for (int i = 0; i < datagram.size(); i++) {
             if (stale && DatagramLayout.expires(datagram.kind(i))) {
                 continue;
@@ -69,7 +70,7 @@ final class DatagramHandler {
 
     /** Enters the group that responded, and announces the agent to its members. */
     private static void join(Agent agent, long group) {
-        AgentContext local = agent.local();
+        MutableContext local = agent.local();
         if (!agent.extension().entersGroup(group)) {
             local.changeGroup(group, local.roster());
         }

@@ -6,11 +6,11 @@ import io.murmur.protocol.expiry.ExpiryWrite;
 import io.murmur.protocol.expiry.KeyExpirer;
 import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.gossip.Gossip;
-import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.ClockSkew;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.PendingActions;
 import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.host.WriteRejection;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles local writes. Each is versioned, sealed and applied, or rejected with a reason and without effect. */
 final class EntryWriter {
-    private final AgentContext local;
+    private final MutableContext local;
     private final Settings settings;
     private final Signer signer;
     private final Gossip gossip;
@@ -46,7 +46,8 @@ final class EntryWriter {
     /** Null until a version repair drops or displaces an entry that this agent may write. */
     private @Nullable AwaitedCorrections awaited;
 
-    EntryWriter(AgentContext local, Settings settings, Signer signer, Gossip gossip, Deletions deletions, State home) {
+    EntryWriter(
+            MutableContext local, Settings settings, Signer signer, Gossip gossip, Deletions deletions, State home) {
         this.local = local;
         this.settings = settings;
         this.signer = signer;

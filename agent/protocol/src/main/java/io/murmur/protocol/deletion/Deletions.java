@@ -3,8 +3,8 @@ package io.murmur.protocol.deletion;
 import io.murmur.protocol.gossip.DeletionPolicy;
 import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.gossip.History;
-import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.CollectionEvent;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.state.Entry;
@@ -20,18 +20,18 @@ public final class Deletions implements DeletionPolicy {
     static final long DETECTION_MILLIS = 30_000;
 
     private final Gossip gossip;
-    private final AgentContext local;
+    private final MutableContext local;
     private final Settlement settlement;
     private final Retention retention;
 
     /** Null unless the agent is stale. */
     private @Nullable Rejoin rejoin;
 
-    public Deletions(Gossip gossip) {
+    public Deletions(MutableContext local, Gossip gossip) {
         this.gossip = gossip;
-        this.local = gossip.local();
+        this.local = local;
         this.settlement = new Settlement(gossip);
-        this.retention = new Retention(gossip, settlement);
+        this.retention = new Retention(local, gossip, settlement);
     }
 
     /** Handles the watermark of a datagram, before its messages. */
@@ -75,7 +75,7 @@ public final class Deletions implements DeletionPolicy {
         Rejoin.Absence absence = new Rejoin.Absence(syncedMillis, gossip.sync().heardVersion(), !away);
         boolean swept = millis <= gossip.keptUpMillis() - DETECTION_MILLIS;
         return watermark > absence.seen() && !swept && hasEntryUpTo(watermark)
-                ? new Rejoin(gossip, retention, absence)
+                ? new Rejoin(local, gossip, retention, absence)
                 : null;
     }
 

@@ -3,8 +3,8 @@ package io.murmur.protocol.deletion;
 import io.murmur.protocol.expiry.ExpiryRecord;
 import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.gossip.History;
-import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.CollectionEvent;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.host.TreeLinks;
@@ -48,7 +48,7 @@ final class Rejoin implements Supplier<State> {
     private static final long FULL_STALL_NANOS = 8 * STALL_NANOS;
 
     private final Gossip gossip;
-    private final AgentContext local;
+    private final MutableContext local;
     private final Retention retention;
     private final Absence absence;
     private final long group;
@@ -94,9 +94,9 @@ final class Rejoin implements Supplier<State> {
         }
     }
 
-    Rejoin(Gossip gossip, Retention retention, Absence absence) {
+    Rejoin(MutableContext local, Gossip gossip, Retention retention, Absence absence) {
         this.gossip = gossip;
-        this.local = gossip.local();
+        this.local = local;
         this.retention = retention;
         this.absence = absence;
         this.group = local.group();

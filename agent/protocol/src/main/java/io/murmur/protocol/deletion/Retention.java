@@ -4,9 +4,9 @@ import io.murmur.protocol.expiry.KeyExpirer;
 import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.gossip.Synchronisation;
-import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
@@ -24,15 +24,15 @@ final class Retention {
     private static final int TOMBSTONE_BYTES = 160;
 
     private final Gossip gossip;
-    private final AgentContext local;
+    private final MutableContext local;
     private final Settlement settlement;
 
     /** The last limit up to which there was no tombstone. Finding that out scans the state. */
     private long tried;
 
-    Retention(Gossip gossip, Settlement settlement) {
+    Retention(MutableContext local, Gossip gossip, Settlement settlement) {
         this.gossip = gossip;
-        this.local = gossip.local();
+        this.local = local;
         this.settlement = settlement;
     }
 

@@ -20,7 +20,7 @@ public interface Extension {
         /** Creates no extension. */
         Factory NONE = local -> Extension.NONE;
 
-        Extension of(AgentContext local);
+        Extension of(MutableContext local);
     }
 
     /** Returns this protocol's dissemination strategy. Must always return the same object. */

@@ -37,7 +37,7 @@ final class Lateness {
 
     /** Records the lag of an input. A long pause says no more about the next seconds than a short one. */
     void onLag(long lagNanos, long nowNanos) {
-        long cappedNanos = Math.min(lagNanos, AgentContext.STALE_NANOS);
+        long cappedNanos = Math.min(lagNanos, AgentContext.LATE_NANOS);
         if (cappedNanos >= nanos(nowNanos)) {
             peakNanos = cappedNanos;
             peakedNanos = nowNanos;

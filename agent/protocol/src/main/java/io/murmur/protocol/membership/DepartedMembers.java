@@ -1,8 +1,8 @@
 package io.murmur.protocol.membership;
 
-import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
@@ -34,7 +34,7 @@ final class DepartedMembers {
 
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
-    private final AgentContext local;
+    private final MutableContext local;
     private final List<Gone> all = new ArrayList<>(1);
     private int next;
 
@@ -46,7 +46,7 @@ final class DepartedMembers {
      */
     private record Gone(long id, long sinceMillis, boolean died, boolean graceful) {}
 
-    DepartedMembers(AgentContext local) {
+    DepartedMembers(MutableContext local) {
         this.local = local;
     }
 

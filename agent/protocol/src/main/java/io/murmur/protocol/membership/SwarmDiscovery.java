@@ -1,8 +1,8 @@
 package io.murmur.protocol.membership;
 
-import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.roster.Address;
@@ -26,7 +26,7 @@ public final class SwarmDiscovery {
     /** Attempts to reach remembered members before the agent continues alone: 30 s with the default settings. */
     private static final int REMEMBERED_ATTEMPTS = 11;
 
-    private final AgentContext local;
+    private final MutableContext local;
     private final MembershipSettings settings;
     private final Extension extension;
     private List<Address> seeds = List.of();
@@ -41,7 +41,7 @@ public final class SwarmDiscovery {
     /** Join attempts since the start; 0 once the agent has joined. */
     private int attempts;
 
-    SwarmDiscovery(AgentContext local, MembershipSettings settings, Extension extension) {
+    SwarmDiscovery(MutableContext local, MembershipSettings settings, Extension extension) {
         this.local = local;
         this.settings = settings;
         this.extension = extension;

@@ -239,7 +239,7 @@ public final class Paths implements Connectivity {
 
     private void respond(Request request, long sender, Address from, boolean relayed) {
         List<Address> candidates = request.candidates();
-        if (local.isStale() || !budget.tryAcquire(sender, 1 + 2 * candidates.size(), local.nowNanos())) {
+        if (local.isInputLate() || !budget.tryAcquire(sender, 1 + 2 * candidates.size(), local.nowNanos())) {
             return;
         }
         for (int i = 0; i < candidates.size(); i++) {

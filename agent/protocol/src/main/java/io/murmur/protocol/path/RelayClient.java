@@ -85,7 +85,7 @@ final class RelayClient {
 
     /** Sends a heartbeat, or repeats it. */
     void tick() {
-        misses += awaitsResponse && !local.isStale() ? 1 : 0;
+        misses += awaitsResponse && !local.isInputLate() ? 1 : 0;
         quiet += awaitsResponse ? 0 : 1;
         if (offer != null && needsAnother()) {
             take(offer);

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.SeededRandom;
 import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.roster.Address;
@@ -27,14 +27,14 @@ class DeliveryDelayTest {
     private static final GossipSettings SETTINGS = GossipSettings.lan();
 
     private long nowNanos = 1_700_000_000 * SECOND;
-    private final AgentContext local = local(10);
+    private final MutableContext local = local(10);
     private final DeliveryDelay deliveryDelay = new DeliveryDelay(local, SETTINGS);
 
-    private AgentContext local(int members) {
+    private MutableContext local(int members) {
         Roster roster = Roster.of(LongStream.rangeClosed(1, members)
                 .mapToObj(id -> new Member(id, new Address(0, id, 7946), 0, Status.ALIVE, ""))
                 .toList());
-        AgentContext agent = new AgentContext(
+        MutableContext agent = new MutableContext(
                 1,
                 new RecordingHost(),
                 Tools.plain(entry -> true),

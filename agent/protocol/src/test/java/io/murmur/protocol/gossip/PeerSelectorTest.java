@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.SeededRandom;
 import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.host.Toolkit;
@@ -32,12 +32,12 @@ class PeerSelectorTest {
 
     private final PeerTable contacts = new PeerTable(256);
 
-    private static AgentContext agent(int peers) {
+    private static MutableContext agent(int peers) {
         Toolkit tools = Tools.plain(entry -> true);
         List<Member> all = LongStream.rangeClosed(0, peers)
                 .mapToObj(id -> new Member(id, new Address(0, id, 1), 0, Status.ALIVE, ""))
                 .toList();
-        return new AgentContext(
+        return new MutableContext(
                 peers,
                 new RecordingHost(),
                 tools,
@@ -49,7 +49,7 @@ class PeerSelectorTest {
     }
 
     private static int[] chosen(@Nullable PeerTable table, int peers, int rounds, int count) {
-        AgentContext local = agent(peers);
+        MutableContext local = agent(peers);
         int[] times = new int[peers + 1];
         @Nullable Member[] into = new Member[count];
         for (int i = 0; i < rounds; i++) {
@@ -75,7 +75,7 @@ class PeerSelectorTest {
 
     @Test
     void aMemberOfAGroupGreetsFewPeersAtOnceAndAllInTheEnd() {
-        AgentContext local = agent(PEERS);
+        MutableContext local = agent(PEERS);
         local.changeGroup(1, local.roster());
         Set<Address> paired = new HashSet<>();
         ((RecordingHost) local.host()).proveSenders().unpaired(address -> !paired.contains(address));
@@ -149,7 +149,7 @@ class PeerSelectorTest {
 
     @Test
     void aTimeoutCountsAsARoundTripOfThatLength() {
-        AgentContext local = agent(PEERS);
+        MutableContext local = agent(PEERS);
         Exchanges exchanges = new Exchanges(local, false);
         exchanges.startRound(2, 0);
         int answered = exchanges.open(1);
@@ -163,7 +163,7 @@ class PeerSelectorTest {
 
     @Test
     void anExchangeIsClosedOnceAndOnlyByItsPeer() {
-        AgentContext local = agent(PEERS);
+        MutableContext local = agent(PEERS);
         Exchanges exchanges = new Exchanges(local, false);
         exchanges.startRound(3, 0);
         int[] numbers = {exchanges.open(0), exchanges.open(1), exchanges.open(2)};

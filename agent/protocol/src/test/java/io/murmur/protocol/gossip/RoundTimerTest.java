@@ -3,7 +3,7 @@ package io.murmur.protocol.gossip;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.SeededRandom;
 import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.roster.Roster;
@@ -25,7 +25,7 @@ class RoundTimerTest {
     private static final int AWAKE = 6;
 
     private final RecordingHost host = new RecordingHost();
-    private final AgentContext local = new AgentContext(
+    private final MutableContext local = new MutableContext(
             Swarm.member(0).id(),
             host,
             Tools.plain(entry -> true),

@@ -36,15 +36,15 @@ class AgentContextTest {
     private final RecordingHost host = new RecordingHost();
     private final Toolkit tools = Tools.plain(entry -> true);
 
-    private AgentContext local(int datagramsMax, Member... others) {
+    private MutableContext local(int datagramsMax, Member... others) {
         return local(new SendBudget(datagramsMax, 1_000), others);
     }
 
-    private AgentContext local(SendBudget budget, Member... others) {
+    private MutableContext local(SendBudget budget, Member... others) {
         List<Member> all = new ArrayList<>(List.of(others));
         all.add(member(1, Status.ALIVE));
         State state = State.empty(Limits.DEFAULT);
-        return new AgentContext(
+        return new MutableContext(
                 1, host, tools, new SeededRandom(9), budget, Roster.of(all), state, new HybridClock(0, 1_000));
     }
 
@@ -58,7 +58,7 @@ class AgentContextTest {
 
     @Test
     void anotherDatagramDoesNotOverwriteAnOpenReply() {
-        AgentContext local = local(10);
+        MutableContext local = local(10);
         Reply reply = tools.reply().reset(local, PEER, Scope.GROUP);
 
         reply.add(new Message.Ack(1));
@@ -75,7 +75,7 @@ class AgentContextTest {
 
     @Test
     void sendsNoMoreThanItsBudgetInAnInterval() {
-        AgentContext local = local(3);
+        MutableContext local = local(3);
         local.now(5_000);
         for (int i = 0; i < 10; i++) {
             assertEquals(i < 3, local.send(PEER, new Message.Same(i)));
@@ -95,7 +95,7 @@ class AgentContextTest {
     /** Part of the budget is reserved for urgent messages, which may also use the rest. */
     @Test
     void urgentMessagesHaveAReservedBudget() {
-        AgentContext local = local(new SendBudget(5, 5, 2, 1_000));
+        MutableContext local = local(new SendBudget(5, 5, 2, 1_000));
         local.now(5_000);
         for (int i = 0; i < 4; i++) {
             assertEquals(i < 3, local.send(PEER, new Message.Same(i)));
@@ -113,7 +113,7 @@ class AgentContextTest {
     /** Datagrams without entries are still sent, and the reply reports that it was throttled. */
     @Test
     void sendsNoMoreEntriesThanItsPayloadBudgetInAnInterval() {
-        AgentContext local = local(new SendBudget(10, 2, 0, 1_000));
+        MutableContext local = local(new SendBudget(10, 2, 0, 1_000));
         for (int interval = 5; interval < 8; interval++) {
             local.now(interval * 1_000L);
             Reply reply = new Reply().reset(local, PEER, Scope.GROUP);
@@ -145,7 +145,7 @@ class AgentContextTest {
             int all = 2 + random.nextInt(12);
             int kept = random.nextInt(all);
             SendBudget budget = new SendBudget(all, 1 + random.nextInt(all), kept, 1_000);
-            AgentContext local = local(budget);
+            MutableContext local = local(budget);
             int waiting = 1 + random.nextInt(Math.min(budget.payloadsMax(), all - kept));
             local.limiter().reserveForEntries(waiting);
             local.now(interval * 1_000L);
@@ -165,7 +165,7 @@ class AgentContextTest {
 
     @Test
     void honoursTheReservesForEntriesResponsesAndUrgentMessages() {
-        AgentContext local = local(new SendBudget(12, 4, 2, 1_000));
+        MutableContext local = local(new SendBudget(12, 4, 2, 1_000));
         local.now(5_000);
         assertTrue(local.send(PEER, new Message.Same(0)));
         local.limiter().reserveForEntries(4);
@@ -184,7 +184,7 @@ class AgentContextTest {
         assertEquals(10, others(local), "nothing is queued");
     }
 
-    private static int others(AgentContext local) {
+    private static int others(MutableContext local) {
         int count = 0;
         while (local.send(PEER, new Message.Same(count))) {
             count++;
@@ -195,7 +195,7 @@ class AgentContextTest {
     /** Computing a root is expensive. */
     @Test
     void sendsItsRootOnlyWithMessagesThatNeedIt() {
-        AgentContext local = local(100);
+        MutableContext local = local(100);
         local.state(local.state().apply(List.of(entry(1))));
         long hashes = tools.hasher().count();
         local.send(PEER, new Message.Offer(1, 2, 3));
@@ -219,7 +219,7 @@ class AgentContextTest {
         SendBudget budget = SendBudget.ofBandwidth(1 << 20, 0, 0, 200_000_000);
         Address to = Swarm.address(1);
         for (int size : new int[] {1, 100, 1_000}) {
-            AgentContext local = local(budget);
+            MutableContext local = local(budget);
             Message message = new Message.Extension(Bytes.of(new byte[size]));
             int cost = DatagramLayout.HEADER_BYTES + 3 + size + SendBudget.OVERHEAD_BYTES;
             int sent = 0;
@@ -247,7 +247,7 @@ class AgentContextTest {
 
     @Test
     void timeNeverGoesBack() {
-        AgentContext local = local(1);
+        MutableContext local = local(1);
         local.now(7);
         local.now(3);
         assertEquals(7, local.nowNanos());
@@ -255,7 +255,7 @@ class AgentContextTest {
 
     @Test
     void drawsOnlyLivePeers() {
-        AgentContext local = local(1, member(2, Status.ALIVE), member(3, Status.DEAD), member(4, Status.SUSPECT));
+        MutableContext local = local(1, member(2, Status.ALIVE), member(3, Status.DEAD), member(4, Status.SUSPECT));
         boolean[] met = new boolean[5];
         for (int i = 0; i < 500; i++) {
             Member peer = local.randomPeer();
@@ -276,7 +276,7 @@ class AgentContextTest {
         for (int i = 0; i < others.length; i++) {
             others[i] = member((i + 2) * 0x9E3779B97F4A7C15L, i == 1_234 ? Status.ALIVE : Status.DEAD);
         }
-        AgentContext local = local(1, others);
+        MutableContext local = local(1, others);
         for (int i = 0; i < 20; i++) {
             assertEquals(others[1_234], local.randomPeer());
         }

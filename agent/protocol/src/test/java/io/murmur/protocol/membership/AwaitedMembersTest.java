@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.murmur.protocol.agent.Settings;
-import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.testing.Rig;
@@ -54,7 +54,7 @@ class AwaitedMembersTest {
 
     @Test
     void aMemberWhoseLeaveWasBeingCheckedIsNotAwaitedInTheNextGroup() {
-        AgentContext[] local = new AgentContext[1];
+        MutableContext[] local = new MutableContext[1];
         Rig rig = new Rig(4, Settings.lan(), context -> {
             local[0] = context;
             return new Extension() {};

@@ -4,9 +4,9 @@ import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Identity;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
-import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.SeededRandom;
 import io.murmur.protocol.host.Toolkit;
@@ -60,7 +60,8 @@ public final class Swarm {
     private long order;
 
     /** @param source the source address of its datagrams */
-    private record Node(Agent agent, AgentContext local, RecordingHost host, Address source, int life, boolean runs) {}
+    private record Node(
+            Agent agent, MutableContext local, RecordingHost host, Address source, int life, boolean runs) {}
 
     private record Occurrence(long atNanos, long order, int node, int life, Consumer<Agent> what) {}
 
@@ -174,7 +175,7 @@ public final class Swarm {
         // SplitMix64 advances by a constant, so seeds that differ by a multiple of it would yield overlapping sequences
         long agentSeed = new SeededRandom(seed ^ Long.reverse(member.id() + life)).nextLong();
         Identity identity = new Identity(member, Seals.of(member.id()), agentSeed, lastVersion);
-        AgentContext[] local = new AgentContext[1];
+        MutableContext[] local = new MutableContext[1];
         Extension.Factory grouping = own -> {
             local[0] = own;
             if (extension != null) {
@@ -189,7 +190,7 @@ public final class Swarm {
 
     /** Opens a long link from one agent to an agent of another group. */
     public void link(int from, int to) {
-        AgentContext local = nodes.get(from).local;
+        MutableContext local = nodes.get(from).local;
         act(from, _ -> {
             local.now(nowNanos);
             local.openLink(address(to), member(to).id());

@@ -1,6 +1,6 @@
 package io.murmur.protocol.testing;
 
-import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.SeededRandom;
 import io.murmur.protocol.host.SendBudget;
 import io.murmur.protocol.roster.Roster;
@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /** An agent context with a recording host and a manual clock, for component tests. */
 public final class TestContext {
     public final RecordingHost host = new RecordingHost();
-    public final AgentContext local;
+    public final MutableContext local;
 
     /** Creates agent 0 of a group of this size. */
     public TestContext(long seed, int members) {
@@ -24,7 +24,7 @@ public final class TestContext {
         host.signingAs(Swarm.member(agent).id());
         Roster roster =
                 Roster.of(IntStream.range(0, members).mapToObj(Swarm::member).toList());
-        local = new AgentContext(
+        local = new MutableContext(
                 Swarm.member(agent).id(),
                 host,
                 Tools.plain(entry -> true),

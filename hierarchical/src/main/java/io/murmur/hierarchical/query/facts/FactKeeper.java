@@ -4,6 +4,7 @@ import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 public final class FactKeeper {
-    private final AgentContext local;
+    private final MutableContext local;
     private final LocalGroups groups;
 
     /** This agent's facts. A tombstone stands for a deletion that has yet to be written. */
@@ -42,7 +43,7 @@ public final class FactKeeper {
     private @Nullable State checked;
     private @Nullable Roster swept;
 
-    public FactKeeper(AgentContext local, LocalGroups groups) {
+    public FactKeeper(MutableContext local, LocalGroups groups) {
         this.local = local;
         this.groups = groups;
         this.group = local.group();

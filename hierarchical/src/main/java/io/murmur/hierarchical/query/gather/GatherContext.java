@@ -53,7 +53,7 @@ public record GatherContext(
         if (level == 0) {
             // The members of a group that stays leaderless move to others, and are in no roster on the way.
             changing = membership == null
-                    || local.isStale() // news of a move may be waiting behind this input
+                    || local.isInputLate() // news of a move may be waiting behind this input
                     || groups.isAccounting()
                     || groups.mayBeAskedTwice()
                     || AwaitedMembers.hasUnlisted(local)

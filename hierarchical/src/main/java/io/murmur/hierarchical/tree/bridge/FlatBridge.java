@@ -6,7 +6,7 @@ import io.murmur.hierarchical.tree.join.GroupMoves;
 import io.murmur.hierarchical.tree.join.Startup;
 import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.protocol.agent.Settings;
-import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
@@ -43,7 +43,7 @@ public final class FlatBridge {
     /** The number of offers that fit into any datagram. Long links carry the rest of a batch. */
     private static final int OFFERS_MAX = 16;
 
-    private final AgentContext local;
+    private final MutableContext local;
     private final Settings settings;
     private final FormationSettings formation;
     private final LocalGroups groups;
@@ -68,7 +68,11 @@ public final class FlatBridge {
     private record Sighting(Contact agent, long nanos) {}
 
     public FlatBridge(
-            AgentContext local, Settings settings, FormationSettings formation, LocalGroups groups, GroupMoves moves) {
+            MutableContext local,
+            Settings settings,
+            FormationSettings formation,
+            LocalGroups groups,
+            GroupMoves moves) {
         this.local = local;
         this.settings = settings;
         this.formation = formation;

@@ -5,6 +5,7 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Host;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Timer;
@@ -43,7 +44,7 @@ final class FlatMembership implements Host {
     private static final long TURN_MASK = (1L << GENERATION_SHIFT) - 1;
 
     private final AgentContext local;
-    private final AgentContext flat;
+    private final MutableContext flat;
     private final Membership membership;
     private final long roundNanos;
     private final long generation;
@@ -58,7 +59,7 @@ final class FlatMembership implements Host {
         this.local = local;
         this.generation = generation & GENERATION_MASK;
         this.roundNanos = settings.gossip().hotIntervalNanos();
-        this.flat = new AgentContext(
+        this.flat = new MutableContext(
                 local.id(),
                 this,
                 local.tools(),

@@ -11,7 +11,7 @@ import io.murmur.hierarchical.tree.model.SavedTree;
 import io.murmur.hierarchical.tree.wire.ElectionMessage;
 import io.murmur.hierarchical.tree.wire.Ids;
 import io.murmur.hierarchical.tree.wire.TreeMessage;
-import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.host.TimerKinds;
 import io.murmur.protocol.host.ValueInterner;
@@ -51,7 +51,7 @@ public final class LocalGroups extends TreeKnowledge {
      * @param tree the initial view of the tree, or {@link KnownTree#NONE}
      */
     public LocalGroups(
-            AgentContext local,
+            MutableContext local,
             HierarchySettings settings,
             ElectionStore store,
             ValueInterner interner,

@@ -5,7 +5,7 @@ import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.hierarchical.tree.model.SwarmTerm;
-import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.ValueInterner;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * superclass of {@link LocalGroups}, and not a field, so that it costs an idle agent no object.
  */
 public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, ValueInterner permits LocalGroups {
-    final AgentContext local;
+    final MutableContext local;
     final HierarchySettings settings;
     final ElectionStore store;
     private final ValueInterner interner;
@@ -37,7 +37,7 @@ public abstract sealed class TreeKnowledge implements Supplier<KnownTree>, Value
     private long reachedNanos = Long.MAX_VALUE;
 
     TreeKnowledge(
-            AgentContext local,
+            MutableContext local,
             HierarchySettings settings,
             ElectionStore store,
             ValueInterner interner,

@@ -4,7 +4,7 @@ import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.hierarchical.tree.wire.SpreadCodec;
 import io.murmur.hierarchical.tree.wire.SpreadMessage;
-import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.SeededRandom;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.host.Toolkit;
@@ -37,7 +37,7 @@ final class MulticastFixture {
 
     final RecordingHost host = new RecordingHost();
     final SpreadSettings settings = SpreadSettings.lan().withBounds(1 << 20, 20, 32);
-    final AgentContext local;
+    final MutableContext local;
     final Budget budget;
     final UpdateRate rate;
     private final Toolkit tools = Tools.plain(entry -> true);
@@ -47,7 +47,7 @@ final class MulticastFixture {
     MulticastFixture(int index, int members) {
         Roster roster =
                 Roster.of(IntStream.range(0, members).mapToObj(Swarm::member).toList());
-        local = new AgentContext(
+        local = new MutableContext(
                 Swarm.member(index).id(),
                 host,
                 tools,

@@ -84,8 +84,8 @@ final class StoredToken {
         } else {
             RecordReader from = new RecordReader(Bytes.of(Files.readAllBytes(directory.resolve(name + LOG))));
             require(from.u8() == LOG_FORMAT);
-            TokenTerms terms =
-                    new TokenTerms(from.bytes(SignatureCheck.PUBLIC_KEY_BYTES), authority, from.u64(), from.u32(), false);
+            TokenTerms terms = new TokenTerms(
+                    from.bytes(SignatureCheck.PUBLIC_KEY_BYTES), authority, from.u64(), from.u32(), false);
             token = new StoredToken(directory, TokenRecord.of(terms));
             require(token.name.equals(name));
             token.logged = 0;

@@ -64,7 +64,9 @@ public record PassportRequest(Bytes key, String name, Bytes signature) implement
         RecordReader from = new RecordReader(bytes);
         from.check(from.u8() == FORMAT);
         PassportRequest request = new PassportRequest(
-                from.bytes(SignatureCheck.PUBLIC_KEY_BYTES), from.text(Member.NAME_BYTES_MAX), from.bytes(SIGNATURE_BYTES));
+                from.bytes(SignatureCheck.PUBLIC_KEY_BYTES),
+                from.text(Member.NAME_BYTES_MAX),
+                from.bytes(SIGNATURE_BYTES));
         return from.isComplete() ? request : null;
     }
 }
