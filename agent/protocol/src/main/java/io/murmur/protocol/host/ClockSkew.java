@@ -187,8 +187,8 @@ public final class ClockSkew {
         if (pendingSinceNanos == NEVER) {
             pendingSinceNanos = local.nowNanos();
         }
-        // a delayed datagram cannot make this clock look behind, and writes in the meantime would be too old
-        boolean behind = skewNanos == 0 && found < -driftNanosMax && table == timestamps;
+        // a delayed datagram cannot make the time in use look behind, and writes in the meantime would be too old
+        boolean behind = found + followedNanos < -driftNanosMax && table == timestamps;
         if (immediately || behind || local.nowNanos() - pendingSinceNanos >= CONFIRM_NANOS) {
             long before = wallNanos();
             pendingSinceNanos = NEVER;
