@@ -123,7 +123,7 @@ class MemberCommandsIT {
     void doctorExaminesAnOldAgent() {
         serveOldRoster();
         assertEquals(
-                "all is well: ada is in a swarm of 2; 1 dead, see `murmur members`",
+                "ada is in a swarm of 2; 1 dead, see `murmur members`",
                 run("doctor").expect(0).lines().findFirst().orElseThrow());
     }
 

@@ -90,7 +90,8 @@ public final class DoctorCommand extends ApiCommand {
 
     private void describe(SwarmCheck swarm, boolean well) {
         if (well) {
-            out().println("all is well: " + swarm.summary());
+            // A dead member is not a finding, so it leaves the exit code at 0.
+            out().println((swarm.swarm().dead() == 0 ? "all is well: " : "") + swarm.summary());
         } else if (swarm.swarm().coverage().agents() > 1) {
             out().println(swarm.summary());
         }
