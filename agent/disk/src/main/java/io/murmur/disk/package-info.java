@@ -1,4 +1,7 @@
-/** Changes to files that survive a crash or a power cut, and deadlines for erasure. No other code renames a file. */
+/**
+ * Changes to files that survive a crash or a power cut, deadlines for erasure, and temporary directories. No other code
+ * renames a file.
+ */
 @NullMarked
 package io.murmur.disk;
 

@@ -1,5 +1,6 @@
 package io.murmur.sim.program;
 
+import io.murmur.disk.TemporaryDirectory;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -32,7 +33,7 @@ final class CompiledSources extends ClassLoader {
                         + classPath + " -d classes " + sources.getFirst()
                         + "`, and give --program CLASS --program-path classes"));
         libraries.forEach(library -> classPath.append(File.pathSeparator).append(library));
-        Path output = Files.createTempDirectory("murmur-program");
+        Path output = TemporaryDirectory.create("murmur-program");
         try {
             List<String> arguments = new ArrayList<>(
                     List.of("-proc:none", "-nowarn", "-g", "-cp", classPath.toString(), "-d", output.toString()));

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.api.http;
 
 import io.murmur.disk.DurableFiles;
-import io.murmur.sidecar.os.process.TemporaryDirectory;
+import io.murmur.disk.TemporaryDirectory;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -14,15 +14,24 @@ public final class SocketPath implements AutoCloseable {
     /** The size of {@code sun_path} is 104 on macOS, and 108 on Linux. */
     private static final int BYTES_MAX = 102;
 
+    /** The length of {@code /murmurNUMBER/d/}, with a number of 20 digits. */
+    private static final int LINK_BYTES_MAX = 30;
+
     private final Path file;
     private final @Nullable Path link;
 
     public SocketPath(Path file) throws IOException {
         this.file = file;
-        this.link = file.toString().getBytes(StandardCharsets.UTF_8).length <= BYTES_MAX
+        this.link = bytes(file) <= BYTES_MAX
                 ? null
                 : Files.createSymbolicLink(
-                        TemporaryDirectory.create("murmur").resolve("d"), DurableFiles.parent(file.toAbsolutePath()));
+                        TemporaryDirectory.create("murmur", BYTES_MAX - LINK_BYTES_MAX - bytes(file.getFileName()))
+                                .resolve("d"),
+                        DurableFiles.parent(file.toAbsolutePath()));
+    }
+
+    private static int bytes(Path path) {
+        return path.toString().getBytes(StandardCharsets.UTF_8).length;
     }
 
     public UnixDomainSocketAddress address() {

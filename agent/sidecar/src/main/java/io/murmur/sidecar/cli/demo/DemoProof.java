@@ -1,6 +1,7 @@
 package io.murmur.sidecar.cli.demo;
 
 import io.murmur.protocol.identity.Passport;
+import io.murmur.disk.TemporaryDirectory;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Origin;
@@ -8,7 +9,6 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.feature.proof.ProofReport;
 import io.murmur.sidecar.feature.proof.ProofSigner;
 import io.murmur.sidecar.host.node.Node;
-import io.murmur.sidecar.os.process.TemporaryDirectory;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.proof.KeyClaim;
@@ -16,6 +16,7 @@ import io.murmur.sidecar.trust.proof.NotProvedException;
 import io.murmur.sidecar.trust.proof.ProofPolicy;
 import io.murmur.sidecar.trust.proof.SignedProof;
 import io.murmur.sidecar.trust.security.OwnerKey;
+import io.murmur.sidecar.trust.security.SecretFile;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,7 +57,8 @@ final class DemoProof {
         agents.forEach(Sidecar::close);
 
         ProofReport report = verify(file, trusted);
-        print.accept("   murmur verify " + file + " --authority " + trusted + " --signers " + SIGNERS);
+        print.accept("   murmur verify " + SecretFile.quoted(file) + " --authority " + SecretFile.quoted(trusted)
+                + " --signers " + SIGNERS);
         print.accept("   verified: "
                 + report.signers().stream()
                         .map(ProofPolicy.Signer::name)
