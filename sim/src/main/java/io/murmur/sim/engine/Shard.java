@@ -668,7 +668,7 @@ final class Shard implements ShardPrograms.Shard {
         if (followsExchanges) {
             ShardPrograms.Shard.super.roundStarted(contacts, rumours);
         } else {
-            counters.events[EventKind.ROUND_BEGAN.index()]++;
+            counters.events[EventKind.ROUND_STARTED.index()]++;
         }
     }
 
@@ -677,7 +677,7 @@ final class Shard implements ShardPrograms.Shard {
         if (followsExchanges) {
             ShardPrograms.Shard.super.digestHandled(exchange, peer, agreement);
         } else {
-            counters.events[EventKind.DIGEST_ANSWERED.index()]++;
+            counters.events[EventKind.DIGEST_HANDLED.index()]++;
         }
     }
 
@@ -686,7 +686,7 @@ final class Shard implements ShardPrograms.Shard {
         if (followsExchanges) {
             ShardPrograms.Shard.super.exchanged(exchange, peer, agreement, durationNanos);
         } else {
-            counters.events[EventKind.EXCHANGE_ENDED.index()]++;
+            counters.events[EventKind.EXCHANGE_COMPLETED.index()]++;
         }
     }
 }

@@ -283,7 +283,7 @@ final class ExpectationChecks {
     private void checkWritesAccepted(List<Violation> all) {
         SwarmPrograms programs = swarm.plan().programs();
         long reported =
-                swarm.counters().events(EventKind.WRITE_REFUSED) - (programs == null ? 0 : programs.rejections());
+                swarm.counters().events(EventKind.WRITE_REJECTED) - (programs == null ? 0 : programs.rejections());
         if (writers.waiting() > 0 || reported != writers.rejections()) {
             String what = writers.waiting() + " writes were never accepted; writers were rejected "
                     + writers.rejections() + " times, and agents reported " + reported;

@@ -55,7 +55,7 @@ class LongChurnTest {
                     members[window] = Math.max(members[window], agent.roster().size());
                 }
             }
-            refused = swarm.counters().events(EventKind.WRITE_REFUSED);
+            refused = swarm.counters().events(EventKind.WRITE_REJECTED);
         }
     }
 
