@@ -39,8 +39,14 @@ templates:
       def attribute_row: {key, requirement: (.requirement_level | requirement)};
       def attributes: [(. // [])[] | select((.type | type) == "object" or (.type | startswith("template") | not))] | sort_by(.key) | map(attribute_row);
       def listed: map("`\(.key)` (\(.requirement))") | join(", ") | if . == "" then "–" else . end;
+      def codes: map(code) | join(", ");
+      # What the basic set exports of a metric.
+      def basic:
+        if . == null then "–"
+        elif (.by | length) == 0 then "yes"
+        else "by " + (.by | codes) + (if (.only | length) == 0 then "" else ", only " + (.only | codes) end) end;
       def metric_row:
-        {name, instrument, unit, stability, prometheus: (names | join("` or `")), brief: (.brief | cell), attributes: (.attributes | attributes | listed), ours: is_ours(.name)};
+        {name, instrument, unit, stability, prometheus: (names | join("` or `")), brief: (.brief | cell), attributes: (.attributes | attributes | listed), basic: (.annotations.murmur.basic | basic), ours: is_ours(.name)};
       def values:
         if (.type | type) == "object"
         then [.type.members[] | select(.deprecated == null) | "`\(.value)`: \(.brief | cell)"] | join("<br>")

@@ -37,9 +37,6 @@ final class ConfigurationPage {
                 .append(HEADER);
         for (Section section : SettingDoc.sections()) {
             append(section, page);
-            if (section.name().equals("telemetry")) {
-                page.append(BasicMetrics.text());
-            }
         }
         return page.toString();
     }
