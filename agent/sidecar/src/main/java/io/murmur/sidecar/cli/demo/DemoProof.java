@@ -1,7 +1,7 @@
 package io.murmur.sidecar.cli.demo;
 
-import io.murmur.protocol.identity.Passport;
 import io.murmur.disk.TemporaryDirectory;
+import io.murmur.protocol.identity.Passport;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Origin;
