@@ -18,6 +18,9 @@ public final class Ports {
     private static final int BLOCKS = 200;
     private static final int BLOCK_PORTS = 100;
 
+    /** Agents that start on the data of a release send to their former peers in this block. */
+    private static final int RELEASED_BLOCK = 17_900;
+
     /** Several JVMs run tests at once. Each claims a block by listening on its first port until it exits. */
     private static final List<ServerSocket> CLAIMS = new ArrayList<>();
 
@@ -47,6 +50,9 @@ public final class Ports {
         int start = ThreadLocalRandom.current().nextInt(BLOCKS);
         for (int i = 0; i < BLOCKS; i++) {
             int port = FIRST + ((start + i) % BLOCKS) * BLOCK_PORTS;
+            if (port == RELEASED_BLOCK) {
+                continue;
+            }
             try {
                 return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
             } catch (IOException _) {
