@@ -10,6 +10,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Origin;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.sim.check.Bounds;
 import io.murmur.sim.check.Checkers;
 import io.murmur.sim.check.Removals;
@@ -61,6 +62,7 @@ class PlantedFaultsScenarioTest {
     @Test
     @Tag("campaign")
     void aSampleOfAMillionCatchesEachPlant() {
+        Campaign.assumeHeap(8);
         plantAmong(1_000_000);
     }
 

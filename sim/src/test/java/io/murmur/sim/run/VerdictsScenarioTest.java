@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.state.State;
+import io.murmur.protocol.testing.Campaign;
 import io.murmur.sim.check.Coverage;
 import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.scenario.ScenarioReader;
@@ -33,6 +34,7 @@ class VerdictsScenarioTest {
     @Test
     @Tag("campaign")
     void aMillionRecoversUnderLoss() {
+        Campaign.assumeHeap(13);
         Coverage.Parts sample =
                 Objects.requireNonNull(assertRecovers(1_000_000).coverage().sample());
         assertTrue(sample.leaders() > 10_900 && sample.touchedByFaults() > 11_000, sample::toString);
@@ -54,6 +56,7 @@ class VerdictsScenarioTest {
     @Test
     @Tag("campaign")
     void oneStuckAgentOfAMillionIsNamed() {
+        Campaign.assumeHeap(13);
         assertNamed(1_000_000);
     }
 

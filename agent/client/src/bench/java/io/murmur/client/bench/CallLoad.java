@@ -44,7 +44,7 @@ public final class CallLoad {
                 IO.println("0");
                 continue;
             }
-            String[] words = line.split(" ");
+            String[] words = line.split(" ", -1);
             Echo echo = echoes.get(words[0]);
             if (echo == null) {
                 echo = words[0].startsWith("nats:") ? nats(words[0], words[1]) : murmur(words[0], words[1]);
