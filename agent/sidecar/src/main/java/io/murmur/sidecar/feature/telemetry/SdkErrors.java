@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 /** Describes the SDK's configuration errors without the values that they quote, which can be credentials. */
 final class SdkErrors {
     private static final Pattern YAML_POSITION = Pattern.compile("line \\d+, column \\d+");
-    /** What precedes a quoted value in the messages of the SDK, OkHttp and the JDK. */
-    private static final Pattern BEFORE_VALUE = Pattern.compile(": |=|\\n|\\S*(//|@)");
+    /** What precedes a quoted value in the messages of the SDK, OkHttp and the JDK. It scans a word once. */
+    private static final Pattern BEFORE_VALUE = Pattern.compile(": |=|\\n|(?<!\\S)\\S*(//|@)");
 
     private SdkErrors() {}
 

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -107,6 +108,7 @@ class PipelinesTest {
                 "EXPORTER_OTLP_CLIENT_KEY",
                 "EXPORTER_OTLP_LOGS_ENDPOINT"
             })
+    @Timeout(60)
     void noValueOfAnInheritedVariableStopsTheAgent(String name) throws Exception {
         List<String> values =
                 new ArrayList<>(List.of("0 1 20000 999999999 é=a a=é %C3%A9=a a=%FF a= =a , a\tb=c".split(" ", -1)));
