@@ -14,6 +14,7 @@ import io.murmur.ledger.api.LedgerLock;
 import io.murmur.ledger.api.LedgerPage;
 import io.murmur.ledger.api.LedgerProof;
 import io.murmur.ledger.api.LedgerResult;
+import io.murmur.ledger.api.LedgerSettings;
 import io.murmur.ledger.api.LedgerStep;
 import io.murmur.ledger.api.LedgerValue;
 import io.murmur.ledger.api.LedgerWatch;
@@ -48,6 +49,9 @@ class LedgerOperationsIT {
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
         cluster = new LedgerCluster(folder, 3, "a", "b", "c");
+        // No leader fails here, and a cold JVM on a busy machine cannot finish an election in the fixture's time.
+        cluster.pacing =
+                new LedgerSettings.Pacing(Duration.ofSeconds(1), Duration.ofSeconds(30), Duration.ofMinutes(5), 50);
         // The swarm is in the middle of a key rotation.
         cluster.secrets.put("a", List.of(text("new"), text("old")));
         cluster.secrets.put("b", List.of(text("old"), text("new")));
