@@ -3,6 +3,7 @@ package io.murmur.program;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
@@ -11,6 +12,7 @@ import io.murmur.protocol.testing.MainClasses;
 
 /** The driver obeys the kernel rules, and the public interface exposes no kernel. */
 @AnalyzeClasses(packages = "io.murmur.program", importOptions = MainClasses.class)
+@ArchTag("thorough")
 class ArchitectureTest {
     @ArchTest
     static final ArchTests kernel = ArchTests.in(KernelRules.class);

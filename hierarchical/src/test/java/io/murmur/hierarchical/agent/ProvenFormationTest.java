@@ -9,6 +9,7 @@ import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.ValueInterner;
+import io.murmur.protocol.testing.Quick;
 import io.murmur.protocol.testing.Swarm;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,7 +23,7 @@ class ProvenFormationTest {
     void aGroupSplitsBeforeItsNewestMembersKnowTheLeader(int gapMillis) {
         HierarchySettings settings =
                 HierarchySettings.lan().with(FormationSettings.lan().withGroups(4, 2));
-        for (int seed = 1; seed <= 4; seed++) {
+        for (int seed = 1; seed <= Quick.runs(4); seed++) {
             Swarm swarm = new Swarm(Settings.lan(), seed)
                     .proveSenders()
                     .extending(local -> new Hierarchy(

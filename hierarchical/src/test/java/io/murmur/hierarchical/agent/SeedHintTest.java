@@ -2,14 +2,16 @@ package io.murmur.hierarchical.agent;
 
 import io.murmur.hierarchical.testing.GrownTree;
 import io.murmur.protocol.host.SeedList;
+import io.murmur.protocol.testing.Cases;
 import io.murmur.protocol.testing.Swarm;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class SeedHintTest {
     @ParameterizedTest
-    @ValueSource(ints = {2, 3, 9, 20})
+    @Cases(
+            quick = {"2", "9"},
+            more = {"3", "20"})
     void twoTreesUniteIfOnlyAFollowerHasASeedInTheOther(int size) {
         GrownTree tree = new GrownTree(size, 4, size).settle();
         Swarm swarm = tree.swarm;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Quick;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A member whose disk is full costs its group no more than one that has died, and keeps following the leader. */
 class FullDiskScenarioTest {
-    private static final int SEEDS = Integer.getInteger("campaign.seeds", 2);
+    private static final int SEEDS = Integer.getInteger("campaign.seeds", Quick.runs(2));
 
     static Stream<Arguments> swarms() {
         return Stream.of(2, 3, 4, 14)

@@ -6,11 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.testing.Cases;
+import io.murmur.protocol.testing.Quick;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** An only voter cannot tell its disk from an old copy. Its ordinary restarts lose nothing by that. */
 class OnlyVoterScenarioTest {
@@ -38,9 +39,11 @@ class OnlyVoterScenarioTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2,0,false", "3,0,true", "2,5,true", "3,5,false", "8,1,false", "20,0,true", "20,2,false"})
+    @Cases(
+            quick = {"2,0,false", "3,5,false", "8,1,false", "20,0,true"},
+            more = {"3,0,true", "2,5,true", "20,2,false"})
     void aSwarmThatWasShutDownInOrderRestartsAsOneTree(int agents, int gapSeconds, boolean pairKeys) {
-        for (int seed = 1; seed <= 4; seed++) {
+        for (int seed = 1; seed <= 2 * Quick.runs(2); seed++) {
             try (SmallTree tree = SmallTree.grown(seed, agents, 0, 8, pairKeys, EventSink.none())) {
                 Set<Long> groups = tree.groups().keySet();
                 long generation = tree.view(0).leader().term().generation();

@@ -49,6 +49,7 @@ class VerdictsScenarioTest {
     }
 
     @Test
+    @Tag("thorough")
     void oneStuckAgentFailsRecoveryAndIsNamed() {
         assertNamed(2_000);
     }

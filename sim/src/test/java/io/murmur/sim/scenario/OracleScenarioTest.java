@@ -2,6 +2,7 @@ package io.murmur.sim.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.protocol.testing.Cases;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.oracle.Rumor;
 import io.murmur.sim.run.Options;
@@ -9,13 +10,14 @@ import io.murmur.sim.run.Progress;
 import io.murmur.sim.run.Simulation;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class OracleScenarioTest {
     private static final int FANOUT = 3;
 
     @ParameterizedTest
-    @CsvSource({"10, 40", "100, 30", "1000, 10"})
+    @Cases(
+            quick = {"10, 40", "100, 30"},
+            more = "1000, 10")
     void theProtocolSpreadsAsTheModelDoes(int agents, int seeds) {
         Scenario scenario = Scenario.update(agents, FANOUT, TimingKind.LOCKSTEP, 0);
         double protocol = IntStream.range(0, seeds)

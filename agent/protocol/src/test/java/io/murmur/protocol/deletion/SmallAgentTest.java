@@ -16,6 +16,7 @@ import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
+import io.murmur.protocol.testing.Cases;
 import io.murmur.protocol.testing.Datagram;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Bytes;
@@ -25,7 +26,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that an agent that is too small for its peers' entries concludes nothing from those that it has. */
@@ -77,7 +77,9 @@ class SmallAgentTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 1, 0", "2, 1, 0.2", "1, 1, 0", "1, 2, 0.05", "2, 3, 0"})
+    @Cases(
+            quick = "1, 1, 0",
+            more = {"2, 1, 0", "2, 1, 0.2", "1, 2, 0.05", "2, 3, 0"})
     void aShortAbsenceUndoesNoDeletionAndDiscardsNoLiveKey(int large, int small, double loss) {
         Swarm swarm = swarm(large, small);
         put(swarm, 0, "access/", 100);
@@ -279,7 +281,7 @@ class SmallAgentTest {
 
     /** The large agent restarts just as the small one collects, so each waits for the other to be complete. */
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @Cases(quick = "false", more = "true")
     void aStaleAgentMergesWithAFullOneThatHasNoOtherPeer(boolean bothRestart) {
         Swarm swarm = swarm(1, 1);
         swarm.run(70 * SECOND);

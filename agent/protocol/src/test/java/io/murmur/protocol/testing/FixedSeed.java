@@ -9,7 +9,7 @@ import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 
 /**
  * Gives every property the seed in {@code murmur.seed}, so that a build's result depends only on the commit.
- * Also scales the tries of the {@link Campaign}.
+ * Also scales the tries of the {@link Campaign} and the {@link Quick} tier.
  */
 public final class FixedSeed implements AroundPropertyHook {
     @Override
@@ -27,6 +27,8 @@ public final class FixedSeed implements AroundPropertyHook {
                 .filter(tag -> tag.value().equals("campaign"))
                 .isPresent()) {
             context.attributes().tries().map(Campaign::runs).ifPresent(context.attributes()::setTries);
+        } else {
+            context.attributes().tries().map(Quick::runs).ifPresent(context.attributes()::setTries);
         }
         return property.execute();
     }

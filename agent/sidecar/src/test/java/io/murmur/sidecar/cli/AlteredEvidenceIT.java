@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
+import io.murmur.protocol.testing.Quick;
 import io.murmur.sidecar.cli.Alterations.Alteration;
 import io.murmur.sidecar.cli.EvidenceKinds.Kind;
 import io.murmur.sidecar.cli.base.Terminal;
@@ -84,7 +85,7 @@ class AlteredEvidenceIT {
     @ParameterizedTest
     @MethodSource("kinds")
     void someAlterationsGiveNoFalseReport(Kind kind) throws IOException {
-        assertNoFalseReport(kind, 8);
+        assertNoFalseReport(kind, Quick.runs(8));
     }
 
     /** The default exceeds the number of alterations of the largest JSON document, so it covers every field. */

@@ -9,6 +9,7 @@ import io.murmur.hierarchical.testing.Links;
 import io.murmur.hierarchical.testing.Node;
 import io.murmur.hierarchical.tree.wire.ElectionMessage;
 import io.murmur.hierarchical.tree.wire.Ids;
+import io.murmur.protocol.testing.Quick;
 import java.util.function.LongToIntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +47,7 @@ class ElectionTransferScenarioTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 9, 10, 17, 47, 62, 77, 100, 127, 128})
     void leadershipTransfersPromptlyAtEveryGroupSize(int size) {
-        for (long seed = 0; seed < 3; seed++) {
+        for (long seed = 0; seed < Quick.runs(3); seed++) {
             Group group = settled(seed, size, _ -> 50);
             long successor = group.leader().orElseThrow().election().deputies().at(0);
             group.leader().orElseThrow().leave();

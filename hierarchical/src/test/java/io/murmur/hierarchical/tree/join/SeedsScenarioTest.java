@@ -11,6 +11,7 @@ import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.ValueInterner;
+import io.murmur.protocol.testing.Quick;
 import io.murmur.protocol.testing.Swarm;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -24,7 +25,7 @@ class SeedsScenarioTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 1_000, 4_000})
     void seedsThatStartWithinSomeMillisecondsFoundOneGroup(int millis) {
-        for (long seed = 1; seed <= 30; seed++) {
+        for (long seed = 1; seed <= Quick.runs(30); seed++) {
             Swarm swarm = new Swarm(Settings.lan(), seed)
                     .extending(local -> new Hierarchy(
                             local,

@@ -10,6 +10,7 @@ import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.model.KnownTree;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.ValueInterner;
+import io.murmur.protocol.testing.Quick;
 import io.murmur.protocol.testing.Swarm;
 import org.junit.jupiter.api.Test;
 
@@ -52,7 +53,7 @@ class UnlikeLeadersScenarioTest {
 
     @Test
     void treesUniteWhateverTheirGroupSizes() {
-        for (int seed = 1; seed <= 8; seed++) {
+        for (int seed = 1; seed <= Quick.runs(8); seed++) {
             long seconds = secondsToUnite(seed);
             assertTrue(seconds > 0 && seconds <= 20, "seed " + seed + ": " + seconds);
         }

@@ -64,6 +64,7 @@ class DoctorIT {
     }
 
     @Test
+    @Tag("thorough")
     void namesANearlyFullMemberOfAnotherGroup() {
         try (TestSwarm swarm = new TestSwarm()) {
             Sidecar small = swarm.startTree(5, i -> i == 0 ? "limits: {state: 128KiB}" : "{}")

@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -135,6 +136,7 @@ class TransferIT {
     }
 
     @Test
+    @Tag("thorough")
     void anExportHasAllPages() throws IOException {
         start("{}");
         List<String> records =
@@ -191,6 +193,7 @@ class TransferIT {
     }
 
     @Test
+    @Tag("thorough")
     void aBadLastLineOnStandardInputWritesNothing() throws Exception {
         start("{}");
         String api = "--api=" + CommandRun.api(swarm.agent(0));
