@@ -30,6 +30,12 @@ public final class TemporaryDirectory {
                 return Files.createTempDirectory(chosen, prefix);
             }
         }
-        return Files.createTempDirectory(Path.of(property), prefix);
+        try {
+            return Files.createTempDirectory(Path.of(property), prefix);
+        } catch (IOException e) {
+            String setting = property.equals(DEFAULT) ? "TMPDIR" : "java.io.tmpdir";
+            throw new IOException(
+                    "cannot create a directory in " + property + ": set " + setting + " to a writable one", e);
+        }
     }
 }

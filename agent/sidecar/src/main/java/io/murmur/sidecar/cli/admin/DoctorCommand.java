@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         name = "doctor",
         description = {
             "Diagnose an agent and its swarm, and suggest fixes.",
-            "Also says which protection against lying members the agent has. With --config it also works when the agent is not running. Exits with 1 if it finds a problem."
+            "Also says which protection against lying members the agent has. With --config it also works when the agent is not running. Exits with 1 if it finds a problem. A dead member is counted, but is no problem by itself. Only a shard's leader reports its missing replicas; `murmur ledger status` shows them at any agent."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  murmur doctor", "  murmur doctor --config murmur.yaml"})

@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
         subcommands = ExchangeCommand.class,
         description = {
             "Run a swarm of five agents on this machine.",
-            "Shows membership, gossip with the trace of a write, failure detection and a proof that verifies offline."
+            "Shows membership, gossip with the trace of a write, failure detection and a proof that verifies offline. That proof stays in TMPDIR."
         })
 public final class DemoCommand implements Callable<Integer> {
     private static final List<String> NAMES = List.of("ada", "ben", "cleo", "dan", "eve");

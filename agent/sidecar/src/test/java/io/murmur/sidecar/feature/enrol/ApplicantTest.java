@@ -121,6 +121,16 @@ class ApplicantTest extends ApplicantFixture {
     }
 
     @Test
+    void aRevokedAgentIsToldToTakeANewIdentityAndAsksNoIssuer() {
+        run(1);
+        world.revoked.add(key.publicKey());
+        int before = requests;
+        run(10);
+        assertTrouble("empty its data directory");
+        assertEquals(before, requests);
+    }
+
+    @Test
     void aPassportOfTheAuthorityIsNeverReplaced() throws IOException {
         Passport voter = world.authority.issue(PassportRequest.of(key, "ada"), "ops", 1, Duration.ofDays(1));
         applicant.tick();
