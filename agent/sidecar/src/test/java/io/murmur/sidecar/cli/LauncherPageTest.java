@@ -68,9 +68,11 @@ class LauncherPageTest {
     }
 
     private static String topic(String name, Object command) {
-        if (List.of("revoke", "delegate", "request", "ca", "patterns", "export", "import")
-                .contains(name)) {
+        if (List.of("patterns", "export", "import").contains(name)) {
             return "Operation";
+        }
+        if (name.equals("revocations")) { // beside verify, which reads its file
+            return "Agreement";
         }
         return switch (command.getClass().getPackageName().replaceAll(".*\\.", "")) {
             case "kv", "merging" -> "State";
