@@ -11,8 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The base class of export and import, which retry under back-pressure, and show their progress. */
 abstract class TransferCommand extends ApiCommand {
+    private static final long PROGRESS_NANOS = 500_000_000;
+
     private @Nullable Client api;
-    private long shownNanos = System.nanoTime();
+    private long nextNanos = System.nanoTime() + PROGRESS_NANOS;
 
     /** Repeats a request for a minute while the agent is busy. Such a request has had no effect. */
     <T> T send(Function<Client, T> request) {
@@ -33,11 +35,15 @@ abstract class TransferCommand extends ApiCommand {
         return Json.read(this.<String>send(client -> client.get(path)), type);
     }
 
-    /** Acts twice a second. The cursor stays at the start of the line, so that the next message overwrites it. */
+    /**
+     * Acts twice a second, or less often if its collection would take over a tenth of the time. The cursor stays at the
+     * start of the line, so that the next message overwrites it.
+     */
     void showProgress(long records) {
-        if (System.nanoTime() - shownNanos > 500_000_000) {
-            shownNanos = System.nanoTime();
+        long startNanos = System.nanoTime();
+        if (startNanos - nextNanos >= 0) {
             System.gc(); // otherwise each page is promoted, and the heap grows to its maximum
+            nextNanos = startNanos + Math.max(PROGRESS_NANOS, 10 * (System.nanoTime() - startNanos));
             System.err.print(Libc.call("isatty", 2).asInt() == 1 ? "murmur: " + records + " records\r" : "");
         }
     }
