@@ -66,7 +66,7 @@ public record GatherContext(
                     (young && membership.replaced() != 0) || summaries.of(level).missing() > 0;
         } else {
             changing = young
-                    || directories.isFetching()
+                    || directories.mayLackGroups(level)
                     || groups.isCutOffFor(settings.formation().vanishedNanos()) // groups leave a leaderless unit
                     || (membership != null && mayLackGroups(membership));
         }

@@ -25,15 +25,19 @@ public final class Directory {
     /** The sum of the listed groups' fingerprints. */
     private final long digest;
 
+    private final boolean partial;
+
     /** The id of each group's leader, or 0, so that a search for one reads no descriptor. */
     private final long[] leaders;
 
-    private Directory(long unit, int level, Descriptor[] groups, List<MissingGroup> absent, long digest) {
+    private Directory(
+            long unit, int level, Descriptor[] groups, List<MissingGroup> absent, long digest, boolean partial) {
         this.unit = unit;
         this.level = level;
         this.groups = groups;
         this.absent = absent;
         this.digest = digest;
+        this.partial = partial;
         this.leaders = new long[groups.length];
         for (int i = 0; i < groups.length; i++) {
             leaders[i] = groups[i].leader();
@@ -41,7 +45,7 @@ public final class Directory {
     }
 
     public static Directory empty(long unit, int level) {
-        return new Directory(unit, level, new Descriptor[0], List.of(), 0);
+        return new Directory(unit, level, new Descriptor[0], List.of(), 0, false);
     }
 
     /** Returns a directory of these groups, whose ids must be distinct. */
@@ -52,7 +56,7 @@ public final class Directory {
         for (Descriptor group : sorted) {
             digest += group.fingerprint();
         }
-        return new Directory(unit, level, sorted.toArray(new Descriptor[0]), List.of(), digest);
+        return new Directory(unit, level, sorted.toArray(new Descriptor[0]), List.of(), digest, false);
     }
 
     /** Returns the unit's id. */
@@ -100,9 +104,18 @@ public final class Directory {
         return null;
     }
 
-    /** Returns a 64-bit digest of the listed and missing groups. */
+    /** Returns whether the unit may have groups that are neither listed nor missing, because its leader is rebuilding it. */
+    public boolean isPartial() {
+        return partial;
+    }
+
+    public Directory withPartial(boolean value) {
+        return value == partial ? this : new Directory(unit, level, groups, absent, digest, value);
+    }
+
+    /** Returns a 64-bit digest of the listed and missing groups, and of whether they are all. */
     public long digest() {
-        long sum = digest;
+        long sum = digest + (partial ? 1 : 0);
         for (int i = 0; i < absent.size(); i++) {
             sum += absent.get(i).fingerprint();
         }
@@ -123,7 +136,7 @@ public final class Directory {
             remembered += absence.last() == null ? 0 : 1;
             latest.add(remembered > LAST_MAX ? absence.ledBy(null) : absence);
         }
-        return new Directory(unit, level, groups, List.copyOf(latest.reversed()), digest);
+        return new Directory(unit, level, groups, List.copyOf(latest.reversed()), digest, partial);
     }
 
     /** Returns this directory with a group moved from listed to missing. */
@@ -149,14 +162,14 @@ public final class Directory {
             Descriptor[] changed = groups.clone();
             changed[index] = group;
             return new Directory(
-                    unit, level, changed, others, digest - groups[index].fingerprint() + group.fingerprint());
+                    unit, level, changed, others, digest - groups[index].fingerprint() + group.fingerprint(), partial);
         }
         int insertion = -index - 1;
         Descriptor[] grown = new Descriptor[groups.length + 1];
         System.arraycopy(groups, 0, grown, 0, insertion);
         grown[insertion] = group;
         System.arraycopy(groups, insertion, grown, insertion + 1, groups.length - insertion);
-        return new Directory(unit, level, grown, others, digest + group.fingerprint());
+        return new Directory(unit, level, grown, others, digest + group.fingerprint(), partial);
     }
 
     /** Returns this directory without a group, whether listed or missing. */
@@ -169,7 +182,7 @@ public final class Directory {
         Descriptor[] rest = new Descriptor[groups.length - 1];
         System.arraycopy(groups, 0, rest, 0, index);
         System.arraycopy(groups, index + 1, rest, index, rest.length - index);
-        return new Directory(unit, level, rest, others, digest - groups[index].fingerprint());
+        return new Directory(unit, level, rest, others, digest - groups[index].fingerprint(), partial);
     }
 
     /** Returns the index of a group, or -(insertion point) - 1 if it is not listed. */

@@ -34,7 +34,7 @@ final class DescriptorFetch {
     private final RateLimit responses;
     /** The fingerprints in the leader's last index for which this agent has no descriptor. */
     private List<Long> awaited = List.of();
-    /** All fingerprints in that index. */
+    /** All fingerprints in that index. Those of a partial directory never all match. */
     private List<Long> indexed = List.of();
     /** When an index last listed more groups than this agent knew. */
     private long incompleteNanos = Long.MIN_VALUE / 2;

@@ -157,13 +157,17 @@ public final class DirectorySync {
         Directory known = groups.tree().directory(index.level());
         List<Descriptor> kept = new ArrayList<>();
         List<Long> missing = new ArrayList<>(index.fingerprints());
+        boolean partial = missing.remove((Long) TreeMessage.Index.UNKNOWN);
         for (int i = 0; known != null && i < known.size(); i++) {
             if (missing.remove((Long) known.at(i).fingerprint())) {
                 kept.add(known.at(i));
             }
         }
         if (missing.isEmpty() || known == null || known.unit() != index.unit()) {
-            groups.tree(groups.tree().with(Directory.of(index.unit(), index.level(), kept)));
+            groups.tree(groups.tree()
+                    .with(Directory.of(index.unit(), index.level(), kept).withPartial(partial)));
+        } else if (known.isPartial() != partial) {
+            groups.tree(groups.tree().with(known.withPartial(partial)));
         }
         if (!missing.isEmpty()) {
             if (known == null
@@ -175,10 +179,12 @@ public final class DirectorySync {
         }
     }
 
-    /** Returns whether a directory may lack groups that its unit's leader lists. The next report finds out. */
-    public boolean isFetching() {
-        return fetch != null
-                && fetch.wasIncompleteWithin(2 * settings.formation().reportNanos());
+    /** Returns whether a replica may lack groups: its unit's leader is rebuilding it, or lists more. */
+    public boolean mayLackGroups(int level) {
+        Directory directory = groups.tree().directory(level);
+        return (directory != null && directory.isPartial())
+                || (fetch != null
+                        && fetch.wasIncompleteWithin(2 * settings.formation().reportNanos()));
     }
 
     /** Applies the list of a unit's missing groups, so that it survives a change of leader. */

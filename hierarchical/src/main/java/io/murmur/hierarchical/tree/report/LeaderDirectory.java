@@ -82,11 +82,20 @@ public final class LeaderDirectory {
             if (directory == null || directory.unit() != membership.group()) {
                 groups.tree(groups.tree().with(Directory.empty(membership.group(), membership.level())));
             }
+            markPartial(membership);
             Descriptor below = groups.tree().unit(membership.level() - 1);
             LocalGroup led = groups.at(membership.level() - 1);
             if (below != null) {
                 list(membership.level(), below, led == null ? 0 : led.replaced());
             }
+        }
+    }
+
+    /** Replicas carry the mark, so that it outlasts this leader. */
+    private void markPartial(LocalGroup membership) {
+        Directory directory = groups.tree().directory(membership.level());
+        if (directory != null && directory.isPartial() != membership.isRebuilding()) {
+            groups.tree(groups.tree().with(directory.withPartial(membership.isRebuilding())));
         }
     }
 
@@ -242,6 +251,7 @@ public final class LeaderDirectory {
      * again.
      */
     void respond(LocalGroup membership, TreeMessage.Report report, long member, int reach, boolean whole, Reply reply) {
+        markPartial(membership);
         if (report.chain() != groups.tree().chainDigest(membership.level(), reach, whole)) {
             if (chains.tryAcquireWithin(2)) {
                 directories.above(membership.level(), reach, whole).forEach(reply::add);
@@ -269,7 +279,10 @@ public final class LeaderDirectory {
 
     private static List<Long> fingerprints(Directory directory) {
         List<Long> fingerprints = new ArrayList<>();
-        for (int i = 0; i < Math.min(directory.size(), TreeMessage.INDEX_MAX); i++) {
+        if (directory.isPartial()) {
+            fingerprints.add(TreeMessage.Index.UNKNOWN);
+        }
+        for (int i = 0; i < directory.size() && fingerprints.size() < TreeMessage.INDEX_MAX; i++) {
             fingerprints.add(directory.at(i).fingerprint());
         }
         return fingerprints;

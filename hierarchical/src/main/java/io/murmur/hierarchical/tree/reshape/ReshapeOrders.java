@@ -172,7 +172,9 @@ public final class ReshapeOrders {
                 groups.add(group);
             }
         }
-        return Directory.of(order.half().group(), order.level(), groups).withAbsent(directory.absent());
+        return Directory.of(order.half().group(), order.level(), groups)
+                .withAbsent(directory.absent())
+                .withPartial(directory.isPartial());
     }
 
     /** Merges a group that this agent leads into another. */

@@ -50,7 +50,10 @@ public sealed interface TreeMessage {
      * @param level the unit's level, 1..{@link Descriptor#LEVEL_MAX}
      * @param fingerprints up to {@link #INDEX_MAX}
      */
-    record Index(int level, long unit, List<Long> fingerprints) implements TreeMessage {}
+    record Index(int level, long unit, List<Long> fingerprints) implements TreeMessage {
+        /** Stands for the groups that a {@linkplain Directory#isPartial partial} directory may lack. */
+        public static final long UNKNOWN = 0;
+    }
 
     /**
      * Lists all missing groups of a unit that the sender knows of.

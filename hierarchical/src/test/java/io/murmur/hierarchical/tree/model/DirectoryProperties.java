@@ -3,6 +3,7 @@ package io.murmur.hierarchical.tree.model;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.roster.Address;
 import java.util.ArrayList;
@@ -48,6 +49,19 @@ class DirectoryProperties {
         assertEquals(
                 List.of(missing),
                 lacking.with(new Descriptor(500, 0, 2, 1, List.of())).absent());
+    }
+
+    @Property
+    void aPartialDirectoryStaysPartialAndHasItsOwnDigest(
+            @ForAll @Size(min = 2, max = 20) @UniqueElements List<@IntRange(min = 1, max = 200) Integer> ids) {
+        Directory changed = listing(ids)
+                .withPartial(true)
+                .missing(new MissingGroup(ids.getFirst(), 7))
+                .with(group(500))
+                .with(new Descriptor(500, 0, 2, 1, List.of()))
+                .without(ids.get(1));
+        assertTrue(changed.isPartial());
+        assertNotEquals(changed.withPartial(false).digest(), changed.digest());
     }
 
     @Property
