@@ -231,7 +231,7 @@ class RolloutsTest(ClusterTest):
             self.assert_no_death_and_no_alert(22)
             with timed("all deleted"):
                 held = keys(issuer)
-                self.kubectl("delete", "pods", "--all")
+                self.delete_pods()
                 until(lambda: self.kubectl("wait", "pods", "--all", "--for=condition=Ready", "--timeout=2m"), PATIENCE)
                 self.assert_kept(self.pods(), held)
             self.forget_lost_groups(self.pods()[0])
@@ -376,5 +376,5 @@ class RolloutsTest(ClusterTest):
         self.lose_volume(second)
         _, second, *_ = self.swarm(4)
         self.forwarded(second, "delegate --member=self --key=next.key")
-        self.kubectl("delete", "pods", SIDECARS)
+        self.delete_pods(SIDECARS)
         self.swarm(4)

@@ -57,6 +57,7 @@ class Pod:
     def __init__(self, document: Json) -> None:
         metadata, self.spec, status = document["metadata"], document["spec"], document["status"]
         self.name: str = metadata["name"]
+        self.uid: str = metadata["uid"]
         self.address: str = status.get("podIP", "")
         (self.agent, *_) = status.get("initContainerStatuses") or status.get("containerStatuses") or [{}]
         conditions = {each["type"]: each["status"] for each in status.get("conditions", [])}
@@ -166,6 +167,12 @@ class ClusterTest(WorkspaceTest):
 
     def pods(self, *options: str) -> list[Pod]:
         return list(map(Pod, self.items("pods", *options)))
+
+    def delete_pods(self, *selector: str) -> None:
+        """kubectl's own wait never ends if a StatefulSet has already replaced one of the pods."""
+        deleted = {pod.uid for pod in self.pods(*selector)}
+        self.kubectl("delete", "pods", *(selector or ["--all"]), "--wait=false")
+        until(lambda: deleted.isdisjoint(pod.uid for pod in self.pods()), PATIENCE, 1)
 
     def murmur(self, pod: Pod, *words: str) -> str:
         return self.kubectl("exec", pod.name, "-c", pod.agent["name"], "--", *COMMAND, *words)

@@ -129,7 +129,8 @@ class KubernetesTest(ClusterTest):
             self.new_namespace(),
             self.kubectl("get", "cm/murmur-sidecar", "-o=jsonpath={.data.kubectl-patch}"),
         )
-        self.sh("kubectl delete deployment --all; kubectl delete pods --all")
+        self.kubectl("delete", "deployment", "--all")
+        self.delete_pods()
         self.sh(self.manual("Sidecars")[0].replace("-n shop", f"-n {other}"))
         self.apply(application("shop", 1) | {"metadata": {"name": "shop", "namespace": other}})
         self.kubectl("patch", "-n", other, "deployment/shop", "--patch", patch)
