@@ -40,11 +40,13 @@ public final class DirectorySync {
     /** Returns the messages that carry what a report's {@code chain} digests, one per level. */
     public List<Message.Extension> above(int from, int reach, boolean whole) {
         KnownTree tree = groups.tree();
+        // a member that has never known the top would otherwise take a detached group for it
+        int height = groups.mayBeDetached() ? 1 : tree.top();
         List<Message.Extension> above = new ArrayList<>();
         for (int level = from; level <= tree.top(); level++) {
             Descriptor unit = tree.unit(level);
             if (unit != null) {
-                TreeMessage update = new TreeMessage.Above(tree.top(), reach, whole, unit);
+                TreeMessage update = new TreeMessage.Above(height, reach, whole, unit);
                 above.add(TreeCodec.wrap(update));
             }
         }

@@ -252,8 +252,7 @@ public final class LeaderDirectory {
      */
     void respond(LocalGroup membership, TreeMessage.Report report, long member, int reach, boolean whole, Reply reply) {
         markPartial(membership);
-        // a member that has never known the top would take this group for it
-        if (!groups.mayBeDetached() && report.chain() != groups.tree().chainDigest(membership.level(), reach, whole)) {
+        if (report.chain() != groups.tree().chainDigest(membership.level(), reach, whole)) {
             if (chains.tryAcquireWithin(2)) {
                 directories.above(membership.level(), reach, whole).forEach(reply::add);
             }
