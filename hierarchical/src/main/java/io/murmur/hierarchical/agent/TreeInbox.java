@@ -64,6 +64,9 @@ record TreeInbox(
             onReferral(referral, datagram, reply);
         } else if (!(message instanceof TreeMessage.Seek && hidesGroupFrom(datagram))) {
             treeProtocol.receive(message, datagram.sender(), reply);
+            if (startup != null && local.group() == 0) {
+                startup.onTreeMessage(datagram.group(), reply);
+            }
             if (message instanceof TreeMessage.Discovery && datagram.group() != local.group()) {
                 treeProtocol.moves().onDiscovery(reply);
             }

@@ -116,8 +116,20 @@ public final class Startup {
                 yieldedNanos = local.nowNanos();
             }
         }
+        requestGroup(group, reply);
+    }
+
+    /** Handles any other tree message while this agent has no group. It may be from a former peer, while no seed runs. */
+    public void onTreeMessage(long group, Reply reply) {
+        if (!isWaiting()) {
+            requestGroup(group, reply);
+        }
+    }
+
+    private void requestGroup(long group, Reply reply) {
         if (group != 0 && local.lifecycle() == Lifecycle.JOINING) {
-            reply.add(new Message.Join(local.self()));
+            // the bridge would take a Join in the reply for that of a flat membership
+            local.send(reply.to(), new Message.Join(local.self()));
         }
     }
 
