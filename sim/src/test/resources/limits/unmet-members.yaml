@@ -5,7 +5,7 @@ bootstrap: seeds
 topology: hierarchical
 fanout: 0
 timing: network
-seed: 5100042
+seed: 5100058
 roundsMax: 1501
 settings:
   groupMax: 8
@@ -73,6 +73,7 @@ faults:
   - kind: restart
     at: 218
     renewed: true
+    moved: true
   - kind: pause
     from: 205
     to: 220
