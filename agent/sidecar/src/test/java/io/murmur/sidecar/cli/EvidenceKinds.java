@@ -8,6 +8,7 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.Requests;
+import io.murmur.sidecar.feature.aggregate.AggregateDocuments.AggregateDocument;
 import io.murmur.sidecar.feature.aggregate.AggregateProofCheck;
 import io.murmur.sidecar.feature.kv.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.feature.ledger.LedgerDocuments.LedgerKeyDocument;
@@ -144,14 +145,22 @@ final class EvidenceKinds {
         CommandRun.soon(agent, "aggregate", "define", "disk", "--with=histogram");
         CommandRun.soon(agent, "aggregate", "define", "queue", "--with=top:2");
         String id = Encodings.hex(agent.node().self().id());
-        byte[] disk = get("aggregates/disk?agent=" + id);
-        byte[] queue = get("aggregates/queue?agent=" + id);
+        byte[] disk = aggregateOfBoth("disk", id);
+        byte[] queue = aggregateOfBoth("queue", id);
         return List.of(
                 new Kind("histogram", "aggregate get disk --agent=" + id, disk).marking(AggregateProofCheck.UNSIGNED),
                 new Kind("top", "aggregate get queue --proof", queue).marking(AggregateProofCheck.UNSIGNED),
                 new Kind("saved histogram", "aggregate verify FILE --name=disk", disk)
                         .except("\\w+ /figures/quantiles(/\\d(/quantile)?)?"), // the file chooses its quantiles
                 new Kind("saved top", "aggregate verify FILE --name=queue --signer=" + id, queue));
+    }
+
+    /** A new aggregate lacks the other agent's value until that agent has heard of the definition. */
+    private byte[] aggregateOfBoth(String name, String id) throws Exception {
+        return Eventually.read(() -> get("aggregates/" + name + "?agent=" + id), body -> {
+            var figures = Json.read(body, AggregateDocument.class).figures();
+            return figures != null && figures.count() == 2;
+        });
     }
 
     private List<Kind> ledger() throws Exception {
