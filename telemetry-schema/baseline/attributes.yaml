@@ -57,6 +57,7 @@ attributes:
         - {id: buffers, value: buffers, brief: "The API has closed connections for lack of buffers. Reported only while that lasts.", stability: development}
         - {id: discarded, value: discarded, brief: "The agent discarded values after a long absence, and can still restore them. Reported only while that lasts.", stability: development}
         - {id: waiting, value: waiting, brief: "A busy swarm has deferred the join of the agent. Reported only while that lasts.", stability: development}
+        - {id: horizon, value: horizon, brief: "The agent collects tombstones for lack of room, and so keeps the swarm's horizon short. Reported only while that lasts.", stability: development}
   - key: murmur.service.health
     stability: development
     brief: The result of a service's last health check.
@@ -376,6 +377,13 @@ attributes:
     stability: development
     brief: The entry's key without its writers, or the name of its counter, set or map; at most 128 characters.
     examples: ["config/colour"]
+  - key: murmur.entry.scope
+    stability: development
+    brief: Which agents have the entry, unless all do.
+    type:
+      members:
+        - {id: group, value: group, brief: The writer's group., stability: development}
+        - {id: agent, value: agent, brief: Only the writer., stability: development}
   - key: murmur.entry.version
     type: int
     stability: development

@@ -1,4 +1,4 @@
-schema_url: https://murmur.invalid/schemas/0.6.0
+schema_url: https://murmur.invalid/schemas/0.7.0
 description: Every signal that Murmur, the gossip swarm agent, emits.
 stability: development
 dependencies:

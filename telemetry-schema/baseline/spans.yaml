@@ -69,6 +69,9 @@ spans:
       - ref: murmur.entry.key
         requirement_level:
           conditionally_required: If the entry was written, and has a name.
+      - ref: murmur.entry.scope
+        requirement_level:
+          conditionally_required: If the entry was written, and its scope is not the swarm.
       - ref: murmur.entry.owner.id
         requirement_level:
           conditionally_required: If the entry was written.
