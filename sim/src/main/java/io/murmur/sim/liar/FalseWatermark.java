@@ -2,7 +2,6 @@ package io.murmur.sim.liar;
 
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.gossip.GossipSettings;
-import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.merkle.Trie;
@@ -10,6 +9,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
+import io.murmur.protocol.sync.History;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramWriter;

@@ -39,7 +39,7 @@ class FullAgentUpdatesTest {
         swarm.run(5 * SECOND);
         IntStream.range(0, 200).forEach(i -> swarm.put(0, "filler" + i, "value"));
         swarm.run(SECOND);
-        assertTrue(swarm.agent(1).sync().hasRefused());
+        assertTrue(swarm.agent(1).sync().isIncomplete());
 
         write(2);
         swarm.run(3 * CountingSwarm.RETENTION);

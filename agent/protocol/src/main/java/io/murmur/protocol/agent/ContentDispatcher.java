@@ -2,10 +2,10 @@ package io.murmur.protocol.agent;
 
 import io.murmur.protocol.call.Calls;
 import io.murmur.protocol.event.QueryHeader;
-import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.gossip.ReserveRepair;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.sync.History;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
 

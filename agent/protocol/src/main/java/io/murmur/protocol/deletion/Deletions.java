@@ -2,7 +2,6 @@ package io.murmur.protocol.deletion;
 
 import io.murmur.protocol.gossip.DeletionPolicy;
 import io.murmur.protocol.gossip.Gossip;
-import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.Refusal;
@@ -10,6 +9,7 @@ import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
+import io.murmur.protocol.sync.History;
 import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +67,7 @@ public final class Deletions implements DeletionPolicy {
         boolean away = gossip.sync().isReturning();
         // agents that return together are soon in sync with each other, but keep the gap in their history
         long syncedMillis = Math.min(history.gapAfter(millis), away ? history.endMillis() : Long.MAX_VALUE);
-        if (!away && (syncedMillis >= millis || !gossip.isAbsenceKnown())) {
+        if (!away && (syncedMillis >= millis || !gossip.sync().isAbsenceKnown())) {
             return null;
         } else if (!local.clock().accepts(Version.of(syncedMillis, 0), local.wallNanos())) {
             syncedMillis = Version.millis(local.state().watermark()); // it stopped while the clocks were ahead

@@ -2,7 +2,6 @@ package io.murmur.protocol.deletion;
 
 import io.murmur.protocol.expiry.ExpiryRecord;
 import io.murmur.protocol.gossip.Gossip;
-import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.Reply;
@@ -14,6 +13,7 @@ import io.murmur.protocol.state.OwnedKey;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
+import io.murmur.protocol.sync.History;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
@@ -177,7 +177,7 @@ final class Rejoin implements Supplier<State> {
         // a full agent may also have missed the deletion of a value that it has already put back
         long knownMillis = Math.max(withheldMillis, gossip.sweptMillis()) - Deletions.DETECTION_MILLIS;
         long from =
-                gossip.sync().hasRefused() && Version.millis(next) > knownMillis ? Version.NEVER : get().watermark();
+                gossip.sync().isIncomplete() && Version.millis(next) > knownMillis ? Version.NEVER : get().watermark();
         withheldMillis = from == Version.NEVER ? local.wallMillis() : withheldMillis;
         List<Entry> withheld = new ArrayList<>();
         List<Hash> collected = new ArrayList<>();
@@ -272,7 +272,7 @@ final class Rejoin implements Supplier<State> {
             return true;
         }
         long idleNanos = local.nowNanos() - progressNanos;
-        boolean refused = gossip.sync().hasRefused();
+        boolean refused = gossip.sync().isIncomplete();
         if (!local.isRejoining()) {
             if (idleNanos >= SEARCH_NANOS && watermark == Version.NEVER) {
                 retention.raise(
@@ -291,7 +291,7 @@ final class Rejoin implements Supplier<State> {
             abandon();
             return false;
         } else {
-            if (gossip.full() && idleNanos >= SEARCH_NANOS) { // what no peer has sent must not take the room
+            if (gossip.sync().isFull() && idleNanos >= SEARCH_NANOS) { // what no peer has sent must not take the room
                 int entries = local.state().size() - get().size();
                 long bytes = local.state().bytes() - replica.bytes();
                 local.state(local.state().withLimits(replica.limits().plus(entries, bytes)));
@@ -307,6 +307,7 @@ final class Rejoin implements Supplier<State> {
     /** Gossips the whole state again. */
     void abandon() {
         local.replica(null);
+        gossip.sync().onRejoinEnded();
         local.state(local.state().withLimits(replica.limits()));
         gossip.resetSweep();
     }

@@ -3,13 +3,13 @@ package io.murmur.protocol.deletion;
 import io.murmur.protocol.expiry.KeyExpirer;
 import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.gossip.GossipSettings;
-import io.murmur.protocol.gossip.Synchronisation;
 import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
+import io.murmur.protocol.sync.Synchronisation;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 
@@ -79,7 +79,9 @@ final class Retention {
         if (isShortOfRoom(gossip) && settlement.isRunningFor(settings.tombstoneNanosMin())) {
             long age = isNearlyFull(local.replica()) ? settings.tombstoneNanosMin() : retention;
             long dueMillis = local.wallMillis() - age / NANOS_PER_MILLI;
-            if (collectable > 0 && completeMillis() < dueMillis && gossip.sync().isStalled()) {
+            if (collectable > 0
+                    && deletionsKnownMillis() < dueMillis
+                    && gossip.sync().isStalled()) {
                 gossip.sweep();
             }
             if (collect(dueMillis, age, settings.horizonNanos() == 0 ? collectable : collectable / STEPS + 1, raise)) {
@@ -98,20 +100,20 @@ final class Retention {
      * Returns the time up to which the agent has missed no deletion. Beyond that, its watermark would make peers accept
      * the values that they have deleted. An agent that has lost all its peers risks that only to stay writable.
      */
-    private long completeMillis() {
+    private long deletionsKnownMillis() {
         Synchronisation sync = gossip.sync();
         if (local.peers() == 0
                 && !local.isRejoining()
-                && (!gossip.isAbsenceKnown() || (isNearlyFull(local.state()) && !sync.hasRefused()))) {
+                && (!gossip.sync().isAbsenceKnown() || (isNearlyFull(local.state()) && !sync.isIncomplete()))) {
             return Long.MAX_VALUE;
         }
-        return Math.max(gossip.sweptMillis(), sync.matchedMillis()) - Deletions.DETECTION_MILLIS;
+        return Math.max(gossip.sweptMillis(), sync.completeMillis()) - Deletions.DETECTION_MILLIS;
     }
 
     /** Collects the oldest tombstones up to a time. The watermark stays as low as it can, so that few agents are stale. */
     private boolean collect(long dueMillis, long ageNanos, int count, LongConsumer raise) {
         State replica = local.replica();
-        long limit = step(Math.min(dueMillis, completeMillis()), ageNanos);
+        long limit = step(Math.min(dueMillis, deletionsKnownMillis()), ageNanos);
         if (limit <= replica.watermark() || limit == tried || count == 0) {
             return false;
         }

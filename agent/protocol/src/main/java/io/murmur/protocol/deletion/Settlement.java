@@ -61,8 +61,8 @@ final class Settlement {
         ClockSkew skew = local.clockSkewOrNull();
         if (runningSinceNanos == NOT_STARTED || (skew != null && skew.steppedNanos() > runningSinceNanos)) {
             restart(); // after a step, a version says nothing about its age
-        } else if (sawAbsence || local.peers() == 0 || gossip.isAbsenceKnown()) {
-            sawAbsence = local.peers() == 0 || gossip.isAbsenceKnown();
+        } else if (sawAbsence || local.peers() == 0 || gossip.sync().isAbsenceKnown()) {
+            sawAbsence = local.peers() == 0 || gossip.sync().isAbsenceKnown();
             intactSinceNanos = local.nowNanos();
         } else {
             wholeMillis = local.wallMillis();
@@ -70,7 +70,7 @@ final class Settlement {
     }
 
     boolean isAbsentSince(long millis) {
-        return wholeMillis < millis && gossip.isAbsenceKnown();
+        return wholeMillis < millis && gossip.sync().isAbsenceKnown();
     }
 
     void onPressure() {
@@ -102,7 +102,7 @@ final class Settlement {
     private boolean mayStopWaiting() {
         return isRunningFor(retentionNanos())
                 && ((gossip.sync().isInSync() && !gossip.sync().isReturning())
-                        || (local.peers() == 0 && !gossip.sync().hasRefused() && Retention.isShortOfRoom(gossip)));
+                        || (local.peers() == 0 && !gossip.sync().isIncomplete() && Retention.isShortOfRoom(gossip)));
     }
 
     /** Returns the time before which no remembered absence began. A series of absences thus does not add up. */
@@ -123,9 +123,9 @@ final class Settlement {
     private boolean isIntact() {
         return isRunningFor(retentionNanos())
                 && !sawAbsence
-                && !gossip.isAbsenceKnown()
+                && !gossip.sync().isAbsenceKnown()
                 && local.nowNanos() - intactSinceNanos >= retentionNanos()
-                && !gossip.sync().hasRefused()
+                && !gossip.sync().isIncomplete()
                 && gossip.sync().isInSync();
     }
 }

@@ -2,6 +2,7 @@ package io.murmur.protocol.gossip;
 
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.sync.History;
 import io.murmur.protocol.wire.DatagramReader;
 import org.jspecify.annotations.Nullable;
 

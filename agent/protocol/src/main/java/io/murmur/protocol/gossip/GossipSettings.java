@@ -1,6 +1,7 @@
 package io.murmur.protocol.gossip;
 
 import io.murmur.protocol.host.Spread;
+import io.murmur.protocol.sync.Synchronisation;
 
 /**
  * The gossip settings.
@@ -36,7 +37,8 @@ public record GossipSettings(
         long tombstoneNanos,
         long horizonNanos,
         long contentBytesMax,
-        int convergenceSamples) {
+        int convergenceSamples)
+        implements Synchronisation.Timing {
     /** The maximum fanout. */
     public static final int FANOUT_MAX = Spread.FANOUT_MAX;
 

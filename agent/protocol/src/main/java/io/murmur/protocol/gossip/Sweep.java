@@ -226,7 +226,7 @@ final class Sweep {
         int depth = subtree.depth + Children.BITS;
         for (int child = 0; child < Children.COUNT; child++) {
             long path = Repair.childPath(subtree.depth, subtree.path, child);
-            if ((!gossip.full() || local.state().trie().sizeAt(depth, path) > 0)
+            if ((!gossip.sync().isFull() || local.state().trie().sizeAt(depth, path) > 0)
                     && message.children().at(child) != gossip.repair().hashAt(depth, path)) {
                 subtree.children |= 1 << child;
             }

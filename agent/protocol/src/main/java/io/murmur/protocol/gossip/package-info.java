@@ -3,9 +3,7 @@
  * {@link Gossip}, which runs the rounds. {@code EntryMerger} merges what arrives.
  *
  * <p><b>States.</b> An entry in the {@code RumourQueue} is <i>fresh</i> until it is first sent, and leaves after a
- * bounded number of rounds or when it is superseded. An agent is <i>returning</i> after a start or a long time without
- * a match, <i>in sync</i> while it has recently matched a peer, and <i>synchronised</i> for the rest of its run once it
- * has had its peers' state ({@code Synchronisation}).
+ * bounded number of rounds or when it is superseded. The package {@code sync} has the states of the agent.
  *
  * <p><b>Invariants.</b>
  * <ol>

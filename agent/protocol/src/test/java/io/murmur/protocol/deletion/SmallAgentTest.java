@@ -224,7 +224,7 @@ class SmallAgentTest {
         swarm.run(90 * SECOND);
         put(swarm, 0, "config/", 2 * CAPACITY);
         swarm.network().heal();
-        await(swarm, () -> swarm.agent(2).sync().hasRefused(), () -> {});
+        await(swarm, () -> swarm.agent(2).sync().isIncomplete(), () -> {});
         swarm.run(3 * SECOND);
         assertNotSame(swarm.agent(2).state(), swarm.agent(2).replica());
         swarm.network().only((from, to) -> from != 2 && to != 2);

@@ -10,7 +10,6 @@ import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.SavedTree;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.expiry.ExpiryIndex;
-import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.membership.Departure;
@@ -22,6 +21,7 @@ import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
+import io.murmur.protocol.sync.History;
 import io.murmur.sidecar.host.store.RestoredState;
 import io.murmur.sidecar.host.store.SavedState;
 import java.util.ArrayList;
@@ -205,7 +205,7 @@ public record View(
                 && synchronised == agent.sync().isSynchronised()
                 && complete == agent.sync().isComplete()
                 && history.heardVersion() == agent.sync().heardVersion()
-                && history.refused() == agent.sync().hasRefused()
+                && history.refused() == agent.sync().isIncomplete()
                 && history.endMillis() == agent.sync().sharedMillis()
                 && Objects.equals(flatAgents, flatAgentsOf(agent));
     }

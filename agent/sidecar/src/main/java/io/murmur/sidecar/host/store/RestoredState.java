@@ -1,11 +1,11 @@
 package io.murmur.sidecar.host.store;
 
-import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Version;
+import io.murmur.protocol.sync.History;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.murmur.sidecar.host.store;
 
 import io.murmur.hierarchical.tree.model.SavedTree;
-import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.State;
+import io.murmur.protocol.sync.History;
 import java.util.List;
 
 /**

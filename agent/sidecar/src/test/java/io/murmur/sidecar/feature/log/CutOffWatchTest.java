@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.tree.model.SavedTree;
 import io.murmur.protocol.expiry.ExpiryIndex;
-import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
@@ -13,6 +12,7 @@ import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.State;
+import io.murmur.protocol.sync.History;
 import io.murmur.sidecar.host.node.View;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;

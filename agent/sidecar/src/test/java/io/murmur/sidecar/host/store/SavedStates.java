@@ -1,7 +1,6 @@
 package io.murmur.sidecar.host.store;
 
 import io.murmur.hierarchical.tree.model.SavedTree;
-import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
@@ -9,6 +8,7 @@ import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.Origin;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
+import io.murmur.protocol.sync.History;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;

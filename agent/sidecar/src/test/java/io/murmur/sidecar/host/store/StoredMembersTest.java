@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.tree.model.SavedTree;
-import io.murmur.protocol.gossip.History;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.sync.History;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.h2.mvstore.MVStore;

@@ -1,4 +1,4 @@
-package io.murmur.protocol.gossip;
+package io.murmur.protocol.sync;
 
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Version;

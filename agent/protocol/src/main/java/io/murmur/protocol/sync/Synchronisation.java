@@ -1,9 +1,9 @@
-package io.murmur.protocol.gossip;
+package io.murmur.protocol.sync;
 
-import io.murmur.protocol.expiry.KeyExpirer;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.AwaitedMembers.Downtime;
+import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.roster.Member;
@@ -13,13 +13,12 @@ import io.murmur.protocol.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks whether the agent has its peers' state, and keeps the {@link History} of that.
+ * Keeps an agent's {@link SyncState} and its {@link History}.
  *
- * <p>After a start, a refused entry or a long time without a match, the agent is <i>returning</i>, and its history has
- * a gap. Matching another returning agent proves little. It therefore requests the history of each peer that it matches, and
- * continues the first that reaches the present.
+ * <p>Matching another returning agent proves little. An agent that is not current therefore requests the history of each
+ * peer that it matches, and continues the first that reaches the present.
  */
-public final class Synchronisation implements KeyExpirer.Completeness {
+public final class Synchronisation {
     private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final long SECOND = 1_000 * NANOS_PER_MILLI;
     private static final long NEVER = Long.MIN_VALUE / 2;
@@ -39,32 +38,51 @@ public final class Synchronisation implements KeyExpirer.Completeness {
     /** An agent is returning after this many of its longest intervals without a match. */
     private static final int ABSENT_INTERVALS = 3;
 
-    private final Gossip gossip;
-    private final AgentContext local;
+    /** The gossip settings that the states depend on. */
+    public interface Timing {
+        long hotIntervalNanos();
 
+        long quietIntervalNanosMax();
+
+        long driftNanosMax();
+
+        long tombstoneNanos();
+    }
+
+    private final AgentContext local;
+    private final Timing timing;
+    private final Extension extension;
+
+    private SyncState state = SyncState.NEW;
+
+    /** Null exactly while the agent is current, once it has started. */
+    private @Nullable Returning returning;
+
+    /** The periods before the current one. */
     private History earlier = History.NONE;
+
+    /** The start of the current period, or the time since which the agent has not been current. */
     private long sinceMillis;
 
-    /** The end of the current period. It moves only to pass a new entry, so that an idle agent has nothing to save. */
+    /** The end of the current period, or 0. It moves only to pass a new entry, so that an idle agent has nothing to save. */
     private long sharedMillis;
-
-    private long agreedNanos = NEVER;
-    private long freshNanos = NEVER;
-    private long missingNanos = NEVER;
 
     /** The time of the oldest entry that has arrived late or was refused since the last match. */
     private long missedMillis = Long.MAX_VALUE;
 
+    /** When the agent last matched a peer, received an entry that was in flight, and found an older one missing. */
+    private long agreedNanos = NEVER;
+
+    private long freshNanos = NEVER;
+    private long missingNanos = NEVER;
+
     /** Up to when a peer's sweeps have passed on its deletions to this agent. */
     private long sweptMillis;
 
-    /** Whether it has refused an entry since it last matched a peer with a history. It is returning then. */
-    private boolean refused;
-
+    private @Nullable FullState fullState;
     private long heardVersion;
     private boolean restored;
     private boolean synchronised;
-    private @Nullable Returning returning;
 
     private static final class Returning {
         History peers = History.NONE;
@@ -86,24 +104,36 @@ public final class Synchronisation implements KeyExpirer.Completeness {
         long levelNanos;
     }
 
-    Synchronisation(Gossip gossip) {
-        this.gossip = gossip;
-        this.local = gossip.local();
+    public Synchronisation(AgentContext local, Timing timing, Extension extension) {
+        this.local = local;
+        this.timing = timing;
+        this.extension = extension;
+    }
+
+    /** Returns the state. A current agent is returning once it has matched no peer for too long. */
+    public SyncState state() {
+        return state == SyncState.CURRENT && isAbsent() ? SyncState.RETURNING : state;
+    }
+
+    private void enter(SyncState next) {
+        assert state == next || state.mayBecome(next) : state + " cannot become " + next;
+        assert (next == SyncState.CURRENT) == (returning == null) : "only a current agent extends its history";
+        state = next;
     }
 
     /** Restores the history of an earlier run. Without one, the initial state is assumed to have been replicated. */
     public void restore(History history) {
         earlier = new History(history.periods());
         heardVersion = history.heardVersion();
-        refused = history.refused();
+        state = history.refused() ? SyncState.INCOMPLETE : state;
         restored = true;
     }
 
-    void start() {
+    public void start() {
         synchronised = local.peers() > 0; // a simulated swarm that has always been running
         if (synchronised) {
             sharedMillis = local.wallMillis();
-            refused = false;
+            state = SyncState.CURRENT;
             return;
         }
         if (!restored && local.state().lastVersion() > Version.NEVER) {
@@ -111,11 +141,12 @@ public final class Synchronisation implements KeyExpirer.Completeness {
         }
         // an earlier release saves only the periods
         heardVersion = Math.max(heardVersion, Version.of(earlier.endMillis(), 0) - 1);
-        interrupt();
+        state = state == SyncState.NEW && !earlier.periods().isEmpty() ? SyncState.RETURNING : state;
+        interrupt(state);
         check();
     }
 
-    private void interrupt() {
+    private void interrupt(SyncState next) {
         earlier = periods();
         sinceMillis = local.wallMillis();
         sharedMillis = 0;
@@ -125,16 +156,37 @@ public final class Synchronisation implements KeyExpirer.Completeness {
         if (local.nowNanos() - agreedNanos < STALL_NANOS) {
             returning.contact = History.NONE.with(earlier.endMillis(), sinceMillis);
         }
+        enter(next);
     }
 
-    /** Voids the matches so far, which were those of another replica. */
-    void refetch() {
+    /** Enters a state in which the matches so far count for nothing. */
+    private void restart(SyncState next) {
         if (returning == null) {
-            interrupt();
+            interrupt(next);
         } else {
             returning.requested = 0;
             returning.matchedNanos = NEVER;
             onMissing();
+            enter(next);
+        }
+    }
+
+    /** Handles a rejoin that has taken values out of the replica. */
+    public void onWithheld() {
+        restart(isIncomplete() ? SyncState.INCOMPLETE : SyncState.REJOINING);
+    }
+
+    /** Handles the end of a rejoin, whether it has succeeded or not. */
+    public void onRejoinEnded() {
+        if (state == SyncState.REJOINING) {
+            enter(SyncState.RETURNING);
+        }
+    }
+
+    /** Ends the state {@link SyncState#INCOMPLETE}. */
+    private void recover() {
+        if (isIncomplete()) {
+            enter(local.isRejoining() ? SyncState.REJOINING : SyncState.RETURNING);
         }
     }
 
@@ -150,7 +202,7 @@ public final class Synchronisation implements KeyExpirer.Completeness {
 
     /** Returns what a host must save with the state. */
     public History history() {
-        return new History(periods().periods(), heardVersion, refused);
+        return new History(periods().periods(), heardVersion, isIncomplete());
     }
 
     /** Handles a datagram of a peer that would accept this agent's writes. */
@@ -182,44 +234,54 @@ public final class Synchronisation implements KeyExpirer.Completeness {
 
     /** Returns whether the agent's state recently matched a peer's. */
     public boolean isInSync() {
-        return local.nowNanos() - agreedNanos <= gossip.settings().quietIntervalNanosMax();
+        return local.nowNanos() - agreedNanos <= timing.quietIntervalNanosMax();
     }
 
     /** Returns whether the agent has yet to match a peer that kept running. */
     public boolean isReturning() {
-        return returning != null || isAbsent();
+        return state() != SyncState.CURRENT;
     }
 
     /** Returns whether the agent has refused an entry, and may still lack it. */
-    public boolean hasRefused() {
-        return refused;
+    public boolean isIncomplete() {
+        return state == SyncState.INCOMPLETE;
+    }
+
+    /** Returns whether the agent has refused an entry lately, and has no more room than then. */
+    public boolean isFull() {
+        return fullState != null && fullState.stillFull(local.state(), local.nowNanos(), timing);
     }
 
     /** Returns whether the agent has its peers' entries, as far as it can know. */
-    @Override
     public boolean isComplete() {
-        return synchronised
-                && !refused
-                && !local.isRejoining()
-                && (returning == null ? !isAbsent() || isAlone() : isInSync() || isAlone());
+        return switch (state()) {
+            case CURRENT -> true;
+            case NEW, RETURNING -> synchronised && (isInSync() || isAlone());
+            case INCOMPLETE, REJOINING -> false;
+        };
+    }
+
+    /** Returns whether a member or a group is missing. */
+    public boolean isAbsenceKnown() {
+        return local.roster().dead() > 0 || !AwaitedMembers.list(local).isEmpty() || !extension.allGroupsReachable();
     }
 
     private boolean isAlone() {
-        return local.peers() == 0 && !gossip.isAbsenceKnown();
+        return local.peers() == 0 && !isAbsenceKnown();
     }
 
     /** Returns the time up to which matches show that the agent lacks no entry. */
-    public long matchedMillis() {
+    public long completeMillis() {
         return Math.min(missedMillis, isReturning() ? sharedMillis() : Long.MAX_VALUE);
     }
 
     /** Returns whether the agent needs a match, and repairs will bring it no further. */
     public boolean isStalled() {
-        return refused || (matchedMillis() != Long.MAX_VALUE && local.nowNanos() - missingNanos >= STALL_NANOS);
+        return isIncomplete() || (completeMillis() != Long.MAX_VALUE && local.nowNanos() - missingNanos >= STALL_NANOS);
     }
 
     /** Returns whether the agent is not ready, and gets nothing from peers that differ. They may be full. */
-    boolean awaitsFullPeers() {
+    public boolean awaitsFullPeers() {
         return !synchronised
                 && returning != null
                 && returning.respondedNanos > missingNanos
@@ -227,14 +289,13 @@ public final class Synchronisation implements KeyExpirer.Completeness {
     }
 
     /** Returns until when peers have responded without a break, since the end of the history. */
-    long contactMillis() {
+    public long contactMillis() {
         return returning == null ? 0 : returning.contact.endOfPeriodAt(sharedMillis());
     }
 
     private boolean isAbsent() {
         return agreedNanos != NEVER
-                && local.nowNanos() - agreedNanos
-                        > ABSENT_INTERVALS * gossip.settings().quietIntervalNanosMax();
+                && local.nowNanos() - agreedNanos > ABSENT_INTERVALS * timing.quietIntervalNanosMax();
     }
 
     /** Returns the start of the first gap in the history that ended after a time, or {@link Long#MAX_VALUE}. */
@@ -244,7 +305,7 @@ public final class Synchronisation implements KeyExpirer.Completeness {
     }
 
     /** Handles a received entry that was applied. */
-    void onApplied(long ageNanos) {
+    public void onApplied(long ageNanos) {
         if (ageNanos < IN_FLIGHT_NANOS) {
             freshNanos = local.nowNanos();
         } else {
@@ -254,14 +315,14 @@ public final class Synchronisation implements KeyExpirer.Completeness {
     }
 
     /** Handles a peer's entry that did not fit. */
-    void onRefused(long version) {
-        refused = true;
+    public void onRefused(long version) {
+        fullState = isFull() ? fullState : FullState.of(local.state(), local.nowNanos());
         missedMillis = Math.min(missedMillis, Version.millis(version));
-        refetch();
+        restart(SyncState.INCOMPLETE);
     }
 
-    /** Handles a request of a peer's {@link Sweep}. */
-    void onSwept(long millis) {
+    /** Handles a request of a peer's sweep. */
+    public void onSwept(long millis) {
         sweptMillis = Math.max(sweptMillis, Math.min(millis, local.wallMillis()));
     }
 
@@ -275,9 +336,9 @@ public final class Synchronisation implements KeyExpirer.Completeness {
     }
 
     /** Handles a group member's response to a digest that it does not match. */
-    void onResponse(long watermark) {
+    public void onResponse(long watermark) {
         if (returning == null && isAbsent()) {
-            interrupt();
+            interrupt(SyncState.RETURNING);
         }
         if (returning != null) {
             if (watermark == local.state().watermark()) {
@@ -294,11 +355,11 @@ public final class Synchronisation implements KeyExpirer.Completeness {
     }
 
     /** Handles the response of a group member whose root differs, although its watermark is the same. */
-    void onDiffers(long peer, long roundTripNanos) {
+    public void onDiffers(long peer, long roundTripNanos) {
         long now = local.nowNanos();
         // the latest writes went with the digest
         long sentMillis = local.wallMillis() - roundTripNanos / NANOS_PER_MILLI;
-        if (now - freshNanos < SECOND && now - missingNanos >= IN_FLIGHT_NANOS && !gossip.full()) {
+        if (now - freshNanos < SECOND && now - missingNanos >= IN_FLIGHT_NANOS && !isFull()) {
             agreed(peer, sentMillis);
         } else if (!isReturning() && isInSync()) {
             share(sentMillis);
@@ -306,13 +367,13 @@ public final class Synchronisation implements KeyExpirer.Completeness {
     }
 
     /** Handles a group member with the same root. */
-    void onSame(long peer) {
+    public void onSame(long peer) {
         agreed(peer, local.wallMillis());
     }
 
     private void agreed(long peer, long millis) {
         if (returning == null && isAbsent()) {
-            interrupt();
+            interrupt(SyncState.RETURNING);
         }
         if (returning == null) {
             share(millis);
@@ -321,16 +382,16 @@ public final class Synchronisation implements KeyExpirer.Completeness {
             requestHistory(returning, peer);
         }
         agreedNanos = local.nowNanos();
-        missedMillis = refused ? missedMillis : Long.MAX_VALUE;
+        missedMillis = isIncomplete() ? missedMillis : Long.MAX_VALUE;
     }
 
-    private void shareTogether(Returning state, long millis) {
-        state.togetherMillis = state.togetherMillis == 0 || isAbsent() ? millis : state.togetherMillis;
+    private void shareTogether(Returning away, long millis) {
+        away.togetherMillis = away.togetherMillis == 0 || isAbsent() ? millis : away.togetherMillis;
         boolean most = local.roster().live()
                 > local.roster().dead() + AwaitedMembers.list(local).size();
         boolean changed = sharedMillis() <= Version.millis(local.clock().last());
-        if (most && changed && !refused && !earlier.periods().isEmpty() && !local.isRejoining()) {
-            state.together = state.together.with(state.togetherMillis, millis);
+        if (most && changed && !isIncomplete() && !earlier.periods().isEmpty() && !local.isRejoining()) {
+            away.together = away.together.with(away.togetherMillis, millis);
         }
     }
 
@@ -349,23 +410,24 @@ public final class Synchronisation implements KeyExpirer.Completeness {
         }
     }
 
-    private void requestHistory(Returning state, long peer) {
+    private void requestHistory(Returning away, long peer) {
         Member member = local.roster().find(peer);
-        long intervalNanos = synchronised ? SECOND : gossip.settings().hotIntervalNanos();
-        if (member != null && local.nowNanos() - state.requestedNanos >= local.memberTimeoutNanos(intervalNanos)) {
-            state.requested = peer;
-            state.requestedNanos = local.nowNanos();
+        long intervalNanos = synchronised ? SECOND : timing.hotIntervalNanos();
+        if (member != null && local.nowNanos() - away.requestedNanos >= local.memberTimeoutNanos(intervalNanos)) {
+            away.requested = peer;
+            away.requestedNanos = local.nowNanos();
             local.send(member.address(), new Message.Fetch(History.CONTENT, 0));
         }
     }
 
     /** Responds to a request for the history: with no bytes if the replica lacks what that would vouch for. */
-    void serve(Reply reply) {
+    public void serve(Reply reply) {
         // a stale peer may have matched this agent just before it had caught up
         boolean catchesUp = local.state().watermark() != Version.NEVER
                 && local.nowNanos() - missingNanos < SECOND
                 && (returning != null || local.wallMillis() - sinceMillis < SECOND / NANOS_PER_MILLI);
-        Bytes bytes = local.isRejoining() || catchesUp || (refused && !isStranded()) ? Bytes.NONE : served().bytes();
+        Bytes bytes =
+                local.isRejoining() || catchesUp || (isIncomplete() && !isStranded()) ? Bytes.NONE : served().bytes();
         reply.add(new Message.Chunk(History.CONTENT, bytes.length(), 0, bytes));
     }
 
@@ -375,7 +437,7 @@ public final class Synchronisation implements KeyExpirer.Completeness {
     }
 
     private History served() {
-        if (refused) { // like a new swarm, so that they merge
+        if (isIncomplete()) { // like a new swarm, so that they merge
             return History.NONE.with(local.wallMillis(), local.wallMillis());
         }
         History contact = returning == null ? History.NONE : returning.contact;
@@ -384,27 +446,27 @@ public final class Synchronisation implements KeyExpirer.Completeness {
                 : earlier.with(sinceMillis, local.wallMillis());
     }
 
-    /** Handles a peer's history, which counts only if the agent has just matched that peer. */
-    void onHistory(History theirs, long peer) {
-        Returning state = returning;
-        if (state == null
-                || state.requested != peer
-                || ((local.isRejoining() || refused) && theirs.periods().isEmpty())) {
-            return;
+    /** Handles a peer's history. It counts only if the agent has just matched that peer; returns whether it does. */
+    public boolean onHistory(History theirs, long peer) {
+        Returning away = returning;
+        if (away == null
+                || away.requested != peer
+                || ((local.isRejoining() || isIncomplete()) && theirs.periods().isEmpty())) {
+            return false;
         }
-        state.requested = 0;
-        refused = false;
-        state.peers = state.peers.union(theirs.upTo(local.wallMillis()));
-        state.matchedNanos = state.matchedNanos == NEVER ? local.nowNanos() : state.matchedNanos;
+        away.requested = 0;
+        recover();
+        away.peers = away.peers.union(theirs.upTo(local.wallMillis()));
+        away.matchedNanos = away.matchedNanos == NEVER ? local.nowNanos() : away.matchedNanos;
         // a history that ended with a restart can also end just now, but not after this agent's start
         if (theirs.endMillis() >= sinceMillis && Math.abs(theirs.endMillis() - local.wallMillis()) <= driftMillis()) {
             // a stop after the start was timed by a wrong clock
             long stoppedMillis = earlier.endMillis() <= sinceMillis + 1 ? earlier.endMillis() : 0;
-            resume(state, state.peers.endMillis());
+            resume(away, away.peers.endMillis());
             sharedMillis = local.wallMillis();
             report(stoppedMillis > 0 && gapAfter(stoppedMillis) == Long.MAX_VALUE);
         }
-        gossip.deletions().onMatched();
+        return true;
     }
 
     /** Reports whether the peers' history covers the time for which this agent was stopped. */
@@ -416,55 +478,58 @@ public final class Synchronisation implements KeyExpirer.Completeness {
     }
 
     private long driftMillis() {
-        return gossip.settings().driftNanosMax() / NANOS_PER_MILLI;
+        return timing.driftNanosMax() / NANOS_PER_MILLI;
     }
 
-    private void resume(Returning state, long fromMillis) {
+    private void resume(Returning away, long fromMillis) {
         sinceMillis = fromMillis;
-        earlier = periods().union(state.peers).union(state.contact).upTo(local.wallMillis());
+        earlier = periods().union(away.peers).union(away.contact).upTo(local.wallMillis());
         returning = null;
         synchronised = true;
+        enter(SyncState.CURRENT);
     }
 
     /** Returns whether the agent has at most a part of the state, and no peer responds that could supply the rest. */
-    private boolean isCutOff(Returning state) {
+    private boolean isCutOff(Returning away) {
         return earlier.periods().isEmpty()
-                && local.nowNanos() - Math.max(state.respondedNanos, agreedNanos) >= STALL_NANOS / 2
-                && (local.peers() > 0 || gossip.isAbsenceKnown());
+                && local.nowNanos() - Math.max(away.respondedNanos, agreedNanos) >= STALL_NANOS / 2
+                && (local.peers() > 0 || isAbsenceKnown());
     }
 
     /** Ends the waits of an agent that has found no established peer. Called after most inputs. */
-    void check() {
-        Returning state = returning;
-        if (state == null || local.lifecycle() != Lifecycle.READY) {
+    public void check() {
+        Returning away = returning;
+        if (away == null || local.lifecycle() != Lifecycle.READY) {
             return;
         }
         long now = local.nowNanos();
-        if (!state.hadPeers && local.peers() > 0) {
-            state.hadPeers = true;
+        if (!away.hadPeers && local.peers() > 0) {
+            away.hadPeers = true;
             missingNanos = now;
         }
-        if (gossip.full() || (!synchronised && isCutOff(state))) {
+        if (isFull() || (!synchronised && isCutOff(away))) {
             missingNanos = now;
         }
-        synchronised |= !state.hadPeers;
-        if (refused) { // agents that have all refused entries give each other no history
-            refused = now - missingNanos < STALL_NANOS || !(isInSync() || isAlone());
+        synchronised |= !away.hadPeers;
+        if (isIncomplete()) { // agents that have all refused entries give each other no history
+            if (now - missingNanos >= STALL_NANOS && (isInSync() || isAlone())) {
+                recover();
+            }
             return;
         }
-        boolean matched = state.matchedNanos != NEVER && isInSync();
+        boolean matched = away.matchedNanos != NEVER && isInSync();
         // new agents match each other, and are no new swarm while another peer has a different state
-        long sinceNanos = Math.max(state.matchedNanos, earlier.periods().isEmpty() ? state.respondedNanos : NEVER);
+        long sinceNanos = Math.max(away.matchedNanos, earlier.periods().isEmpty() ? away.respondedNanos : NEVER);
         synchronised |= (matched && agreedNanos >= missingNanos && now - sinceNanos >= COLD_START_NANOS)
                 || now - missingNanos >= STALL_NANOS;
         if (synchronised) {
             report(false);
         }
-        boolean isNew = earlier.periods().isEmpty() && state.peers.periods().isEmpty();
-        long probationNanos = Math.min(PROBATION_NANOS, gossip.settings().tombstoneNanos());
-        boolean waited = matched && now - state.matchedNanos >= probationNanos;
+        boolean isNew = earlier.periods().isEmpty() && away.peers.periods().isEmpty();
+        long probationNanos = Math.min(PROBATION_NANOS, timing.tombstoneNanos());
+        boolean waited = matched && now - away.matchedNanos >= probationNanos;
         if (synchronised && (isNew || waited) && !local.isRejoining()) {
-            resume(state, isNew ? sinceMillis : local.wallMillis() - probationNanos / NANOS_PER_MILLI);
+            resume(away, isNew ? sinceMillis : local.wallMillis() - probationNanos / NANOS_PER_MILLI);
         }
     }
 }

@@ -1,10 +1,10 @@
-package io.murmur.protocol.gossip;
+package io.murmur.protocol.sync;
 
 import io.murmur.protocol.state.State;
 
 /**
  * Records that the state rejected a peer's entry for lack of capacity. The state counts as full until it shrinks or a
- * timeout elapses. A full agent requests no new keys, and runs a {@link Sweep} instead of repairs, because peers would
+ * timeout elapses. A full agent requests no new keys, and runs a sweep instead of repairs, because peers would
  * keep resending entries that it cannot store.
  *
  * @param fill the fraction of its limits that the state took at the rejection
@@ -21,8 +21,8 @@ record FullState(double fill, long sinceNanos) {
         return new FullState(state.fill(), nowNanos);
     }
 
-    boolean stillFull(State state, long nowNanos, GossipSettings settings) {
+    boolean stillFull(State state, long nowNanos, Synchronisation.Timing timing) {
         return state.fill() >= fill - fill / SHRINK_DIVISOR
-                && nowNanos - sinceNanos < TIMEOUT_INTERVALS * settings.quietIntervalNanosMax();
+                && nowNanos - sinceNanos < TIMEOUT_INTERVALS * timing.quietIntervalNanosMax();
     }
 }

@@ -1,4 +1,4 @@
-package io.murmur.protocol.gossip;
+package io.murmur.protocol.sync;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;

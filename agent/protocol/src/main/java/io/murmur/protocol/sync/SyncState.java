@@ -1,0 +1,23 @@
+package io.murmur.protocol.sync;
+
+/** Whether an agent has its peers' entries. Readiness is a separate latch: {@link Synchronisation#isSynchronised}. */
+public enum SyncState {
+    /** It has started without a history, and has yet to match a peer. */
+    NEW,
+    /** It has every entry, except those in flight. Only in this state does its history reach the present. */
+    CURRENT,
+    /** It has every entry up to the end of its history, and has yet to match a peer that kept running. */
+    RETURNING,
+    /** It has refused a peer's entry for lack of room, so it knows that it lacks some. It may rejoin meanwhile. */
+    INCOMPLETE,
+    /** Its peers have collected tombstones that it lacks, so it withholds its old values until they confirm them. */
+    REJOINING;
+
+    boolean mayBecome(SyncState next) {
+        return switch (this) {
+            case NEW -> next != NEW && next != RETURNING;
+            case CURRENT, RETURNING, REJOINING -> next != NEW && next != this;
+            case INCOMPLETE -> next == RETURNING || next == REJOINING; // having room again proves nothing
+        };
+    }
+}

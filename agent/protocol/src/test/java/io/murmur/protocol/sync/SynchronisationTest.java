@@ -1,0 +1,168 @@
+package io.murmur.protocol.sync;
+
+import static io.murmur.protocol.sync.SyncState.CURRENT;
+import static io.murmur.protocol.sync.SyncState.INCOMPLETE;
+import static io.murmur.protocol.sync.SyncState.NEW;
+import static io.murmur.protocol.sync.SyncState.REJOINING;
+import static io.murmur.protocol.sync.SyncState.RETURNING;
+import static io.murmur.protocol.testing.Swarm.SECOND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.protocol.gossip.GossipSettings;
+import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.host.MutableContext;
+import io.murmur.protocol.state.Version;
+import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.testing.TestContext;
+import java.util.List;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
+
+/** Drives the state machine by its inputs, without a network. */
+class SynchronisationTest {
+    private static final long PEER = Swarm.member(1).id();
+
+    private final TestContext context = new TestContext(1, 1);
+    private final MutableContext local = context.local;
+    private final Synchronisation sync = new Synchronisation(local, GossipSettings.lan(), Extension.NONE);
+
+    enum Input {
+        MATCH_CURRENT,
+        MATCH_RETURNING,
+        MATCH_INCOMPLETE,
+        DIFFER,
+        REFUSE,
+        WITHHOLD,
+        END_REJOIN,
+        SECOND,
+        MINUTE
+    }
+
+    private void start(History saved) {
+        sync.restore(saved);
+        sync.start();
+        local.applyClaim(Swarm.member(1));
+        local.enter(Lifecycle.READY);
+        sync.check();
+    }
+
+    private History until(long secondsAgo) {
+        return History.until(local.wallMillis() - 1_000 * secondsAgo);
+    }
+
+    private SyncState after(Input... inputs) {
+        for (Input input : inputs) {
+            switch (input) {
+                case MATCH_CURRENT -> match(until(0));
+                case MATCH_RETURNING -> match(until(3_600));
+                case MATCH_INCOMPLETE -> match(History.NONE);
+                case DIFFER -> sync.onResponse(Version.NEVER);
+                case REFUSE -> sync.onRefused(Version.of(local.wallMillis(), 0));
+                case WITHHOLD -> {
+                    local.replica(local::state);
+                    sync.onWithheld();
+                }
+                case END_REJOIN -> endRejoin();
+                case SECOND -> context.pass(SECOND);
+                case MINUTE -> context.pass(60 * SECOND);
+            }
+            sync.check();
+        }
+        return sync.state();
+    }
+
+    private void match(History theirs) {
+        sync.onSame(PEER);
+        if (sync.onHistory(theirs, PEER)) {
+            endRejoin();
+        }
+    }
+
+    private void endRejoin() {
+        local.replica(null);
+        sync.onRejoinEnded();
+    }
+
+    @Test
+    void aNewAgentIsCurrentAndReadyOnceItHasMatchedACurrentPeer() {
+        start(History.NONE);
+        assertEquals(NEW, after(Input.DIFFER));
+        assertFalse(sync.isSynchronised());
+
+        assertEquals(CURRENT, after(Input.MATCH_CURRENT));
+        assertTrue(sync.isSynchronised());
+    }
+
+    @Test
+    void aReturningAgentHasEverythingOnlyUpToTheEndOfItsHistory() {
+        History saved = until(600);
+        start(saved);
+
+        assertEquals(RETURNING, after(Input.DIFFER, Input.SECOND));
+        assertEquals(saved.endMillis(), sync.completeMillis());
+        assertEquals(RETURNING, after(Input.MATCH_RETURNING, Input.SECOND));
+        assertEquals(CURRENT, after(Input.MATCH_CURRENT));
+    }
+
+    @Test
+    void aCurrentAgentReturnsAfterALongTimeWithoutAMatchAndStaysReady() {
+        start(History.NONE);
+
+        assertEquals(RETURNING, after(Input.MATCH_CURRENT, Input.MINUTE));
+        assertTrue(sync.isSynchronised());
+        assertFalse(sync.isComplete());
+    }
+
+    @Test
+    void anAgentStaysIncompleteUntilItMatchesAPeerThatIsNot() {
+        start(History.NONE);
+
+        assertEquals(INCOMPLETE, after(Input.MATCH_CURRENT, Input.REFUSE, Input.MINUTE, Input.MINUTE, Input.MINUTE));
+        assertEquals(INCOMPLETE, after(Input.REFUSE, Input.MATCH_INCOMPLETE, Input.SECOND));
+        assertEquals(CURRENT, after(Input.MATCH_CURRENT));
+    }
+
+    @Test
+    void aRestartLeavesAnAgentIncomplete() {
+        start(new History(until(1).periods(), Version.NEVER, true));
+
+        assertEquals(INCOMPLETE, after(Input.DIFFER, Input.MINUTE));
+        assertFalse(sync.isSynchronised());
+    }
+
+    @Test
+    void onlyAMatchOfTheReplicaEndsARejoinWell() {
+        start(until(600));
+
+        assertEquals(REJOINING, after(Input.WITHHOLD, Input.MATCH_INCOMPLETE, Input.MINUTE));
+        assertEquals(RETURNING, after(Input.END_REJOIN));
+        assertEquals(INCOMPLETE, after(Input.WITHHOLD, Input.REFUSE, Input.WITHHOLD, Input.END_REJOIN));
+        assertEquals(CURRENT, after(Input.WITHHOLD, Input.SECOND, Input.MATCH_CURRENT));
+    }
+
+    /** The state machine asserts each transition itself. */
+    @Property
+    void noAgentVouchesForATimeAfterAnEntryThatItStillLacks(@ForAll boolean hasHistory, @ForAll List<Input> inputs) {
+        new SynchronisationTest().check(hasHistory, inputs);
+    }
+
+    private void check(boolean hasHistory, List<Input> inputs) {
+        start(hasHistory ? until(600) : History.NONE);
+        long refusedMillis = Long.MAX_VALUE;
+        for (Input input : inputs) {
+            if (after(input) != INCOMPLETE) {
+                assertTrue(input != Input.REFUSE);
+                assertTrue(refusedMillis == Long.MAX_VALUE || sync.isInSync(), "recovered without a match");
+                refusedMillis = Long.MAX_VALUE;
+            } else {
+                refusedMillis = Math.min(refusedMillis, local.wallMillis());
+                assertTrue(sync.completeMillis() <= refusedMillis && !sync.isComplete());
+                assertTrue(sync.history().refused());
+            }
+        }
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.protocol.sync;
+
+import org.jspecify.annotations.NullMarked;
