@@ -74,13 +74,20 @@ class EarlierCalleeIT {
         }
     }
 
-    private static void assertTraceSaysWhatItLacks(MixedAgents agents) {
-        String current = CommandRun.at("127.0.0.1:" + agents.api(1).address().getPort(), "put", "a", "b", "--trace")
-                .err();
-        assertTrue(current.contains("create a") && current.contains(": release 0.6 or earlier."), current);
-        CommandRun old = CommandRun.at("127.0.0.1:" + agents.api(0).address().getPort(), "put", "a", "c", "--trace");
-        old.expect(0);
-        assertTrue(old.err().contains("the agent runs release 0.6 or earlier"), old.err());
+    private static void assertTraces(MixedAgents agents, int caller, int callee) throws Exception {
+        String service = "traced" + callee;
+        try (Events worker = agents.api(callee).events("/v1/calls/" + service, null)) {
+            worker.next("ready", WorkerDocument.class);
+            awaitInstances(agents.api(caller), service, 1);
+            String api = "127.0.0.1:" + agents.api(caller).address().getPort();
+            var command = inBackground(() -> CommandRun.at(api, "call", service, "x", "--trace"));
+            IncomingCallDocument call = worker.next("call", IncomingCallDocument.class);
+            agents.api(callee).post("/v1/call-responses/" + call.id(), "");
+            String trace = command.get().err();
+            for (int agent : List.of(caller, callee)) {
+                assertTrue(trace.matches("(?s).*a" + agent + " +call " + service + ".*"), trace);
+            }
+        }
     }
 
     private static void assertExchangesCalls(Path folder, String topology, int size) throws Exception {
@@ -108,7 +115,8 @@ class EarlierCalleeIT {
             }
             assertStreams(agents.api(0), agents.api(size - 1), "new-parts");
             assertStreams(agents.api(size - 1), agents.api(0), "old-parts");
-            assertTraceSaysWhatItLacks(agents);
+            assertTraces(agents, 0, size - 1);
+            assertTraces(agents, size - 1, 0);
             receiver.await(
                     "an export",
                     () -> !receiver.sum(MurmurMetrics.WIRE_REFUSALS.name()).isEmpty());
