@@ -93,6 +93,9 @@ paths:
         "404":
           $ref: "#/components/responses/Problem"
           description: "`not-found`: Not found."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
     post:
@@ -135,7 +138,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -202,7 +205,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -279,7 +282,7 @@ paths:
           description: "`precondition`: Precondition failed."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`elsewhere`: The value is unavailable. `not-running`: The agent is not responding."
+          description: "`elsewhere`: The value is unavailable. `incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
     put:
@@ -398,7 +401,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -493,7 +496,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -557,6 +560,9 @@ paths:
         "404":
           $ref: "#/components/responses/Problem"
           description: "`not-found`: Not found."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/convergence/{key}:
@@ -616,7 +622,7 @@ paths:
           description: "`not-found`: Not found."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
   /v1/discarded:
@@ -809,6 +815,9 @@ paths:
         "429":
           $ref: "#/components/responses/Problem"
           description: "`watchers`: Too many watches."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/sets:
@@ -842,6 +851,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ValueNames"
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/sets/{set}:
@@ -894,6 +906,9 @@ paths:
         "409":
           $ref: "#/components/responses/Problem"
           description: "`wrong-kind`: The name has another kind."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/sets/{set}/watch:
@@ -947,6 +962,9 @@ paths:
         "429":
           $ref: "#/components/responses/Problem"
           description: "`watchers`: Too many watches."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/sets/{set}/elements/{element}:
@@ -993,6 +1011,9 @@ paths:
         "409":
           $ref: "#/components/responses/Problem"
           description: "`wrong-kind`: The name has another kind."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
     put:
@@ -1055,7 +1076,7 @@ paths:
           description: "`busy`: The agent is busy. `elements`: Too many elements."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -1127,7 +1148,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -1167,6 +1188,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ValueNames"
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/maps/{map}:
@@ -1219,6 +1243,9 @@ paths:
         "409":
           $ref: "#/components/responses/Problem"
           description: "`wrong-kind`: The name has another kind."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/maps/{map}/watch:
@@ -1272,6 +1299,9 @@ paths:
         "429":
           $ref: "#/components/responses/Problem"
           description: "`watchers`: Too many watches."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/maps/{map}/fields/{field}:
@@ -1318,6 +1348,9 @@ paths:
         "409":
           $ref: "#/components/responses/Problem"
           description: "`wrong-kind`: The name has another kind."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
     put:
@@ -1387,7 +1420,7 @@ paths:
           description: "`busy`: The agent is busy. `elements`: Too many elements."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -1459,7 +1492,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -1499,6 +1532,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ValueNames"
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/maxima/{maximum}:
@@ -1539,6 +1575,9 @@ paths:
         "409":
           $ref: "#/components/responses/Problem"
           description: "`wrong-kind`: The name has another kind."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
     post:
@@ -1601,7 +1640,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -1643,6 +1682,9 @@ paths:
         "429":
           $ref: "#/components/responses/Problem"
           description: "`watchers`: Too many watches."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/minima:
@@ -1676,6 +1718,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ValueNames"
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/minima/{minimum}:
@@ -1716,6 +1761,9 @@ paths:
         "409":
           $ref: "#/components/responses/Problem"
           description: "`wrong-kind`: The name has another kind."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
     post:
@@ -1778,7 +1826,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -1820,6 +1868,9 @@ paths:
         "429":
           $ref: "#/components/responses/Problem"
           description: "`watchers`: Too many watches."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/counters:
@@ -1853,6 +1904,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ValueNames"
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/counters/{counter}:
@@ -1892,7 +1946,7 @@ paths:
           description: "`wrong-kind`: The name has another kind."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
     post:
@@ -1961,7 +2015,7 @@ paths:
           description: "`busy`: The agent is busy. `counters`: A limit of counters is reached."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`outcome-unknown`: The outcome is unknown. `copies`: Fewer copies than requested."
@@ -2024,7 +2078,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -2068,7 +2122,7 @@ paths:
           description: "`watchers`: Too many watches."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
   /v1/count:
@@ -2140,7 +2194,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`not-running`: The agent is not responding. `uncounted`: The count is unavailable."
+          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding. `uncounted`: The count is unavailable."
         default:
           $ref: "#/components/responses/Problem"
   /v1/network:
@@ -2412,7 +2466,7 @@ paths:
                 $ref: "#/components/schemas/Members"
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
   /v1/swarm:
@@ -2507,6 +2561,9 @@ paths:
         "404":
           $ref: "#/components/responses/Problem"
           description: "`no-authority`: Voting is not configured."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
     post:
@@ -2549,7 +2606,7 @@ paths:
           description: "`busy`: The agent is busy. `questions`: Too many open questions."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -2592,7 +2649,7 @@ paths:
           description: "`not-found`: Not found. `no-authority`: Voting is not configured."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -2639,7 +2696,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -2687,7 +2744,7 @@ paths:
           description: "`no-voters`: There are no voters yet. `closed`: The question has a result. `answered`: The agent has already answered."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`identity`: Another agent has this agent's identity. `not-running`: The agent is not responding."
+          description: "`identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
         "507":
           $ref: "#/components/responses/Problem"
           description: "`not-saved`: The agent's disk is failing."
@@ -2721,6 +2778,9 @@ paths:
         "409":
           $ref: "#/components/responses/Problem"
           description: "`no-voters`: There are no voters yet."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/questions-watch:
@@ -2758,6 +2818,9 @@ paths:
         "429":
           $ref: "#/components/responses/Problem"
           description: "`watchers`: Too many watches."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/voters:
@@ -2778,6 +2841,9 @@ paths:
         "404":
           $ref: "#/components/responses/Problem"
           description: "`no-authority`: Voting is not configured."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/voters/watch:
@@ -2806,6 +2872,9 @@ paths:
         "429":
           $ref: "#/components/responses/Problem"
           description: "`watchers`: Too many watches."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/voters/{voter}/evidence:
@@ -2836,6 +2905,9 @@ paths:
         "409":
           $ref: "#/components/responses/Problem"
           description: "`no-voters`: There are no voters yet."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/epoch:
@@ -2859,6 +2931,9 @@ paths:
         "409":
           $ref: "#/components/responses/Problem"
           description: "`no-voters`: There are no voters yet."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
     post:
@@ -2905,7 +2980,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -2954,7 +3029,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -3025,7 +3100,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -3071,7 +3146,7 @@ paths:
           description: "`no-voters`: There are no voters yet. `not-attested`: The voters' post-quantum keys are not attested."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`not-running`: The agent is not responding. `countersignatures`: Too few countersignatures."
+          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding. `countersignatures`: Too few countersignatures."
         default:
           $ref: "#/components/responses/Problem"
   /v1/decisions/{question}/countersignatures/watch:
@@ -3112,7 +3187,7 @@ paths:
           description: "`watchers`: Too many watches."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`not-running`: The agent is not responding. `countersignatures`: Too few countersignatures."
+          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding. `countersignatures`: Too few countersignatures."
         default:
           $ref: "#/components/responses/Problem"
   /v1/census/request:
@@ -3164,6 +3239,9 @@ paths:
         "429":
           $ref: "#/components/responses/Problem"
           description: "`watchers`: Too many watches."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/censuses:
@@ -3184,6 +3262,9 @@ paths:
         "404":
           $ref: "#/components/responses/Problem"
           description: "`no-authority`: Voting is not configured."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
     post:
@@ -3217,7 +3298,7 @@ paths:
           description: "`questions`: Too many open questions."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
         "507":
           $ref: "#/components/responses/Problem"
           description: "`not-saved`: The agent's disk is failing."
@@ -3257,7 +3338,7 @@ paths:
           description: "`not-found`: Not found. `no-authority`: Voting is not configured."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -3292,7 +3373,7 @@ paths:
           description: "`closed`: The question has a result."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
         "507":
           $ref: "#/components/responses/Problem"
           description: "`not-saved`: The agent's disk is failing."
@@ -3337,7 +3418,7 @@ paths:
           description: "`closed`: The question has a result. `answered`: The agent has already answered. `census`: The agent is not set up for a census."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
         "507":
           $ref: "#/components/responses/Problem"
           description: "`not-saved`: The agent's disk is failing."
@@ -3370,7 +3451,7 @@ paths:
           description: "`not-found`: Not found. `no-authority`: Voting is not configured."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
   /v1/revocations:
@@ -3533,6 +3614,9 @@ paths:
         "404":
           $ref: "#/components/responses/Problem"
           description: "`no-authority`: Voting is not configured."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/authority/plans:
@@ -4809,7 +4893,7 @@ paths:
           description: "`busy`: The agent is busy. `events`: Too many events."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `uncounted`: The count is unavailable."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `uncounted`: The count is unavailable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -4899,6 +4983,9 @@ paths:
         "429":
           $ref: "#/components/responses/Problem"
           description: "`watchers`: Too many watches."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/query-responses/{id}:
@@ -5020,7 +5107,7 @@ paths:
           description: "`callee-release`: The callee cannot take calls."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `partial`: Part of the swarm did not respond. `no-instance`: No instance takes the call. `callee-unreachable`: The callee is unreachable."
+          description: "`identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `partial`: Part of the swarm did not respond. `no-instance`: No instance takes the call. `callee-unreachable`: The callee is unreachable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`call-timeout`: The call timed out. `outcome-unknown`: The outcome is unknown."
@@ -5121,7 +5208,7 @@ paths:
           description: "`callee-release`: The callee cannot take calls."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `partial`: Part of the swarm did not respond. `no-instance`: No instance takes the call. `callee-unreachable`: The callee is unreachable."
+          description: "`identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `partial`: Part of the swarm did not respond. `no-instance`: No instance takes the call. `callee-unreachable`: The callee is unreachable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`call-timeout`: The call timed out. `outcome-unknown`: The outcome is unknown."
@@ -5361,7 +5448,7 @@ paths:
           description: "`calls`: Too many open calls."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `signers`: Too few signers."
+          description: "`identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `signers`: Too few signers."
         default:
           $ref: "#/components/responses/Problem"
   /v1/traces:
@@ -5518,6 +5605,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Aggregates"
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/aggregates/{aggregate}:
@@ -5576,7 +5666,7 @@ paths:
           description: "`busy`: The agent is busy. `aggregates`: Too many aggregates."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -5661,7 +5751,7 @@ paths:
           description: "`not-found`: Not found."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`not-running`: The agent is not responding. `partial`: Part of the swarm did not respond."
+          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding. `partial`: Part of the swarm did not respond."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -5702,7 +5792,7 @@ paths:
           description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`copies`: Fewer copies than requested."
@@ -5751,6 +5841,9 @@ paths:
         "429":
           $ref: "#/components/responses/Problem"
           description: "`watchers`: Too many watches."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/reports:
@@ -5966,7 +6059,7 @@ paths:
                 $ref: "#/components/schemas/ChosenAgents"
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
   /v1/services:
@@ -6024,7 +6117,7 @@ paths:
                 $ref: "#/components/schemas/Services"
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`not-running`: The agent is not responding."
+          description: "`incomplete`: The agent lacks entries. `not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
   /v1/services/{service}:
@@ -6115,6 +6208,9 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Instances"
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
     put:
@@ -6299,6 +6395,9 @@ paths:
         "429":
           $ref: "#/components/responses/Problem"
           description: "`watchers`: Too many watches."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
   /v1/targets:
@@ -6350,7 +6449,7 @@ paths:
                   $ref: "#/components/schemas/Target"
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`joining`: The agent has not joined its swarm. `partial`: Part of the swarm did not respond."
+          description: "`incomplete`: The agent lacks entries. `joining`: The agent has not joined its swarm. `partial`: Part of the swarm did not respond."
         default:
           $ref: "#/components/responses/Problem"
   /v1/services/{service}/beat:

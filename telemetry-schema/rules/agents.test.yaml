@@ -394,6 +394,17 @@ tests:
           - {labels: 'ALERTS{alertname="MurmurHorizonShort", alertstate="firing", severity="warning", job="murmur", instance="a", murmur_swarm_name="prod"}', value: 1}
       - {expr: 'ALERTS{alertname="MurmurHorizonShort"}', eval_time: 8m, exp_samples: []}
 
+  - name: an agent that lacks entries fires until it has them
+    interval: 1m
+    input_series:
+      - {series: 'murmur_agent_troubles{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_trouble="incomplete"}', values: "1x5 stale"}
+    promql_expr_test:
+      - expr: ALERTS{alertname="MurmurAgentIncomplete", alertstate="firing"}
+        eval_time: 3m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="MurmurAgentIncomplete", alertstate="firing", severity="critical", job="murmur", instance="a", murmur_swarm_name="prod"}', value: 1}
+      - {expr: 'ALERTS{alertname="MurmurAgentIncomplete"}', eval_time: 8m, exp_samples: []}
+
   - name: closed readers fire until the problem ends
     interval: 1m
     input_series:

@@ -342,6 +342,14 @@ params:
       description: "Delete unneeded keys (`./murmur delete KEY`), or raise `limits` and the heap size (`MURMUR_JAVA_OPTS=-Xmx256m`) on all agents."
       more: "A flood of writes also triggers this alert: writes that do not fit are rejected."
 
+    - alert: MurmurAgentIncomplete
+      expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="incomplete"}) > 0
+      for: 1m
+      severity: critical
+      summary: "Agent AGENT lacks entries that did not fit, so it is unready and rejects reads."
+      description: "Give it more heap or higher `limits`, or delete entries at an agent that is ready. If no agent is ready, give one more heap. It then recovers by itself."
+      more: "See [an agent that lacks entries](storage.md#an-agent-that-lacks-entries)."
+
     # The pool for long-lived objects, or the entire heap if pools are not reported.
     - alert: MurmurHeapFull
       expr: max by (AGENT) (jvm.memory.used_after_last_gc{jvm.memory.type="heap", jvm.memory.pool.name=~".*(Old|Tenured).*|ZHeap|Shenandoah|"} / jvm.memory.limit) > 0.9

@@ -21,6 +21,7 @@ public class MurmurException extends RuntimeException {
             "elsewhere",
             "full",
             "identity",
+            "incomplete",
             "joining",
             "leaving",
             "no-instance",

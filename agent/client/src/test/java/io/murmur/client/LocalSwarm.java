@@ -60,6 +60,11 @@ final class LocalSwarm implements AutoCloseable {
         agents.add(swarm.start("{api: {bind: '127.0.0.1:%d'}, swarm: {topology: %s}}".formatted(port, topology)));
     }
 
+    /** Starts another agent, which has little room for entries. */
+    void addSmall() {
+        agents.add(swarm.start("limits: {state: 64KiB}"));
+    }
+
     /** Stops an agent without notifying the others. */
     void stop(int agent) {
         swarm.stop(agents.get(agent));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.testing.TcpRelay;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -121,6 +122,30 @@ class WatchIT {
                         MurmurException.class, () -> other.iterator().next());
                 assertEquals("interrupted", ended.kind());
                 assertTrue(Thread.interrupted());
+            }
+        }
+    }
+
+    @Test
+    void aWatchIsResetWhenItsAgentLacksEntriesAndAgainWhenItHasThem() throws Exception {
+        try (LocalSwarm swarm = LocalSwarm.flat(1)) {
+            swarm.addSmall();
+            swarm.client(1).awaitReady(Duration.ofMinutes(1));
+            SwarmEntries large = swarm.client(0).entries();
+            SwarmEntries small = swarm.client(1).entries();
+            try (SwarmWatch<EntryChange> watch = small.watch("n/")) {
+                Iterator<EntryChange> changes = watch.iterator();
+                assertEquals(new EntryChange.Reset(), changes.next());
+                IntStream.range(0, 20).forEach(i -> large.put("fill/" + i, "x".repeat(10_000)));
+
+                assertEquals(new EntryChange.Reset(), changes.next());
+                MurmurException failure = assertThrows(MurmurException.class, () -> small.get("n/1"));
+                assertEquals("incomplete", failure.kind());
+
+                large.put("n/1", "missed");
+                IntStream.range(0, 20).forEach(i -> large.delete("fill/" + i));
+                assertEquals(new EntryChange.Reset(), changes.next());
+                assertEquals("missed", small.get("n/1").orElseThrow().text());
             }
         }
     }

@@ -106,7 +106,8 @@ public final class EmbeddedAgent implements AutoCloseable {
      * Runs an action on the program's thread, between two callbacks, and waits for its result. The action may therefore
      * use the program's fields. An exception that it throws goes to the caller, and does not stop the program.
      *
-     * @throws IllegalStateException if the program has failed, or the agent is closed
+     * @throws IllegalStateException if the program has failed, the agent is closed, or it lacks entries that the action or a
+     *     callback reads
      * @throws InterruptedException if the caller is interrupted; an action that has started still completes
      */
     public <T extends @Nullable Object> T call(Function<Context, T> action) throws InterruptedException {

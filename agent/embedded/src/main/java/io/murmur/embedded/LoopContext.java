@@ -18,8 +18,10 @@ import org.jspecify.annotations.Nullable;
 final class LoopContext implements Context {
     private final LoopDriver driver;
     private final BooleanSupplier onProgramThread;
+    private final Runnable beforeRead;
 
-    LoopContext(LoopDriver driver, BooleanSupplier onProgramThread) {
+    LoopContext(LoopDriver driver, BooleanSupplier onProgramThread, Runnable beforeRead) {
+        this.beforeRead = beforeRead;
         this.driver = driver;
         this.onProgramThread = onProgramThread;
     }
@@ -89,6 +91,9 @@ final class LoopContext implements Context {
 
     @Override
     public @Nullable String get(Scope scope, String key) {
+        if (onProgramThread.getAsBoolean()) {
+            beforeRead.run();
+        }
         return this.<@Nullable String>call(context -> context.get(scope, key));
     }
 

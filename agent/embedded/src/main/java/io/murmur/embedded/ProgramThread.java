@@ -5,6 +5,8 @@ import io.murmur.program.Program;
 import io.murmur.program.driver.Driver;
 import io.murmur.protocol.call.CallEvent;
 import io.murmur.protocol.host.Event;
+import io.murmur.sidecar.host.node.IncompleteTrouble;
+import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.run.Sidecar;
 import java.lang.System.Logger;
@@ -15,7 +17,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
@@ -31,6 +35,9 @@ final class ProgramThread {
     /** How long {@link #stop} waits for a callback, before and again after it interrupts it. */
     private static final long STOP_SECONDS = 2;
 
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final String INCOMPLETE = "the agent lacks entries; " + IncompleteTrouble.REMEDY;
+
     private final Supplier<Program> programs;
     private final ScheduledThreadPoolExecutor executor;
     private final LoopDriver driver;
@@ -43,6 +50,10 @@ final class ProgramThread {
     private Program program;
 
     private boolean started;
+    private boolean acting;
+
+    /** Whether a callback waits for the agent to have all entries. */
+    private volatile boolean awaitsEntries;
 
     /** Passes the agent's events to the driver. An observer must exist before its agent, and a driver after it. */
     static final class Events implements Observer {
@@ -70,7 +81,22 @@ final class ProgramThread {
         trouble = sidecar.add(new ProgramTrouble(
                 sidecar.node().troubles(), sidecar.node().self().name()));
         driver = new LoopDriver(sidecar, this::schedule, trouble::overflowed);
-        context = new LoopContext(driver, this::isCurrent);
+        context = new LoopContext(driver, this::isCurrent, () -> awaitEntries(sidecar.node()));
+    }
+
+    /** While the agent lacks entries, an action's read fails. A callback's waits, because failing would end the program. */
+    private void awaitEntries(Node node) {
+        try {
+            while (node.view().isIncomplete()) {
+                if (acting || executor.isShutdown() || Thread.currentThread().isInterrupted()) {
+                    throw new IllegalStateException(INCOMPLETE);
+                }
+                awaitsEntries = true;
+                LockSupport.parkNanos(POLL_NANOS);
+            }
+        } finally {
+            awaitsEntries = false;
+        }
     }
 
     private boolean isCurrent() {
@@ -152,7 +178,7 @@ final class ProgramThread {
         Future<T> result = null;
         try {
             result = executor.submit(() -> act(action));
-            return result.get();
+            return await(result);
         } catch (RejectedExecutionException | CancellationException e) {
             String failure = trouble.failure();
             throw new IllegalStateException(failure == null ? "the agent is closed" : failure, e);
@@ -169,11 +195,25 @@ final class ProgramThread {
         }
     }
 
+    private <T extends @Nullable Object> T await(Future<T> result) throws InterruptedException, ExecutionException {
+        while (true) {
+            try {
+                return result.get(POLL_NANOS, TimeUnit.NANOSECONDS);
+            } catch (TimeoutException e) {
+                if (awaitsEntries && result.cancel(false)) {
+                    throw new IllegalStateException(INCOMPLETE, e);
+                }
+            }
+        }
+    }
+
     private <T extends @Nullable Object> T act(Function<Context, T> action) {
         trouble.enter(program.getClass(), "an action of the application");
+        acting = true;
         try {
             return action.apply(context);
         } finally {
+            acting = false;
             trouble.exit();
             wake();
         }

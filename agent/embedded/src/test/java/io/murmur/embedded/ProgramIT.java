@@ -26,6 +26,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -202,5 +203,40 @@ class ProgramIT {
             }
         }));
         assertEquals(List.of("first", "last"), result.get());
+    }
+
+    @Test
+    void whileTheAgentLacksEntriesAnActionCannotReadAndACallbackWaits() throws Exception {
+        EmbeddedAgent large = agents.start(agents.builder("large"));
+        CountDownLatch entered = new CountDownLatch(1);
+        CompletableFuture<String> read = new CompletableFuture<>();
+        EmbeddedAgent small = agents.start(agents.builder("small")
+                .set("limits.state", "64KiB")
+                .program(new Program() {
+                    @Override
+                    public void onTimer(Context agent, String name) {
+                        entered.countDown();
+                        read.complete(String.valueOf(agent.get("level")));
+                    }
+                }));
+        Eventually.until(() -> small.health().ready());
+        List<String> keys = IntStream.range(0, 20).mapToObj(i -> "fill/" + i).toList();
+        for (String key : keys) {
+            Eventually.until(() -> large.call(agent -> agent.put(key, "x".repeat(10_000))));
+        }
+        Eventually.until(() -> small.health().troubles().containsKey("incomplete"));
+        assertFalse(small.health().ready());
+        assertThrows(IllegalStateException.class, () -> small.call(agent -> agent.get("level")));
+
+        small.run(agent -> agent.after("read", Duration.ofMillis(1)));
+        entered.await();
+        assertThrows(IllegalStateException.class, () -> small.call(Context::name));
+        large.run(agent -> {
+            agent.put("level", "new");
+            keys.forEach(agent::delete);
+        });
+
+        assertEquals("new", read.get());
+        Eventually.until(() -> small.health().ready());
     }
 }

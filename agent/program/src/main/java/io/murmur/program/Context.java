@@ -53,7 +53,10 @@ public interface Context {
         return get(Scope.SWARM, key);
     }
 
-    /** Returns this agent's copy of a value. Returns null if there is none, or if it is too large to store inline. */
+    /**
+     * Returns this agent's copy of a value. Returns null if there is none, or if it is too large to store inline. While
+     * an embedded agent lacks entries that did not fit, this waits in a callback, and throws in an action.
+     */
     @Nullable
     String get(Scope scope, String key);
 

@@ -5,6 +5,7 @@ import io.murmur.config.HeapShares;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.api.http.Route;
+import io.murmur.sidecar.api.http.StateGuard;
 import io.murmur.sidecar.feature.admin.AdminRoutes;
 import io.murmur.sidecar.feature.admin.ConfigSource;
 import io.murmur.sidecar.feature.admin.KeyEntries;
@@ -83,6 +84,7 @@ import io.murmur.sidecar.feature.voting.Voting;
 import io.murmur.sidecar.feature.voting.VotingKernel;
 import io.murmur.sidecar.feature.watch.Feed;
 import io.murmur.sidecar.feature.watch.Watches;
+import io.murmur.sidecar.host.node.IncompleteTrouble;
 import io.murmur.sidecar.host.node.MemoryTrouble;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
@@ -101,6 +103,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The features of one agent. To add a feature, add a line to {@link #start}. */
@@ -121,6 +124,7 @@ final class Features {
     private final Workers workers = new Workers();
     private final OpenCalls openCalls = new OpenCalls();
     private final CensusLog censusLog = new CensusLog();
+    private final IncompleteTrouble incomplete = new IncompleteTrouble();
     private final Feed feed;
     private final IsolationWatch isolation;
     private final MemoryTrouble memory;
@@ -131,6 +135,7 @@ final class Features {
     private final RevocationEntries revocationEntries;
     private final AuthorityEntries authorityEntries;
     private final @Nullable LedgerGossip ledgerGossip;
+    private UnaryOperator<Route> guard = UnaryOperator.identity();
     private @Nullable List<Route> routes;
 
     /** The started features that the command line, programs and tests call directly. */
@@ -171,7 +176,7 @@ final class Features {
             observers.add(remoteAgents);
         }
         observers.addAll(List.of(catalogue, handlers, workers, openCalls, censusLog));
-        observers.addAll(List.of(authorityEntries, issuerEntries, collection, discarded));
+        observers.addAll(List.of(authorityEntries, issuerEntries, collection, discarded, incomplete));
         if (ledgerGossip != null) {
             observers.add(ledgerGossip);
         }
@@ -286,6 +291,9 @@ final class Features {
     }
 
     private void startHealthChecks(Node node) {
+        StateGuard state = new StateGuard(node);
+        guard = state::guard;
+        incomplete.start(node, state::endWatches);
         OverloadTrouble overload = new OverloadTrouble(node.troubles());
         add(Feature.every(
                 1,
@@ -367,7 +375,10 @@ final class Features {
     /** Built on first use, because an agent without an API needs none. Features that are added later have no routes. */
     synchronized List<Route> routes() {
         if (routes == null) {
-            routes = all.stream().flatMap(feature -> feature.routes().stream()).toList();
+            routes = all.stream()
+                    .flatMap(feature -> feature.routes().stream())
+                    .map(guard)
+                    .toList();
         }
         return routes;
     }

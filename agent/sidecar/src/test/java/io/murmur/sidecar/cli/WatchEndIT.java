@@ -45,7 +45,7 @@ class WatchEndIT {
             swarm.stop(agent);
             assertEquals(Failure.UNREACHABLE, code.get(), err.toString());
             assertEquals(
-                    "murmur: the agent closed the watch; it may have stopped",
+                    "murmur: the agent closed the watch; it may have stopped or lack entries, see `murmur health`",
                     err.toString().lines().toList().getLast());
         }
     }

@@ -124,6 +124,7 @@ public final class Gauges implements AutoCloseable {
             boolean exported = switch (trouble) {
                 case QUORUM -> hasVoters.getAsBoolean();
                 case KEYRING,
+                        INCOMPLETE,
                         CENSUS,
                         ENROLMENT,
                         RENEWAL,

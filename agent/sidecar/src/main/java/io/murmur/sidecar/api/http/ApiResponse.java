@@ -16,7 +16,8 @@ public final class ApiResponse {
     final String type;
     final byte[] body;
     /** Produces a streamed body; null if the body is complete. */
-    final @Nullable Stream stream;
+    @Nullable
+    Stream stream;
 
     final Map<String, String> headers = new LinkedHashMap<>();
 
@@ -101,6 +102,7 @@ public final class ApiResponse {
         return switch (problem.status()) {
             case 415 -> response.withHeader("Accept-Encoding", "identity");
             case 429 -> response.withHeader("Retry-After", "1");
+            case 503 -> problem.is(ProblemKind.INCOMPLETE) ? response.withHeader("Retry-After", "5") : response;
             default -> response;
         };
     }

@@ -131,6 +131,10 @@ public enum ProblemKind {
     CLOCK(503, "The agent's clock is wrong", "This agent's clock differs too much from those of the other agents."),
     ELSEWHERE(503, "The value is unavailable", "No agent that has this large value responded."),
     IDENTITY(503, "Another agent has this agent's identity", "This agent is silent until the other one stops."),
+    INCOMPLETE(
+            503,
+            "The agent lacks entries",
+            "Its peers' entries did not fit, so it [does not answer from its state](../operate/storage.md#an-agent-that-lacks-entries). Use another agent, or retry after `Retry-After`."),
     JOINING(
             503,
             "The agent has not joined its swarm",

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param responses the successful responses
  * @param events the events of a watch
  * @param problems the possible errors, in addition to those common to all routes
+ * @param stateReads selects the requests that are answered from the replicated entries; null if none is
  */
 public record Route(
         String method,
@@ -32,6 +34,7 @@ public record Route(
         List<Response> responses,
         List<Event> events,
         Set<ProblemKind> problems,
+        @Nullable Predicate<ApiRequest> stateReads,
         Handler handler) {
 
     /** Requests under this path run on dedicated threads. */
@@ -86,28 +89,51 @@ public record Route(
     }
 
     private static Route of(String method, String path, AccessRole role, Handler handler) {
-        return new Route(method, path, role, "", List.of(), null, List.of(), List.of(), Set.of(), handler);
+        return new Route(method, path, role, "", List.of(), null, List.of(), List.of(), Set.of(), null, handler);
     }
 
     /** Sets the minimum role, which defaults to read for GET and to write otherwise. */
     public Route role(AccessRole other) {
-        return new Route(method, path, other, summary, parameters, requestBody, responses, events, problems, handler);
+        return new Route(
+                method,
+                path,
+                other,
+                summary,
+                parameters,
+                requestBody,
+                responses,
+                events,
+                problems,
+                stateReads,
+                handler);
     }
 
     /** Sets the summary. */
     public Route summary(String text) {
-        return new Route(method, path, role, text, parameters, requestBody, responses, events, problems, handler);
+        return new Route(
+                method, path, role, text, parameters, requestBody, responses, events, problems, stateReads, handler);
     }
 
     /** Sets the allowed parameters. */
     public Route parameters(Parameter... these) {
         return new Route(
-                method, path, role, summary, List.of(these), requestBody, responses, events, problems, handler);
+                method,
+                path,
+                role,
+                summary,
+                List.of(these),
+                requestBody,
+                responses,
+                events,
+                problems,
+                stateReads,
+                handler);
     }
 
     /** Declares a JSON request body. */
     public Route requestBody(Class<?> document) {
-        return new Route(method, path, role, summary, parameters, document, responses, events, problems, handler);
+        return new Route(
+                method, path, role, summary, parameters, document, responses, events, problems, stateReads, handler);
     }
 
     /** Declares a raw request body. */
@@ -134,7 +160,17 @@ public record Route(
         List<Response> all = new ArrayList<>(responses);
         all.add(added);
         return new Route(
-                method, path, role, summary, parameters, requestBody, List.copyOf(all), events, problems, handler);
+                method,
+                path,
+                role,
+                summary,
+                parameters,
+                requestBody,
+                List.copyOf(all),
+                events,
+                problems,
+                stateReads,
+                handler);
     }
 
     /** Adds a 200 response that streams these events. */
@@ -149,6 +185,7 @@ public record Route(
                         responses,
                         List.of(these),
                         problems,
+                        stateReads,
                         handler)
                 .responds(200, "text/event-stream", null);
     }
@@ -156,6 +193,34 @@ public record Route(
     /** Adds the problems that any write of an entry can cause. */
     public Route writesEntries() {
         return problems(ProblemKind.WRITING);
+    }
+
+    /** Declares that the answer comes from the replicated entries, unless the request is for the scope {@code agent}. */
+    public Route readsState() {
+        return readsStateIf(_ -> true);
+    }
+
+    /** As {@link #readsState}, for some requests. {@link StateGuard} rejects them while the agent lacks entries. */
+    public Route readsStateIf(Predicate<ApiRequest> test) {
+        Predicate<ApiRequest> reads = test.and(request -> !"agent".equals(request.sent(Parameter.SCOPE)));
+        return new Route(
+                        method,
+                        path,
+                        role,
+                        summary,
+                        parameters,
+                        requestBody,
+                        responses,
+                        events,
+                        problems,
+                        reads,
+                        handler)
+                .problems(ProblemKind.INCOMPLETE);
+    }
+
+    Route handledBy(Handler other) {
+        return new Route(
+                method, path, role, summary, parameters, requestBody, responses, events, problems, stateReads, other);
     }
 
     /** Adds possible problems. */
@@ -172,6 +237,7 @@ public record Route(
                 responses,
                 events,
                 Collections.unmodifiableSet(all),
+                stateReads,
                 handler);
     }
 

@@ -57,7 +57,7 @@ record SwarmCheck(
 
     /** Names the first few other members that announce each trouble. */
     List<String> troubledMembers(Client client) {
-        if (swarm.coverage().agents() <= 1 || paths == null) {
+        if (swarm.coverage().agents() <= 1 || paths == null || SetupCheck.hasTrouble(health, Set.of("incomplete"))) {
             return List.of();
         }
         return Stream.of(TroubleTag.values())

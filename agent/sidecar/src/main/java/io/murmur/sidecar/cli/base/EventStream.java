@@ -47,7 +47,9 @@ public final class EventStream {
                 remaining -= handler.test(next(lines)) ? 1 : 0;
             }
         } catch (IOException e) { // an agent that stops just closes the connection
-            throw new Failure(Failure.UNREACHABLE, "the agent closed the watch; it may have stopped");
+            throw new Failure(
+                    Failure.UNREACHABLE,
+                    "the agent closed the watch; it may have stopped or lack entries, see `murmur health`");
         }
     }
 

@@ -8,7 +8,6 @@ import io.murmur.sidecar.feature.admin.HealthDocuments.HealthDocument;
 import io.murmur.sidecar.feature.admin.HealthDocuments.TroubleDocument;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.View;
-import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.trust.access.AccessRole;
 import io.murmur.sidecar.trust.security.Envelope;
 import java.util.List;
@@ -78,7 +77,7 @@ public final class HealthRoutes {
             return view.isWaiting() ? HealthDocument.WAITING : "waiting for a seed to respond";
         }
         String held = HealthDocument.SYNCHRONISING + ": " + view.state().size() + " entries so far";
-        if (!node.troubles().reason(Trouble.MEMORY).isEmpty()) {
+        if (view.isIncomplete()) {
             return held + ", and no capacity for the others";
         }
         return view.roster().live() == 1 ? held + ", and no peer responds" : held;

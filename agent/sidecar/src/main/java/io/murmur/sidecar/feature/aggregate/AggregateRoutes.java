@@ -73,9 +73,11 @@ public final class AggregateRoutes implements Feature {
     public List<Route> routes() {
         return List.of(
                 Route.get("/v1/aggregates", _ -> list())
+                        .readsState()
                         .summary("Lists the definitions of the swarm's aggregates.")
                         .responds(AggregatesDocument.class),
                 Route.put(AggregateRequests.PATH, requests.measured(AggregateOperation.DEFINE, this::define))
+                        .readsState()
                         .summary(
                                 "Defines an aggregate of the values that agents report under a name, or changes its definition.")
                         .parameters(WITH, PUBLISH)
@@ -83,11 +85,13 @@ public final class AggregateRoutes implements Feature {
                         .writesEntries()
                         .problems(ProblemKind.AGGREGATE_KIND, ProblemKind.AGGREGATES),
                 Route.get(AggregateRequests.PATH, this::get)
+                        .readsState()
                         .summary("Returns the figures of an aggregate over all live agents.")
                         .parameters(QUANTILES, FRESH, PROOF, AGENT, GatherParameters.GROUP, GatherParameters.WITHIN)
                         .responds(AggregateDocument.class)
                         .problems(ProblemKind.NOT_FOUND, ProblemKind.NOT_RUNNING, ProblemKind.PARTIAL),
                 Route.get(AggregateRequests.PATH + "/watch", this::watch)
+                        .readsState()
                         .summary("Watches the figures of an aggregate, as server-sent events.")
                         .parameters(QUANTILES)
                         .responds(new Route.Event(
@@ -96,6 +100,7 @@ public final class AggregateRoutes implements Feature {
                                 AggregateDocument.class))
                         .problems(ProblemKind.NOT_FOUND, ProblemKind.WATCHERS),
                 Route.delete(AggregateRequests.PATH, requests.measured(AggregateOperation.DELETE, this::delete))
+                        .readsState()
                         .summary("Deletes the definition of an aggregate. Agents keep their values.")
                         .responds(AggregateDefinitionDocument.class)
                         .writesEntries()

@@ -60,6 +60,7 @@ public record AuthorityRoutes(Voting voting, Entries entries, PassportAdmission 
                         .responds(AuthorityDocument.class)
                         .problems(ProblemKind.NO_AUTHORITY, ProblemKind.BUSY),
                 Route.get("/v1/authority/former", _ -> ApiResponse.json(200, former()))
+                        .readsState()
                         .summary("Lists what a former authority has signed, and the current one has not.")
                         .responds(FormerDocument.class)
                         .problems(ProblemKind.NO_AUTHORITY),

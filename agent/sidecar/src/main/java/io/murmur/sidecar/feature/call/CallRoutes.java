@@ -34,6 +34,7 @@ import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.FrameChannel;
 import io.murmur.sidecar.api.http.Parameter;
 import io.murmur.sidecar.api.http.Problem;
+import io.murmur.sidecar.api.http.ProblemKind;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.feature.call.CallDocuments.CallEndDocument;
 import io.murmur.sidecar.feature.call.CallDocuments.CancelledCallDocument;
@@ -173,7 +174,7 @@ public final class CallRoutes implements Feature {
                 .binaryRequestBody()
                 .problems(UNKNOWN_AGENT, NO_INSTANCE, CALLEE_BUSY, CALLEE_RELEASE, CALLEE_UNREACHABLE, CALLS)
                 .problems(CALL_FAILED, CALL_TIMEOUT, OUTCOME_UNKNOWN, PARTIAL, NOT_ADMITTED, NOT_RUNNING)
-                .problems(IDENTITY, LEAVING);
+                .problems(IDENTITY, LEAVING, ProblemKind.INCOMPLETE);
     }
 
     private ApiResponse call(ApiRequest request, boolean streams) throws ApiException {

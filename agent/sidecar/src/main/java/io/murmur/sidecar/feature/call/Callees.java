@@ -11,6 +11,7 @@ import io.murmur.sidecar.api.gather.MemberFinder;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.ProblemKind;
+import io.murmur.sidecar.api.http.StateGuard;
 import io.murmur.sidecar.feature.service.Found;
 import io.murmur.sidecar.feature.service.Instance;
 import io.murmur.sidecar.feature.service.Search;
@@ -99,6 +100,7 @@ final class Callees {
         if (workers != null) {
             return workers;
         }
+        StateGuard.requireComplete(node);
         String conditions = call.where().stream()
                 .map(each -> each.name() + (each.equal() ? "=" : "!=") + each.value())
                 .collect(Collectors.joining(" and "));

@@ -73,6 +73,7 @@ public final class CensusRoutes implements Feature {
                         .responds(RollRequestDocument.class)
                         .problems(NO_AUTHORITY, CENSUS),
                 Route.get("/v1/census/watch", request -> watch(requests.board()))
+                        .readsState()
                         .summary("Watches the censuses that this agent knows, as server-sent events.")
                         .responds(new Route.Event(
                                 "censuses",
@@ -86,10 +87,12 @@ public final class CensusRoutes implements Feature {
                 Route.get(
                                 "/v1/censuses",
                                 request -> ApiResponse.json(200, CensusDescriptions.describe(requests.board())))
+                        .readsState()
                         .summary("Lists the open censuses and recent results.")
                         .responds(CensusesDocument.class)
                         .problems(NO_AUTHORITY),
                 Route.post("/v1/censuses", request -> ApiResponse.json(201, requests.ask(request.body())))
+                        .readsState()
                         .summary(
                                 "Asks every agent of this agent's roll a question, which stays open for at most 30 days.")
                         .requestBody(AskDocument.class)
@@ -99,6 +102,7 @@ public final class CensusRoutes implements Feature {
                                 "/v1/censuses/{question}",
                                 request -> ApiResponse.json(
                                         200, requests.read(request.keyText(), request.duration(Parameter.WAIT))))
+                        .readsState()
                         .summary("Shows a census, and its result if it has one.")
                         .parameters(Parameter.WAIT)
                         .responds(CensusDocument.class)
@@ -106,12 +110,14 @@ public final class CensusRoutes implements Feature {
                 Route.delete(
                                 "/v1/censuses/{question}",
                                 request -> ApiResponse.json(200, requests.cancel(request.keyText())))
+                        .readsState()
                         .summary("Cancels a census that this agent asked.")
                         .responds(CensusDocument.class)
                         .problems(NO_AUTHORITY, NOT_FOUND, KEY_OWNER, CLOSED, NOT_SAVED, NOT_RUNNING),
                 Route.put(
                                 "/v1/censuses/{question}/answer",
                                 request -> ApiResponse.json(200, requests.answer(request.keyText(), request.body())))
+                        .readsState()
                         .summary("Answers a census on behalf of this agent. The answer is final.")
                         .requestBody(AnswerDocument.class)
                         .responds(CensusDocument.class)
@@ -120,6 +126,7 @@ public final class CensusRoutes implements Feature {
                 Route.get(
                                 "/v1/censuses/{question}/certificate",
                                 request -> ApiResponse.json(200, requests.certificate(request.keyText())))
+                        .readsState()
                         .summary("Returns the certificate of a census that this agent asked.")
                         .responds(CertificateDocument.class)
                         .problems(NO_AUTHORITY, NOT_FOUND, NOT_RUNNING));

@@ -82,7 +82,7 @@ final class SwarmZone {
             return addresses(List.of(server), type);
         }
         if (name.endsWith("." + SERVICE)) {
-            return service(head(name, SERVICE), type);
+            return node.view().isIncomplete() ? DnsReply.UNKNOWN : service(head(name, SERVICE), type);
         }
         if (name.endsWith("." + MEMBER)) {
             return member(head(name, MEMBER), type);

@@ -57,6 +57,7 @@ public record EventRoutes(EventRequests events, QueryRequests queries, EventInbo
                         .writesEntries()
                         .problems(EVENTS),
                 Route.post("/v1/queries/{name}", queries::query)
+                        .readsStateIf(request -> request.sent(TagRoutes.WHERE) != null)
                         .summary(
                                 "Queries the running agents and collects their responses. The body is the payload, up to"
                                         + " 512 bytes.")
@@ -66,6 +67,7 @@ public record EventRoutes(EventRequests events, QueryRequests queries, EventInbo
                         .writesEntries()
                         .problems(EVENTS, UNCOUNTED),
                 Route.get("/v1/events", this::watch)
+                        .readsState()
                         .summary("Watches the events addressed to this agent, as server-sent events.")
                         .parameters(NAME, SINCE, LAST_EVENT_ID)
                         .responds(

@@ -51,21 +51,42 @@ final class BatchRequests {
                         .requestBody(ChangesDocument.class)
                         .responds(WrittenDocument.class)
                         .writesEntries()
-                        .problems(ProblemKind.NOT_FOUND, ProblemKind.KEY_OWNER, ProblemKind.RESERVED),
+                        .problems(
+                                ProblemKind.NOT_FOUND,
+                                ProblemKind.KEY_OWNER,
+                                ProblemKind.RESERVED,
+                                ProblemKind.INCOMPLETE),
                 Route.delete("/v1/entries", this::delete)
                         .summary("Deletes the entries that match `prefix` or `writers`, up to 4,096 per request.")
                         .parameters(SCOPE, WRITERS, PREFIX)
                         .responds(DeletedDocument.class)
                         .writesEntries()
-                        .problems(ProblemKind.NOT_FOUND, ProblemKind.KEY_OWNER));
+                        .problems(ProblemKind.NOT_FOUND, ProblemKind.KEY_OWNER, ProblemKind.INCOMPLETE));
     }
 
     private ApiResponse write(ApiRequest request) throws ApiException {
-        List<EntryDocument> written = apply(reader.read(request.body())).stream()
-                .map(entries::document)
-                .toList();
+        View view = node.view();
+        List<GuardedDraft> drafts = new ArrayList<>();
+        for (GuardedDraft change : reader.read(request.body())) {
+            drafts.add(prepare(change, view));
+        }
+        List<EntryDocument> written =
+                apply(drafts).stream().map(entries::document).toList();
         return ApiResponse.json(200, new WrittenDocument(written))
                 .wrote(written.stream().map(EntryDocument::label).toList());
+    }
+
+    /** Treats a change as a request for its key alone would. A key that has ended is erased, but fails the batch. */
+    private GuardedDraft prepare(GuardedDraft change, View view) throws ApiException {
+        EntryDraft draft = change.draft();
+        if (!change.condition().equals(Condition.PRESENT)) {
+            entries.requireCheckable(change.condition(), draft.scope());
+        } else if (Entries.mayLack(view, draft.scope())) {
+            return new GuardedDraft(draft, Condition.NONE);
+        } else {
+            var _ = entries.eraseEnded(view, draft.key().toArray(), draft.scope());
+        }
+        return change;
     }
 
     private List<Entry> apply(List<GuardedDraft> drafts) throws ApiException {
@@ -86,27 +107,45 @@ final class BatchRequests {
         if (prefixes.isUnfiltered()) {
             throw ApiException.badRequest("a non-empty prefix or writers is required");
         }
-        List<GuardedDraft> drafts = new ArrayList<>();
+        List<Entry> found = new ArrayList<>();
         View view = node.view();
         view.of(scope).forEach(scope, entry -> {
-            byte[] key = entry.keyBytes();
-            if (drafts.size() <= DELETED_MAX
-                    && prefixes.matches(key)
-                    && view.isVisible(entry)
+            if (found.size() <= DELETED_MAX
+                    && prefixes.matches(entry.keyBytes())
+                    && (view.isVisible(entry) || entries.isErasable(view, entry))
                     && !Entries.isReserved(entry)) {
-                EntryDraft draft = new EntryDraft(Bytes.of(key), new EntryDraft.Deletion(), scope);
-                drafts.add(new GuardedDraft(draft, Condition.NONE));
+                found.add(entry);
             }
         });
-        int deleted = Math.min(drafts.size(), DELETED_MAX);
-        for (int from = 0; from < deleted; from += ChangeReader.CHANGES_MAX) {
-            int to = Math.min(deleted, from + ChangeReader.CHANGES_MAX);
-            try {
-                var _ = apply(drafts.subList(from, to));
-            } catch (ApiException e) {
-                throw from == 0 ? e : new ApiException(e.problem().withContext(from + " keys were already deleted"));
-            }
+        boolean more = found.size() > DELETED_MAX;
+        int deleted = delete(more ? found.subList(0, DELETED_MAX) : found, view);
+        if (!more && Entries.mayLack(view, scope)) {
+            throw new ApiException(
+                    ProblemKind.INCOMPLETE,
+                    "the matching keys that it had are deleted, but others may remain; repeat this at an agent that is ready");
         }
-        return ApiResponse.json(200, new DeletedDocument(deleted, drafts.size() > DELETED_MAX));
+        return ApiResponse.json(200, new DeletedDocument(deleted, more));
+    }
+
+    /** Deletes entries, and returns how many of them were visible. */
+    private int delete(List<Entry> found, View view) throws ApiException {
+        int deleted = 0;
+        for (int from = 0; from < found.size(); from += ChangeReader.CHANGES_MAX) {
+            List<Entry> batch = found.subList(from, Math.min(found.size(), from + ChangeReader.CHANGES_MAX));
+            try {
+                var _ = apply(batch.stream().map(BatchRequests::deletion).toList());
+            } catch (ApiException e) {
+                throw deleted == 0
+                        ? e
+                        : new ApiException(e.problem().withContext(deleted + " keys were already deleted"));
+            }
+            deleted += (int) batch.stream().filter(view::isVisible).count();
+        }
+        return deleted;
+    }
+
+    private static GuardedDraft deletion(Entry entry) {
+        return new GuardedDraft(
+                new EntryDraft(Bytes.of(entry.keyBytes()), new EntryDraft.Deletion(), entry.scope()), Condition.NONE);
     }
 }

@@ -149,7 +149,7 @@ final class ChangeReader {
             return current -> current == null;
         }
         if (version == null) {
-            return deletes ? current -> current != null : Condition.NONE;
+            return deletes ? Condition.PRESENT : Condition.NONE;
         }
         return current -> current != null && Version.text(current.version()).equals(version);
     }

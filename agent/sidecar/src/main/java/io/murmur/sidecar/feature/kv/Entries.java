@@ -25,6 +25,7 @@ import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.PendingResponse;
 import io.murmur.sidecar.api.http.Problem;
 import io.murmur.sidecar.api.http.ProblemKind;
+import io.murmur.sidecar.api.http.StateGuard;
 import io.murmur.sidecar.feature.kv.EntryDocuments.ConvergenceDocument;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntriesDocument;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
@@ -94,6 +95,7 @@ public final class Entries {
             throws ApiException {
         requireKeySize(key);
         AgentCalls.requireAdmitted(node);
+        requireCheckable(condition, scope);
         if (isLarge(value)) {
             return node.putLarge(key, value, scope, lifetime, condition);
         }
@@ -136,10 +138,58 @@ public final class Entries {
         return bytes.toArray();
     }
 
+    /** Throws a 503 problem for a condition on an entry that may be stale or missing. */
+    void requireCheckable(Condition condition, Scope scope) throws ApiException {
+        if (!condition.equals(Condition.NONE) && scope != Scope.AGENT) {
+            StateGuard.requireComplete(node);
+        }
+    }
+
+    /** Returns whether the agent may lack entries of a scope, so that a deletion cannot ask whether its key exists. */
+    static boolean mayLack(View view, Scope scope) {
+        return view.isIncomplete() && scope != Scope.AGENT;
+    }
+
+    /** Deletes a key. Throws a 404 problem if it is known to have no visible value. */
     public Entry delete(byte[] key, Scope scope, Condition condition) throws ApiException {
-        get(node.view(), key, scope);
+        requireKeySize(key);
+        requireCheckable(condition, scope);
+        View view = node.view();
+        if (!mayLack(view, scope)) {
+            if (condition.equals(Condition.NONE) && eraseEnded(view, key, scope)) {
+                throw new ApiException(Problem.notFound("the key had ended; its stored value is now deleted"));
+            }
+            get(view, key, scope);
+        }
         AgentCalls.requireAdmitted(node);
         return awaitEntry(node.writes().delete(key, scope, condition));
+    }
+
+    /** Deletes the value of a key that has ended, which disks and proofs still have. Returns whether there was one. */
+    boolean eraseEnded(View view, byte[] key, Scope scope) throws ApiException {
+        Entry stored = view.of(scope).get(scope.position(key, new Hasher()));
+        if (stored == null || !isErasable(view, stored)) {
+            return false;
+        }
+        AgentCalls.requireAdmitted(node);
+        try {
+            var _ = awaitEntry(node.writes().delete(key, scope, held -> held == null));
+            return true;
+        } catch (ApiException e) {
+            if (e.problem().is(ProblemKind.PRECONDITION)) {
+                return false; // it has just been written again
+            }
+            throw e;
+        }
+    }
+
+    /** Returns whether an entry is a hidden value that this agent may delete. */
+    boolean isErasable(View view, Entry entry) {
+        if (entry.isTombstone() || view.isVisible(entry)) {
+            return false;
+        }
+        OwnedName owned = OwnedName.read(entry.keyBytes());
+        return owned == null || owned.writers().contains(node.writer());
     }
 
     /** Waits until {@code copies} agents have the entry. Throws on timeout. */

@@ -72,7 +72,10 @@ record EntryRequests(Entries entries, RequestKeys keys, ApplicationKeys owned) {
 
     ApiResponse delete(ApiRequest request) throws ApiException {
         Replication replication = Replication.of(request);
-        Entry deleted = entries.delete(keys.forWrite(request), request.scope(), Preconditions.of(request));
+        Entry deleted = entries.delete(
+                keys.forWrite(request),
+                request.scope(),
+                Preconditions.of(request).asCondition());
         return awaitCopies(deleted, replication, ApiResponse.json(200, EntryDocument.of(deleted)));
     }
 

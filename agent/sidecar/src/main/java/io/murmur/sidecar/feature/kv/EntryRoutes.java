@@ -53,12 +53,14 @@ public record EntryRoutes(Node node, Entries entries, RequestKeys keys, Applicat
         EntryRequests keyed = new EntryRequests(entries, keys, owned);
         return List.of(
                 Route.get("/v1/entries", this::list)
+                        .readsState()
                         .summary(
                                 "Lists entries in key order. The agents' internal entries are included only with `prefix` or `writers`.")
                         .parameters(SCOPE, WRITERS, PREFIX, LIMIT, AFTER)
                         .responds(EntriesDocument.class)
                         .problems(NOT_FOUND),
                 Route.get("/v1/entries/{key}", keyed::read)
+                        .readsState()
                         .summary("Reads an entry, or only its value with `Accept: application/octet-stream`.")
                         .parameters(SCOPE, WRITERS, IF_MATCH, IF_NONE_MATCH)
                         .responds(EntryDocument.class)
@@ -80,23 +82,25 @@ public record EntryRoutes(Node node, Entries entries, RequestKeys keys, Applicat
                                 IF_NONE_MATCH)
                         .responds(EntryDocument.class)
                         .writesEntries()
-                        .problems(NOT_FOUND, KEY_OWNER, RESERVED, ProblemKind.NO_APPLICATION),
+                        .problems(NOT_FOUND, KEY_OWNER, RESERVED, ProblemKind.NO_APPLICATION, ProblemKind.INCOMPLETE),
                 Route.delete("/v1/entries/{key}", keyed::delete)
                         .summary("Deletes an entry.")
                         .parameters(SCOPE, WRITERS, COPIES, WITHIN, IF_MATCH, IF_NONE_MATCH)
                         .responds(EntryDocument.class)
                         .writesEntries()
-                        .problems(NOT_FOUND, KEY_OWNER, RESERVED));
+                        .problems(NOT_FOUND, KEY_OWNER, RESERVED, ProblemKind.INCOMPLETE));
     }
 
     private List<Route> proofRoutes() {
         return List.of(
                 Route.get("/v1/proofs/{key}", this::proof)
+                        .readsState()
                         .summary("Proves the value of a key, or its absence.")
                         .parameters(SCOPE, WRITERS, UNDER)
                         .responds(ProofDocument.class)
                         .problems(KEY_SIZE, NOT_FOUND),
                 Route.get("/v1/convergence/{key}", this::convergence)
+                        .readsState()
                         .summary("Estimates how far an entry has spread.")
                         .parameters(SCOPE, WRITERS, GatherParameters.GROUP)
                         .responds(ConvergenceDocument.class)

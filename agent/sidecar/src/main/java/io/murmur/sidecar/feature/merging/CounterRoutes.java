@@ -74,13 +74,15 @@ public final class CounterRoutes implements Feature {
     @Override
     public List<Route> routes() {
         return List.of(
-                requests.namesRoute("/v1/counters", ValueKind.COUNTER),
+                requests.namesRoute("/v1/counters", ValueKind.COUNTER).readsState(),
                 Route.get(PATH, this::get)
+                        .readsState()
                         .summary("Reads a counter. An unused name has the value 0.")
                         .parameters(MergingRequests.PROOF)
                         .responds(CounterDocument.class)
                         .problems(ProblemKind.WRONG_KIND, ProblemKind.NOT_RUNNING),
                 Route.post(PATH, this::add)
+                        .readsState()
                         .summary("Adds a positive or negative amount to a counter.")
                         .parameters(Parameter.COPIES, Parameter.WITHIN, AGE)
                         .requestBody(AdditionDocument.class)
@@ -93,12 +95,14 @@ public final class CounterRoutes implements Feature {
                                 ProblemKind.OUTCOME_UNKNOWN,
                                 ProblemKind.COUNTERS),
                 Route.delete(PATH, this::delete)
+                        .readsState()
                         .summary("Deletes the additions to a counter that this agent has, and frees its name.")
                         .parameters(Parameter.COPIES, Parameter.WITHIN)
                         .responds(CounterDocument.class)
                         .writesEntries()
                         .problems(ProblemKind.WRONG_KIND),
                 Route.get(PATH + "/watch", this::watch)
+                        .readsState()
                         .summary("Watches a counter, as server-sent events.")
                         .responds(new Route.Event(
                                 "value", "The current value, and then each new one.", CounterDocument.class))

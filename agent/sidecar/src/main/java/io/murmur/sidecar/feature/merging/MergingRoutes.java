@@ -41,6 +41,7 @@ public record MergingRoutes(MergingRequests requests, Watches watches) implement
                         extremeRoutes(
                                 ValueKind.MINIMUM, "/v1/minima", "Lowers a minimum, unless it is already as low."))
                 .flatMap(List::stream)
+                .map(Route::readsState)
                 .toList();
     }
 

@@ -39,6 +39,7 @@ public record ProofRoutes(Signers signers, Entries entries, RequestKeys keys, Fe
     @Override
     public List<Route> routes() {
         return List.of(Route.get("/v1/signed-proofs/{key}", this::collect)
+                .readsState()
                 .summary("Has several agents sign the value of a key of scope `swarm`, or its absence.")
                 .parameters(SIGNERS, SIGNER, WITHIN, Parameter.WRITERS)
                 .responds(SignedProofDocument.class)

@@ -56,11 +56,14 @@ public final class ProofSigner implements Workers.BuiltIn {
         if (key.length() == 0 || key.length() > Limits.DEFAULT.keyBytesMax()) {
             return "the key is empty or too long";
         }
+        if (view.isIncomplete()) {
+            return "it lacks entries that did not fit";
+        }
         if (view.stage() != Lifecycle.READY) {
             return "it is joining or leaving, so it may lack entries";
         }
         if (!view.complete() && claim(node, view, key).entry() == null) {
-            return "it is full or has been out of sync, so it may lack the key";
+            return "it has been out of sync, so it may lack the key";
         }
         if (!node.troubles().reason(Trouble.CLOCK).isEmpty()) {
             return "its clock is wrong";

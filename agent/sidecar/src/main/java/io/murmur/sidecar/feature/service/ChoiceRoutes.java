@@ -55,6 +55,7 @@ public record ChoiceRoutes(Node node, TagMatcher tags) implements Feature {
     @Override
     public List<Route> routes() {
         return List.of(Route.get("/v1/choose", this::choose)
+                .readsState()
                 .summary(
                         "Chooses agents of the swarm for a task. All agents that see the same members and facts make the same choice.")
                 .parameters(

@@ -79,16 +79,19 @@ public final class ServiceRoutes implements Feature {
     public List<Route> routes() {
         return List.of(
                 Route.get("/v1/services", this::list)
+                        .readsState()
                         .summary("Lists the services of the swarm.")
                         .parameters(AGENT, GROUP, WITHIN, LIMIT, AFTER)
                         .responds(ServicesDocument.class)
                         .problems(ProblemKind.NOT_RUNNING),
                 Route.get("/v1/services/{service}", this::lookUp)
+                        .readsState()
                         .summary(
                                 "Returns the instances of a service: the nearest, or with `limit` or `after` all of them in pages.")
                         .parameters(TagRoutes.WHERE, HEALTH, ORDER, MOST, GROUP, WITHIN, LIMIT, AFTER)
                         .responds(InstancesDocument.class),
                 Route.get("/v1/services/{service}/watch", this::watch)
+                        .readsState()
                         .summary("Watches the instances of a service, as server-sent events.")
                         .parameters(TagRoutes.WHERE, HEALTH, ORDER, MOST)
                         .responds(new Route.Event(
@@ -97,6 +100,7 @@ public final class ServiceRoutes implements Feature {
                                 InstancesDocument.class))
                         .problems(WATCHERS),
                 Route.get("/v1/targets", this::targets)
+                        .readsState()
                         .summary("Lists instances, healthy or not, as targets for Prometheus's `http_sd_configs`.")
                         .parameters(SERVICE, TagRoutes.WHERE, GROUP, WITHIN)
                         .respondsWithListOf(TargetDocument.class)

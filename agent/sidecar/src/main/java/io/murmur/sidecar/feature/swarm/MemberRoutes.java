@@ -71,6 +71,7 @@ public final class MemberRoutes implements Feature {
     public List<Route> routes() {
         return List.of(
                 Route.get("/v1/members", request -> ApiResponse.json(200, list(request)))
+                        .readsStateIf(request -> request.sent(TagRoutes.WHERE) != null)
                         .summary("Lists the members of the swarm. Without `limit` and `after`, the first page includes"
                                 + " all of this agent's group, and the rest of it may be up to a minute old.")
                         .parameters(TagRoutes.WHERE, NAME, ID, STATUS, GROUP, WITHIN, LIMIT, AFTER, CACHE_CONTROL)

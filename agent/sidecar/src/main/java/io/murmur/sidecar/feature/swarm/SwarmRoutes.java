@@ -60,6 +60,7 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys) implements
                                 "/v1/count/{key}",
                                 request -> ApiResponse.json(
                                         200, counts.count(keys.forRead(request), GatherRequest.of(request))))
+                        .readsState()
                         .summary("Counts the agents in the swarm, and those that have an entry.")
                         .parameters(WRITERS, GatherParameters.WITHIN)
                         .responds(CountDocument.class)

@@ -223,6 +223,7 @@ public final class AgentTelemetry implements AgentSignals, AutoCloseable {
             case OVERLOAD -> AgentTrouble.OVERLOAD;
             case IDENTITY -> AgentTrouble.IDENTITY;
             case MEMORY, RETENTION -> AgentTrouble.MEMORY;
+            case INCOMPLETE -> AgentTrouble.INCOMPLETE;
             case HORIZON -> AgentTrouble.HORIZON;
             case DISCARDED -> AgentTrouble.DISCARDED;
             case BUFFERS -> AgentTrouble.BUFFERS;

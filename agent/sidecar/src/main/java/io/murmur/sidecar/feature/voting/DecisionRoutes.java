@@ -58,10 +58,12 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
     private List<Route> questionRoutes() {
         return List.of(
                 Route.get("/v1/questions", request -> ApiResponse.json(200, questions.list()))
+                        .readsState()
                         .summary("Lists the open questions, recent results, and the voters.")
                         .responds(QuestionsDocument.class)
                         .problems(NO_AUTHORITY),
                 Route.post("/v1/questions", request -> ApiResponse.json(201, questions.ask(request.body())))
+                        .readsState()
                         .summary("Asks the voters a question.")
                         .requestBody(AskDocument.class)
                         .responds(201, "application/json", QuestionDocument.class)
@@ -71,6 +73,7 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
                                 "/v1/questions/{question}",
                                 request -> ApiResponse.json(
                                         200, questions.read(request.keyText(), request.duration(WAIT))))
+                        .readsState()
                         .summary("Shows a question, and its result if it has one.")
                         .parameters(WAIT)
                         .responds(QuestionDocument.class)
@@ -78,6 +81,7 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
                 Route.delete(
                                 "/v1/questions/{question}",
                                 request -> ApiResponse.json(200, questions.cancel(request.keyText())))
+                        .readsState()
                         .summary("Cancels a question that this agent asked. The voters must agree on the cancellation.")
                         .responds(QuestionDocument.class)
                         .writesEntries()
@@ -85,6 +89,7 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
                 Route.put(
                                 "/v1/questions/{question}/answer",
                                 request -> ApiResponse.json(200, questions.answer(request.keyText(), request.body())))
+                        .readsState()
                         .summary("Answers a question on behalf of this agent. The answer is final.")
                         .requestBody(AnswerDocument.class)
                         .responds(QuestionDocument.class)
@@ -93,6 +98,7 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
                 Route.get(
                                 "/v1/decisions/{question}/certificate",
                                 request -> ApiResponse.json(200, questions.certificate(request.keyText())))
+                        .readsState()
                         .summary("Returns the certificate with which a third party can verify a result.")
                         .responds(CertificateDocument.class)
                         .problems(NO_AUTHORITY, NO_VOTERS, NOT_FOUND));
@@ -100,6 +106,7 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
 
     private Route watchRoute() {
         return Route.get("/v1/questions-watch", request -> questions.watch(request.text(QUESTION)))
+                .readsState()
                 .summary("Watches questions and their results, as server-sent events.")
                 .parameters(QUESTION)
                 .responds(
@@ -114,10 +121,12 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
     private List<Route> voterRoutes() {
         return List.of(
                 Route.get("/v1/voters", request -> ApiResponse.json(200, voters.list()))
+                        .readsState()
                         .summary("Lists the voters, and the history of their standing.")
                         .responds(VotersDocument.class)
                         .problems(NO_AUTHORITY),
                 Route.get("/v1/voters/watch", request -> voters.watch())
+                        .readsState()
                         .summary("Watches the voters, as server-sent events.")
                         .responds(new Route.Event(
                                 VoterRequests.EVENT,
@@ -127,14 +136,17 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
                 Route.get(
                                 "/v1/voters/{voter}/evidence",
                                 request -> ApiResponse.json(200, voters.evidence(request.keyText())))
+                        .readsState()
                         .summary("Returns the proof that a voter, given by name or id, signed conflicting messages.")
                         .responds(EvidenceDocument.class)
                         .problems(NO_AUTHORITY, NO_VOTERS, NOT_FOUND),
                 Route.get("/v1/epoch", request -> ApiResponse.json(200, voters.trail()))
+                        .readsState()
                         .summary("Returns the proof of the current voter set, for the authority.")
                         .responds(TrailDocument.class)
                         .problems(NO_AUTHORITY, NO_VOTERS, NOT_FOUND),
                 Route.post("/v1/epoch", request -> ApiResponse.json(200, voters.found(request.body())))
+                        .readsState()
                         .role(AccessRole.ADMIN)
                         .summary("Publishes a voter set. The body is the file that `murmur ca found` writes.")
                         .binaryRequestBody()
@@ -146,6 +158,7 @@ public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, S
     private List<Route> supportRoutes() {
         return List.of(Route.post(
                         "/v1/epoch/support", request -> ApiResponse.json(200, support.collect(request.duration(WAIT))))
+                .readsState()
                 .role(AccessRole.ADMIN)
                 .summary("Collects the voters' signed support for weight factors, for the authority.")
                 .parameters(WAIT)

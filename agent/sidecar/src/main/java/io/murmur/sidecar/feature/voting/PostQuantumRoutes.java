@@ -78,6 +78,7 @@ public final class PostQuantumRoutes implements Feature {
                         .responds(VoterKeyDocument.class)
                         .problems(NO_AUTHORITY),
                 Route.post("/v1/post-quantum/attestation", request -> ApiResponse.json(200, publish(request)))
+                        .readsState()
                         .role(AccessRole.ADMIN)
                         .summary(
                                 "Publishes the voters' post-quantum keys. The body is the file that `murmur ca attest` writes.")
@@ -88,12 +89,14 @@ public final class PostQuantumRoutes implements Feature {
                 Route.get(
                                 "/v1/decisions/{question}/post-quantum-certificate",
                                 request -> ApiResponse.json(200, certificate(request)))
+                        .readsState()
                         .summary(
                                 "Collects the voters' countersignatures of a result, and returns its certificate with them.")
                         .parameters(WITHIN)
                         .responds(CertificateDocument.class)
                         .problems(NO_AUTHORITY, NO_VOTERS, NOT_FOUND, NOT_ATTESTED, COUNTERSIGNATURES, NOT_RUNNING),
                 Route.get("/v1/decisions/{question}/countersignatures/watch", this::watch)
+                        .readsState()
                         .summary(
                                 "Collects the voters' countersignatures of a result, and reports the progress as server-sent events.")
                         .responds(new Route.Event(

@@ -141,6 +141,12 @@ public final class Watch implements ChangeStream {
         stream.flush();
     }
 
+    /** The client cannot read the state now. No feed knows this id, so it gets another reset when it resumes. */
+    @Override
+    public void onIncomplete() {
+        stream.send("reset", "incomplete", Json.text(new ResetDocument("the agent lacks entries, and ends the watch")));
+    }
+
     private void reset() {
         stream.send(
                 "reset",

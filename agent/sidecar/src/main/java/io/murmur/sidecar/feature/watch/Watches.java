@@ -48,6 +48,7 @@ public final class Watches implements Feature {
     @Override
     public List<Route> routes() {
         return List.of(Route.get("/v1/watch", request -> stream(request, "change", filter(request)))
+                .readsStateIf(request -> !"members".equals(request.sent(OF)))
                 .summary("Watches changes to entries and members, as server-sent events.")
                 .parameters(SCOPE, WRITERS, PREFIX, OF, INTERNAL, SINCE, LAST_EVENT_ID)
                 .responds(

@@ -113,6 +113,11 @@ public record View(
         return lifecycle == Lifecycle.READY && !synchronised ? Lifecycle.JOINING : lifecycle;
     }
 
+    /** Returns whether the agent has refused a peer's entry, so that any of its entries may be stale or missing. */
+    public boolean isIncomplete() {
+        return history.refused();
+    }
+
     /** Returns whether the agent has found its swarm, which has deferred its join. */
     public boolean isWaiting() {
         return lifecycle == Lifecycle.JOINING && tree != null && tree.waiting();

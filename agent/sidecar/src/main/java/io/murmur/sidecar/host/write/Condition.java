@@ -16,6 +16,9 @@ public interface Condition {
     /** Always holds. */
     Condition NONE = held -> true;
 
+    /** Holds if readers see a value. */
+    Condition PRESENT = held -> held != null;
+
     /**
      * Returns whether the write may proceed.
      *

@@ -12,6 +12,8 @@ public enum Trouble {
     IDENTITY(true),
     /** The agent is at or near its memory limits. */
     MEMORY(true),
+    /** The agent has refused entries of its peers for lack of room, and has yet to catch up. */
+    INCOMPLETE(false),
     /** The swarm is short of capacity, and has collected tombstones that an absent member or group may lack. */
     RETENTION(true),
     /** The agent collects tombstones for lack of room, and so keeps the swarm's horizon short. */

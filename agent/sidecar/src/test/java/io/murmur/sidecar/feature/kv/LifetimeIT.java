@@ -8,6 +8,7 @@ import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Events;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.Requests;
+import io.murmur.sidecar.feature.kv.BatchDocuments.DeletedDocument;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntriesDocument;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.feature.kv.EntryDocuments.ProofDocument;
@@ -39,12 +40,33 @@ class LifetimeIT extends WritingThroughOneAgent {
             assertTrue(System.currentTimeMillis() >= written.endsMillis() - 1);
         }
         assertProblem(404, api.get("/v1/entries/session"));
-        assertProblem(404, api.delete("/v1/entries/session"));
         String listed = api.get("/v1/entries?prefix=session").body();
         assertEquals(List.of(), Json.read(listed, EntriesDocument.class).entries());
         ProofDocument proof = Json.read(api.get("/v1/proofs/session").body(), ProofDocument.class);
         assertEquals("present", proof.verdict(), "its tombstone comes later");
         assertEquals(true, proof.ended());
+    }
+
+    @Test
+    void everyDeletionErasesAnEndedValueButTreatsItAsMissing() throws Exception {
+        List<String> keys = List.of("ended/single", "ended/batch", "ended/prefix");
+        for (String key : keys) {
+            assertEquals(
+                    200, api.put("/v1/entries/" + key + "?ttl=1s", "secret").statusCode());
+        }
+        Eventually.until(() -> api.get("/v1/entries/ended/prefix").statusCode() == 404);
+        api.put("/v1/entries/ended/prefix-live", "secret");
+
+        assertProblem(404, api.delete("/v1/entries/ended/single"));
+        assertProblem(412, api.post("/v1/entries", "{\"changes\": [{\"key\": \"ended/batch\", \"delete\": true}]}"));
+        assertEquals(
+                new DeletedDocument(1, false),
+                Json.read(api.delete("/v1/entries?prefix=ended/prefix").body(), DeletedDocument.class));
+
+        for (String key : keys) {
+            ProofDocument proof = Json.read(api.get("/v1/proofs/" + key).body(), ProofDocument.class);
+            assertEquals("deleted", proof.verdict(), key);
+        }
     }
 
     @Test

@@ -93,7 +93,7 @@ class SignedProofIT {
     }
 
     @Test
-    void aFullAgentSignsWhatItHasButNoAbsence(@TempDir Path folder) throws Exception {
+    void anAgentThatLacksEntriesSignsNothing(@TempDir Path folder) throws Exception {
         String out = "--out=" + folder.resolve("balance.proof");
         try (InitSwarm swarm = new InitSwarm(folder)) {
             swarm.start("ada", Map.of());
@@ -102,16 +102,17 @@ class SignedProofIT {
             swarm.at("ada", "put", "balance", "100").expect(0);
             CommandRun.soon(ben, "get", "balance");
             Eventually.until(() -> ben.node().view().complete());
-            for (int i = 0; i < 8; i++) {
+            for (int i = 0; i < 20; i++) {
                 swarm.at("ada", "put", "filler/" + i, "x".repeat(10_000)).expect(0);
             }
-            Eventually.until(() -> !ben.node().view().complete());
+            Eventually.until(() -> ben.node().view().isIncomplete());
 
-            assertHas(
-                    "may lack the key",
-                    swarm.at("ben", "proof", "debt", "--signer=ben", "--within=2s")
-                            .expectError(1));
-            assertHas("present", CommandRun.soon(ben, "proof", "balance", "--signer=ben", out));
+            for (String key : List.of("debt", "balance")) {
+                assertHas(
+                        "it lacks entries",
+                        swarm.at("ada", "proof", key, "--signer=ben", "--within=2s", out)
+                                .expectError(1));
+            }
         }
     }
 
