@@ -50,18 +50,6 @@ public abstract class MergingExtension implements Extension {
     }
 
     @Override
-    public final boolean isUpdate(Entry entry) {
-        Part part = merging == null ? null : Part.read(entry);
-        if (part == null) {
-            return false;
-        }
-        Parts parts = merging().parts();
-        return part.kind().isTagged()
-                ? !parts.of(part.kind(), part.name(), part.element()).isEmpty()
-                : parts.size(part.kind(), part.name()) > 0;
-    }
-
-    @Override
     public final boolean isRanked(Entry entry) {
         return merging != null && PartKey.isPart(entry);
     }

@@ -9,7 +9,6 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.Scope;
-import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Verdict;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Bytes;
@@ -55,7 +54,7 @@ final class BatchWriter {
             all.add(entry);
             written.add(entry);
         }
-        if (!fit(all)) {
+        if (!writes.fit(of(all, false)) || !writes.fit(of(all, true))) {
             return rejected(WriteRejection.FULL, 0);
         }
         all.forEach(entry -> writes.apply(entry));
@@ -133,13 +132,6 @@ final class BatchWriter {
         if (local.state().judge(written) == Verdict.FRESH) {
             writes.apply(written);
         }
-    }
-
-    private boolean fit(List<Entry> all) {
-        State shared = local.state().apply(of(all, false));
-        State home = writes.home().apply(of(all, true));
-        return all.stream()
-                .allMatch(entry -> entry.equals((entry.scope() == Scope.AGENT ? home : shared).get(entry.key())));
     }
 
     private static List<Entry> of(List<Entry> all, boolean home) {

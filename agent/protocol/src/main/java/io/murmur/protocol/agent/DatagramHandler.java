@@ -1,5 +1,6 @@
 package io.murmur.protocol.agent;
 
+import io.murmur.protocol.gossip.FullRepair;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
@@ -105,10 +106,9 @@ final class DatagramHandler {
                 compareDigests(agent, datagram, reply);
             }
             case DatagramLayout.EXTENSION -> {
-                if (datagram.family(index) != Family.CALL) {
-                    agent.extension().receive(index, datagram, reply);
-                } else {
-                    onCallMessage(agent, index, datagram, reply.to());
+                switch (datagram.family(index)) {
+                    case Family.CALL, Family.ROOM -> onKernelMessage(agent, index, datagram, reply.to());
+                    default -> agent.extension().receive(index, datagram, reply);
                 }
             }
             default -> handle(agent, datagram.message(index), datagram, reply);
@@ -121,7 +121,7 @@ final class DatagramHandler {
             case Message.Want want -> agent.gossip().repair().onWant(want, reply, datagram);
             case Message.Fragment fragment -> agent.gossip().onFragment(fragment, reply, datagram);
             case Message.Nodes nodes -> agent.gossip().repair().nodes(nodes, reply, datagram);
-            case Message.Leaves leaves -> agent.gossip().repair().leaves(leaves, reply, datagram);
+            case Message.Leaves leaves -> agent.gossip().repair().leaves(leaves, reply);
             case Message.Fetch fetch -> ContentDispatcher.onFetch(agent, fetch, datagram, reply);
             case Message.Chunk chunk -> ContentDispatcher.onChunk(agent, chunk, datagram, reply);
             case Message.Join join -> {
@@ -146,9 +146,12 @@ final class DatagramHandler {
         }
     }
 
-    private static void onCallMessage(Agent agent, int index, DatagramReader datagram, Address from) {
+    private static void onKernelMessage(Agent agent, int index, DatagramReader datagram, Address from) {
         RecordReader body = new RecordReader(datagram.bytes(), datagram.bodyOffset(index), datagram.bodyLength(index));
-        if (!agent.calls().receive(datagram.sender(), from, body)) {
+        boolean valid = datagram.family(index) == Family.CALL
+                ? agent.calls().receive(datagram.sender(), from, body)
+                : agent.deletions().onRoom(FullRepair.room(body));
+        if (!valid) {
             agent.local().observe(new Event.DatagramRejected(from, Malformed.RANGE));
         }
     }

@@ -17,7 +17,9 @@ import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.Origin;
+import io.murmur.protocol.state.Reserve;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Verdict;
@@ -27,7 +29,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Handles local writes. Each is versioned, sealed and applied, or rejected with a reason and without effect. */
@@ -91,20 +92,23 @@ final class EntryWriter {
     }
 
     Outcome delete(byte[] key, Scope scope) {
-        return deleting(() -> write(
-                key, scope, origin -> Entry.tombstone(origin, key, local.tools().hasher())));
+        return write(
+                key, scope, origin -> Entry.tombstone(origin, key, local.tools().hasher()));
     }
 
-    /** Runs a write that only deletes. A full agent may lack the keys, so it uses its slack. */
-    private <T> T deleting(Supplier<T> write) {
-        State state = local.state();
-        if (state.fill() < 7 / 8.0) {
-            return write.get();
+    /** Returns whether new entries of this agent fit. They are all of scope agent, or none is. */
+    boolean fit(List<Entry> entries) {
+        if (!entries.isEmpty() && entries.getFirst().scope() == Scope.AGENT) {
+            return home.admits(entries, home.limits(), 1);
         }
-        local.state(state.withSlack());
-        T outcome = write.get();
-        local.state(local.state().withLimits(state.limits()));
-        return outcome;
+        State state = local.state();
+        if (!entries.stream().allMatch(Entry::isTombstone)) {
+            return state.admits(entries, local.capacity(), 1);
+        }
+        // Only deleting a key that the agent lacks takes room. Without a bound, that could make every peer incomplete.
+        return gossip.sync().isIncomplete()
+                ? state.admits(entries, state.limits(), Limits.ROOM + Reserve.SHARE)
+                : state.admits(entries, local.capacity(), 1 + Reserve.SHARE);
     }
 
     /** Returns why a draft must be rejected now, or null. Does not check capacity or key ownership. */
@@ -150,10 +154,9 @@ final class EntryWriter {
             return rejected(WriteRejection.KEY_OWNER);
         }
         Entry sealed = signer.sealed(unsealed);
-        State target = scope == Scope.AGENT ? home : local.state();
-        Verdict verdict = target.judge(sealed);
-        if (verdict != Verdict.FRESH) {
-            return rejected(verdict == Verdict.BEHIND_WATERMARK ? WriteRejection.CLOCK : WriteRejection.FULL);
+        if (!fit(List.of(sealed))) {
+            boolean behind = scope != Scope.AGENT && local.state().judge(sealed) == Verdict.BEHIND_WATERMARK;
+            return rejected(behind ? WriteRejection.CLOCK : WriteRejection.FULL);
         }
         apply(sealed);
         return new Outcome.Written(sealed);
@@ -169,9 +172,7 @@ final class EntryWriter {
     }
 
     BatchOutcome write(List<EntryDraft> drafts) {
-        return drafts.stream().allMatch(draft -> draft.content() instanceof EntryDraft.Deletion)
-                ? deleting(() -> batchWriter().write(drafts))
-                : batchWriter().write(drafts);
+        return batchWriter().write(drafts);
     }
 
     private BatchWriter batchWriter() {

@@ -7,6 +7,7 @@ import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.sync.History;
@@ -66,15 +67,15 @@ public final class Deletions implements DeletionPolicy {
         History history = gossip.sync().history();
         boolean away = gossip.sync().isReturning();
         // agents that return together are soon in sync with each other, but keep the gap in their history
-        long syncedMillis = Math.min(history.gapAfter(millis), away ? history.endMillis() : Long.MAX_VALUE);
+        long syncedMillis =
+                Math.min(history.gapAfter(millis), away ? gossip.sync().completeMillis() : Long.MAX_VALUE);
         if (!away && (syncedMillis >= millis || !gossip.sync().isAbsenceKnown())) {
             return null;
         } else if (!local.clock().accepts(Version.of(syncedMillis, 0), local.wallNanos())) {
             syncedMillis = Version.millis(local.state().watermark()); // it stopped while the clocks were ahead
         }
         Rejoin.Absence absence = new Rejoin.Absence(syncedMillis, gossip.sync().heardVersion(), !away);
-        boolean swept = millis <= gossip.keptUpMillis() - DETECTION_MILLIS;
-        return watermark > absence.seen() && !swept && hasEntryUpTo(watermark)
+        return watermark > absence.seen() && hasEntryUpTo(watermark)
                 ? new Rejoin(local, gossip, retention, absence)
                 : null;
     }
@@ -115,6 +116,14 @@ public final class Deletions implements DeletionPolicy {
         }
     }
 
+    /** Handles the room of a full peer, which is null if its message is malformed. Returns whether it is not. */
+    public boolean onRoom(@Nullable Limits room) {
+        if (room != null) {
+            retention.onFullPeer(room);
+        }
+        return room != null;
+    }
+
     /** Handles the timer of a rejoin. */
     public void fire(long token) {
         if (rejoin != null && !rejoin.fire(token)) {
@@ -128,9 +137,7 @@ public final class Deletions implements DeletionPolicy {
         assert rejoin != null || !local.isRejoining() : "gossips a replica without a rejoin";
         checkWatermark();
         if (rejoin == null) { // a stale agent that raised its own watermark would merge
-            retention.collect(retention::raise);
-        } else if (local.isRejoining()) {
-            retention.collect(rejoin::advance);
+            retention.collect();
         }
     }
 

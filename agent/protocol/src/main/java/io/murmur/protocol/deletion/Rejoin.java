@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>Until then the state keeps its values and a lower watermark, so readers miss nothing, and a crash or a timeout only
- * repeats the rejoin. Only a match ends it, so a full agent discards nothing.
+ * repeats the rejoin. An incomplete agent has no readers, and may need the room of the withheld values for a match, so
+ * its rejoin ends once peers confirm no more of them.
  */
 final class Rejoin implements Supplier<State> {
     /** How long the agent looks for a history that continues its own. Agents that began as a new swarm have none. */
@@ -43,9 +44,6 @@ final class Rejoin implements Supplier<State> {
     private static final long STALL_NANOS = 15_000_000_000L;
 
     private static final int DOUBLINGS_MAX = 3;
-
-    /** An agent that is full must wait until it may collect tombstones. */
-    private static final long FULL_STALL_NANOS = 8 * STALL_NANOS;
 
     private final Gossip gossip;
     private final MutableContext local;
@@ -57,9 +55,6 @@ final class Rejoin implements Supplier<State> {
     private History peers = History.NONE;
     private long watermark;
 
-    /** The highest watermark of the incomplete peers that have swept this agent beyond it. */
-    private long sweptWatermark;
-
     private long retryNanos = Long.MIN_VALUE;
 
     /** The requests before the first usable history. */
@@ -70,7 +65,9 @@ final class Rejoin implements Supplier<State> {
     /** The last sender of a history if it is in another group, which gossip rounds do not reach. */
     private TreeLinks.@Nullable Peer remote;
 
+    /** When it last heard from a peer that it may never match: because its whole group was away, or for lack of room. */
     private long heardNanos;
+
     private boolean remoteMatches;
     private State replica;
 
@@ -111,6 +108,8 @@ final class Rejoin implements Supplier<State> {
         if (remote != null && remote.id() == header.sender() && local.isRejoining()) {
             heardNanos = local.nowNanos();
             remoteMatches |= header.rootIs(local.root(Scope.SWARM));
+        } else if (remote == null && gossip.sync().isIncomplete() && header.watermark() == watermark) {
+            heardNanos = local.nowNanos();
         }
     }
 
@@ -131,14 +130,8 @@ final class Rejoin implements Supplier<State> {
     /** Handles a peer's history. Returns false if it shows that the agent is not stale. */
     boolean onHistory(@Nullable History theirs, DatagramReader header, Reply reply) {
         long millis = Version.millis(header.watermark());
-        if (theirs == null) {
-            if (millis <= gossip.sync().sweptByPeerMillis()) {
-                sweptWatermark = Math.max(sweptWatermark, header.watermark());
-            }
-            return true;
-        }
         boolean ahead = header.watermark() > Math.max(local.state().watermark(), absence.seen());
-        if (local.isRejoining() || !ahead || theirs.periods().isEmpty()) {
+        if (theirs == null || local.isRejoining() || !ahead || theirs.periods().isEmpty()) {
             return true;
         }
         if (absence.ended && theirs.endOfPeriodAt(millis) < millis) {
@@ -166,16 +159,15 @@ final class Rejoin implements Supplier<State> {
         replica = followed.withoutWatermark();
         progressNanos = local.nowNanos();
         local.replica(this);
-        gossip.resetSweep();
         advance(watermark);
         gossip.refetch();
     }
 
     /** Raises the replica's watermark, and withholds the values that it passes. */
-    void advance(long next) {
+    private void advance(long next) {
         assert local.isRejoining() : "withholds values while it gossips the whole state";
         // a full agent may also have missed the deletion of a value that it has already put back
-        long knownMillis = Math.max(withheldMillis, gossip.sweptMillis()) - Deletions.DETECTION_MILLIS;
+        long knownMillis = withheldMillis - Deletions.DETECTION_MILLIS;
         long from =
                 gossip.sync().isIncomplete() && Version.millis(next) > knownMillis ? Version.NEVER : get().watermark();
         withheldMillis = from == Version.NEVER ? local.wallMillis() : withheldMillis;
@@ -272,11 +264,8 @@ final class Rejoin implements Supplier<State> {
             return true;
         }
         long idleNanos = local.nowNanos() - progressNanos;
-        boolean refused = gossip.sync().isIncomplete();
         if (!local.isRejoining()) {
             if (idleNanos >= SEARCH_NANOS && watermark == Version.NEVER) {
-                retention.raise(
-                        sweptWatermark); // no peer has a state to fetch, and the sweep has passed on the deletions
                 return false;
             } else if (idleNanos >= SEARCH_NANOS) {
                 withhold();
@@ -284,21 +273,14 @@ final class Rejoin implements Supplier<State> {
         } else if (remoteMatches && get().size(Scope.GROUP) == followed.size(Scope.GROUP)) {
             finish(Scope.SWARM);
             return false;
-        } else if (idleNanos >= local.timeoutNanos(refused && !remoteMatches ? FULL_STALL_NANOS : STALL_NANOS)) {
-            if (local.nowNanos() - heardNanos < SEARCH_NANOS && remote != null && (remoteMatches || !refused)) {
-                finish(Scope.SWARM); // the whole group was away
+        } else if (idleNanos >= local.timeoutNanos(STALL_NANOS)) {
+            if (local.nowNanos() - heardNanos < SEARCH_NANOS) {
+                finish(remote == null ? Scope.GROUP : Scope.SWARM);
             }
             abandon();
             return false;
-        } else {
-            if (gossip.sync().isFull() && idleNanos >= SEARCH_NANOS) { // what no peer has sent must not take the room
-                int entries = local.state().size() - get().size();
-                long bytes = local.state().bytes() - replica.bytes();
-                local.state(local.state().withLimits(replica.limits().plus(entries, bytes)));
-            }
-            if (remote != null) {
-                local.openLink(remote.address(), remote.id());
-            }
+        } else if (remote != null) {
+            local.openLink(remote.address(), remote.id());
         }
         local.schedule(gossip.settings().intervalNanos(), token);
         return true;
@@ -308,8 +290,6 @@ final class Rejoin implements Supplier<State> {
     void abandon() {
         local.replica(null);
         gossip.sync().onRejoinEnded();
-        local.state(local.state().withLimits(replica.limits()));
-        gossip.resetSweep();
     }
 
     /**
@@ -334,7 +314,10 @@ final class Rejoin implements Supplier<State> {
         abandon();
         local.state(local.state().without(removed));
         retention.raise(replica.watermark());
-        gossip.sync().inherit(peers);
+        if (!gossip.sync()
+                .isIncomplete()) { // or it may lack later deletions, and must rejoin at the next watermark too
+            gossip.sync().inherit(peers);
+        }
         assert local.state().watermark() >= watermark : "still stale after a rejoin";
         if (published > 0 || !removed.isEmpty()) {
             local.observe(new CollectionEvent.Reconciled(published, List.copyOf(discarded)));

@@ -7,11 +7,15 @@ import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.sync.Synchronisation;
-import java.util.function.LongConsumer;
+import java.util.Comparator;
+import java.util.Objects;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Raises the watermark over the tombstones that are old enough, and over younger ones if room is short. */
 final class Retention {
@@ -20,8 +24,8 @@ final class Retention {
 
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
-    /** The assumed size of a tombstone, with its key and seal. */
-    private static final int TOMBSTONE_BYTES = 160;
+    /** A shorter horizon must free at least this fraction of some limits. */
+    private static final double GAIN_MIN = 1 / 16.0;
 
     private final Gossip gossip;
     private final MutableContext local;
@@ -30,32 +34,63 @@ final class Retention {
     /** The last limit up to which there was no tombstone. Finding that out scans the state. */
     private long tried;
 
+    /** The room of a full peer, until the next round. */
+    private @Nullable Limits peerRoom;
+
     Retention(MutableContext local, Gossip gossip, Settlement settlement) {
         this.gossip = gossip;
         this.local = local;
         this.settlement = settlement;
     }
 
-    /** Returns whether tombstones and spent entries take a quarter of the capacity, or the replica is nearly full. */
-    static boolean isShortOfRoom(Gossip gossip) {
-        State replica = gossip.local().replica();
-        KeyExpirer expirer = gossip.expirer();
-        long bytes = (long) replica.tombstones() * TOMBSTONE_BYTES + (expirer == null ? 0 : expirer.spentBytes());
-        return replica.limits().fill(collectable(gossip), bytes) >= 1 / 4.0 || isNearlyFull(replica);
+    /** How short of room the tombstones make an agent. */
+    private enum Pressure {
+        NONE,
+        /** They take a quarter of it. */
+        CROWDED,
+        /** All entries take 7/8 of it. */
+        NEARLY_FULL
     }
 
-    private static int collectable(Gossip gossip) {
+    /** Collects the tombstones that keep the state from fitting in a peer's room. That peer cannot do so itself. */
+    void onFullPeer(Limits room) {
+        if (pressure(room) == Pressure.NEARLY_FULL) {
+            peerRoom = room;
+        }
+    }
+
+    /** Returns the highest pressure on the capacity, on this agent's room, and on that of a full peer. */
+    private Pressure pressure() {
+        if (collectable() == 0) {
+            return Pressure.NONE;
+        }
+        return Stream.of(local.capacity(), local.state().limits().room(), peerRoom)
+                .filter(Objects::nonNull)
+                .map(this::pressure)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    private Pressure pressure(Limits limits) {
+        State state = local.replica();
         KeyExpirer expirer = gossip.expirer();
-        return gossip.local().replica().tombstones() + (expirer == null ? 0 : expirer.spentCount());
+        long bytes = state.tombstoneBytes() + (expirer == null ? 0 : expirer.spentBytes());
+        double share = limits.fill(collectable(), bytes);
+        if (share < GAIN_MIN || limits.fill(state.size() - collectable(), state.bytes() - bytes) > 1 - GAIN_MIN) {
+            return Pressure.NONE;
+        }
+        boolean nearlyFull = limits.fill(state.size(), state.bytes()) >= 7 / 8.0;
+        return nearlyFull ? Pressure.NEARLY_FULL : share >= 1 / 4.0 ? Pressure.CROWDED : Pressure.NONE;
+    }
+
+    private int collectable() {
+        KeyExpirer expirer = gossip.expirer();
+        return local.replica().tombstones() + (expirer == null ? 0 : expirer.spentCount());
     }
 
     /** Returns the number of entries that are not tombstones. */
     static int values(State state) {
         return state.size() - state.tombstones();
-    }
-
-    private static boolean isNearlyFull(State state) {
-        return state.fill() >= 7 / 8.0;
     }
 
     /** Returns whether a correct clock could have produced a watermark. */
@@ -65,35 +100,35 @@ final class Retention {
         return Version.millis(watermark) <= latestNanos / NANOS_PER_MILLI;
     }
 
-    /** Lets counters fold, and collects the tombstones that are due, by passing their watermark to {@code raise}. */
-    void collect(LongConsumer raise) {
+    /** Lets counters fold, and collects the tombstones that are due. */
+    void collect() {
         GossipSettings settings = gossip.settings();
         long retention = settings.tombstoneNanos();
-        settlement.observe();
+        Pressure pressure = pressure();
+        settlement.observe(pressure != Pressure.NONE);
+        if (gossip.sync().isIncomplete()) {
+            return; // it may have missed any write or deletion
+        }
         long foldable = settlement.foldableMillis();
         assert foldable <= Math.max(0, local.wallMillis() - retention / NANOS_PER_MILLI) : "folds unsettled writes";
         if (foldable > 0) {
             gossip.extension().onSettled(Version.millis(step(foldable, retention)), retention / NANOS_PER_MILLI);
         }
-        int collectable = collectable(gossip);
-        if (isShortOfRoom(gossip) && settlement.isRunningFor(settings.tombstoneNanosMin())) {
-            long age = isNearlyFull(local.replica()) ? settings.tombstoneNanosMin() : retention;
+        int collectable = collectable();
+        if (pressure != Pressure.NONE && settlement.isRunningFor(settings.tombstoneNanosMin())) {
+            long age = pressure == Pressure.NEARLY_FULL ? settings.tombstoneNanosMin() : retention;
             long dueMillis = local.wallMillis() - age / NANOS_PER_MILLI;
-            if (collectable > 0
-                    && deletionsKnownMillis() < dueMillis
-                    && gossip.sync().isStalled()) {
-                gossip.sweep();
-            }
-            if (collect(dueMillis, age, settings.horizonNanos() == 0 ? collectable : collectable / STEPS + 1, raise)) {
+            if (collect(dueMillis, age, settings.horizonNanos() == 0 ? collectable : collectable / STEPS + 1)) {
                 local.observe(new CollectionEvent.CollectedForRoom());
             }
-            if (isShortOfRoom(gossip)) {
+            if (pressure() != Pressure.NONE) {
                 settlement.onPressure();
             }
         } else if (collectable > 0) {
             long dueMillis = local.wallMillis() - settings.horizonNanos() / NANOS_PER_MILLI;
-            collect(Math.min(dueMillis, settlement.settledMillis()), retention, collectable, raise);
+            collect(Math.min(dueMillis, settlement.settledMillis()), retention, collectable);
         }
+        peerRoom = null;
     }
 
     /**
@@ -102,16 +137,12 @@ final class Retention {
      */
     private long deletionsKnownMillis() {
         Synchronisation sync = gossip.sync();
-        if (local.peers() == 0
-                && !local.isRejoining()
-                && (!gossip.sync().isAbsenceKnown() || (isNearlyFull(local.state()) && !sync.isIncomplete()))) {
-            return Long.MAX_VALUE;
-        }
-        return Math.max(gossip.sweptMillis(), sync.completeMillis()) - Deletions.DETECTION_MILLIS;
+        boolean alone = local.peers() == 0 && (!sync.isAbsenceKnown() || pressure() == Pressure.NEARLY_FULL);
+        return alone ? Long.MAX_VALUE : sync.completeMillis() - Deletions.DETECTION_MILLIS;
     }
 
     /** Collects the oldest tombstones up to a time. The watermark stays as low as it can, so that few agents are stale. */
-    private boolean collect(long dueMillis, long ageNanos, int count, LongConsumer raise) {
+    private boolean collect(long dueMillis, long ageNanos, int count) {
         State replica = local.replica();
         long limit = step(Math.min(dueMillis, deletionsKnownMillis()), ageNanos);
         if (limit <= replica.watermark() || limit == tried || count == 0) {
@@ -140,7 +171,7 @@ final class Retention {
         long next = Math.min(limit, step(Version.millis(last) + ageNanos / STEPS / NANOS_PER_MILLI + 2, ageNanos));
         assert next >= last : "the watermark misses the tombstones that it was chosen for";
         assert isPlausible(next) : "a watermark that peers would refuse";
-        raise.accept(next);
+        raise(next);
         return true;
     }
 
@@ -153,7 +184,7 @@ final class Retention {
     /** Collects the tombstones up to a watermark, this agent's own or a peer's. */
     void raise(long watermark) {
         State before = local.state();
-        boolean wasShort = isShortOfRoom(gossip);
+        boolean wasShort = pressure() != Pressure.NONE;
         local.state(before.collect(watermark));
         assert values(local.state()) == values(before) : "a watermark removed a value";
         KeyExpirer expirer = gossip.expirer();

@@ -29,6 +29,8 @@ final class Settlement {
     /** When the agent last had no room to wait for absent members, in Unix milliseconds. */
     private long pressureMillis;
 
+    private boolean shortOfRoom;
+
     Settlement(Gossip gossip) {
         this.gossip = gossip;
         this.local = gossip.local();
@@ -56,7 +58,8 @@ final class Settlement {
     }
 
     /** Called in each round. */
-    void observe() {
+    void observe(boolean shortOfRoom) {
+        this.shortOfRoom = shortOfRoom;
         slept(local.lagNanos());
         ClockSkew skew = local.clockSkewOrNull();
         if (runningSinceNanos == NOT_STARTED || (skew != null && skew.steppedNanos() > runningSinceNanos)) {
@@ -101,8 +104,7 @@ final class Settlement {
     /** An agent that is alone matches no peer, so it suffices that its room is short. */
     private boolean mayStopWaiting() {
         return isRunningFor(retentionNanos())
-                && ((gossip.sync().isInSync() && !gossip.sync().isReturning())
-                        || (local.peers() == 0 && !gossip.sync().isIncomplete() && Retention.isShortOfRoom(gossip)));
+                && ((gossip.sync().isInSync() && !gossip.sync().isReturning()) || (local.peers() == 0 && shortOfRoom));
     }
 
     /** Returns the time before which no remembered absence began. A series of absences thus does not add up. */
@@ -125,7 +127,6 @@ final class Settlement {
                 && !sawAbsence
                 && !gossip.sync().isAbsenceKnown()
                 && local.nowNanos() - intactSinceNanos >= retentionNanos()
-                && !gossip.sync().isIncomplete()
                 && gossip.sync().isInSync();
     }
 }

@@ -128,11 +128,6 @@ public interface Extension {
         return false;
     }
 
-    /** Returns whether an entry under a new key replaces one that the state has, which its writer will delete. */
-    default boolean isUpdate(Entry entry) {
-        return false;
-    }
-
     /** Returns whether an entry has no effect any more. */
     default boolean isObsolete(Entry entry) {
         return false;

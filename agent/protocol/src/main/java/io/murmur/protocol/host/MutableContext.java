@@ -3,6 +3,7 @@ package io.murmur.protocol.host;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.HybridClock;
+import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import java.util.function.Supplier;
@@ -65,6 +66,10 @@ public final class MutableContext extends AgentContext {
     public void state(State next) {
         assert next.watermark() >= state.watermark() || next.watermark() == Version.NEVER : "the watermark fell";
         state = next;
+    }
+
+    public void capacity(@Nullable Limits swarm) {
+        extras().capacity = swarm == null ? null : swarm.within(state.limits().room());
     }
 
     /** Limits what gossip shows to a part of the state, or with null ends that. */

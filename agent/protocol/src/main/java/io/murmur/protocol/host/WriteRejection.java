@@ -8,7 +8,7 @@ public enum WriteRejection {
     KEY_OWNER,
     /** The value is too long. */
     VALUE_SIZE,
-    /** The state has reached its limit on entries or bytes. */
+    /** The state has reached the capacity. */
     FULL,
     /** Too many earlier writes are still unsent. The caller should retry shortly. */
     BUSY,

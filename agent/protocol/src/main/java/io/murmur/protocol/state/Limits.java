@@ -1,7 +1,7 @@
 package io.murmur.protocol.state;
 
 /**
- * The limits on what an agent stores, whatever its peers send.
+ * The limits at which an agent's writes stop. From its peers it accepts {@link #ROOM} times as much.
  *
  * @param keyBytesMax the maximum key length in bytes, 1 to {@link #KEY_BYTES_CEILING}
  * @param valueBytesMax the maximum inline value length in bytes, 0 to {@link #VALUE_BYTES_CEILING}; larger values are
@@ -15,6 +15,9 @@ public record Limits(int keyBytesMax, int valueBytesMax, int entriesMax, long st
 
     /** The memory that an entry needs for its hashes and trie nodes. Measured, and rounded up. */
     public static final int ENTRY_OVERHEAD_BYTES = 256;
+
+    /** Covers both sides of a partition, and the writes that were in flight when each side filled up. */
+    public static final double ROOM = 2 + 1 / 16.0;
 
     /** The hard limit on a key, in bytes. */
     public static final int KEY_BYTES_CEILING = 512;
@@ -56,18 +59,24 @@ public record Limits(int keyBytesMax, int valueBytesMax, int entriesMax, long st
                 Math.max((double) bytes / stateBytesMax, (double) memoryBytes(entries, bytes) / memoryBytesMax));
     }
 
-    /** Returns these limits with room for more entries, but at most doubled. */
-    public Limits plus(int entries, long bytes) {
+    /** Returns what an agent with these limits accepts from its peers. */
+    public Limits room() {
         return new Limits(
                 keyBytesMax,
                 valueBytesMax,
-                (int) Math.min(ENTRIES_CEILING, raised(entriesMax, entries)),
-                raised(stateBytesMax, bytes),
-                raised(memoryBytesMax, memoryBytes(entries, bytes)));
+                (int) Math.min(ENTRIES_CEILING, ROOM * entriesMax),
+                (long) (ROOM * stateBytesMax),
+                (long) (ROOM * memoryBytesMax));
     }
 
-    private static long raised(long limit, long more) {
-        return limit + Math.clamp(more, 0, Math.min(limit, Long.MAX_VALUE - limit));
+    /** Returns the lower of each limit. */
+    public Limits within(Limits other) {
+        return new Limits(
+                keyBytesMax,
+                valueBytesMax,
+                Math.min(entriesMax, other.entriesMax),
+                Math.min(stateBytesMax, other.stateBytesMax),
+                Math.min(memoryBytesMax, other.memoryBytesMax));
     }
 
     /** Returns whether an entry's key and value are within the limits. */

@@ -22,12 +22,17 @@ final class Merge {
     };
 
     private final State state;
+    private final Limits limits;
+    private final double fillMax;
     private int size;
     private long bytes;
     private Reserve reserve;
 
-    Merge(State state) {
+    /** @param fillMax the fraction of the limits that entries may take */
+    Merge(State state, Limits limits, double fillMax) {
         this.state = state;
+        this.limits = limits;
+        this.fillMax = fillMax;
         this.size = state.size();
         this.bytes = state.bytes();
         this.reserve = state.reserve();
@@ -84,18 +89,15 @@ final class Merge {
         if (own != null && entry.valueLength() <= own.valueLength()) {
             return true;
         }
-        Limits limits = state.limits();
         int grown = size + (own == null ? 1 : 0);
         long grownBytes = bytes + growth(entry, own);
-        if ((own != null || grown <= limits.entriesMax())
-                && grownBytes <= limits.stateBytesMax()
-                && Limits.memoryBytes(grown, grownBytes) <= limits.memoryBytesMax()) {
+        if (limits.fill(grown, grownBytes) <= fillMax) {
             return true;
         }
         // The second case covers a state that was saved with higher limits.
         return Reserve.covers(entry)
-                && (limits.fill(grown, grownBytes) <= 1 + Reserve.SHARE
-                        || limits.fill(reserve.trie().size() + 1, reserve.bytes() + entry.accountedLength())
+                && (state.limits().fill(grown, grownBytes) <= Limits.ROOM + Reserve.SHARE
+                        || state.limits().fill(reserve.trie().size() + 1, reserve.bytes() + entry.accountedLength())
                                 <= Reserve.SHARE);
     }
 }

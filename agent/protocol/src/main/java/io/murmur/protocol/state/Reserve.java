@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of a state that govern the swarm. They may exceed the state's limits, so that applications cannot block a
+ * The entries of a state that govern the swarm. They may exceed the capacity and the room, so that applications cannot block a
  * revocation, a change of keys or the notice of a departure by filling it.
  *
  * @param bytes their total size
@@ -16,7 +16,7 @@ public record Reserve(Trie<Entry> trie, long bytes) {
     /** The flag of an expiry record whose entry governs the swarm. The record must fit wherever that entry does. */
     public static final int EXPIRY_FLAG = 4;
 
-    /** The room beyond the limits, as a fraction of them. */
+    /** What they may take beyond the room, as a fraction of the limits. */
     public static final double SHARE = 1 / 8.0;
 
     static final Reserve EMPTY = new Reserve(Trie.empty(), 0);
@@ -28,6 +28,7 @@ public record Reserve(Trie<Entry> trie, long bytes) {
                     "revocation/",
                     "keyring",
                     "keys",
+                    "capacity",
                     "authority",
                     "epoch/",
                     "passport",

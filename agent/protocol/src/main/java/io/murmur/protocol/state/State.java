@@ -31,6 +31,7 @@ public final class State {
     private final Root root;
     private final long bytes;
     private final int tombstones;
+    private final long tombstoneBytes;
     private final Reserve reserve;
     private final Lineage lineage;
     private final Limits limits;
@@ -41,6 +42,7 @@ public final class State {
             Root root,
             long bytes,
             int tombstones,
+            long tombstoneBytes,
             Reserve reserve,
             Lineage lineage,
             Limits limits) {
@@ -50,6 +52,7 @@ public final class State {
         this.root = root;
         this.bytes = bytes;
         this.tombstones = tombstones;
+        this.tombstoneBytes = tombstoneBytes;
         this.reserve = reserve;
         this.lineage = lineage;
         this.limits = limits;
@@ -61,6 +64,7 @@ public final class State {
                 Trie.empty(),
                 Version.NEVER,
                 new Root(Trie.empty(), Version.NEVER),
+                0,
                 0,
                 0,
                 Reserve.EMPTY,
@@ -110,6 +114,15 @@ public final class State {
         return tombstones;
     }
 
+    /** Returns their part of {@link #bytes}. */
+    public long tombstoneBytes() {
+        return tombstoneBytes;
+    }
+
+    private static int tombstoneBytes(@Nullable Entry entry) {
+        return entry != null && entry.isTombstone() ? entry.accountedLength() : 0;
+    }
+
     /** Returns the version up to which tombstones have been collected, or {@link Version#NEVER}. */
     public long watermark() {
         return watermark;
@@ -141,21 +154,9 @@ public final class State {
         return limits;
     }
 
-    /** Returns the fraction of the tightest limit that the entries take. */
+    /** Returns the fraction of the tightest limit that the entries take. Peers can take it up to {@link Limits#ROOM}. */
     public double fill() {
         return limits.fill(size(), bytes);
-    }
-
-    /** Returns the same entries with other limits, whether they fit or not. */
-    public State withLimits(Limits other) {
-        return other.equals(limits)
-                ? this
-                : new State(trie, watermark, root, bytes, tombstones, reserve, lineage, other);
-    }
-
-    /** Returns the same entries with room for a sixteenth more, for changes that a full agent must not miss. */
-    public State withSlack() {
-        return withLimits(limits.plus(Math.ceilDiv(size(), 16), bytes / 16));
     }
 
     /** Returns the entries that govern the swarm. */
@@ -185,12 +186,17 @@ public final class State {
 
     /** Returns what {@link #apply(List)} would do with an entry. */
     public Verdict judge(Entry entry) {
-        return new Merge(this).judge(entry, trie.get(entry.key()));
+        return new Merge(this, limits, Limits.ROOM).judge(entry, trie.get(entry.key()));
+    }
+
+    /** Returns whether entries of different keys are all fresh, and fit within a fraction of some limits. */
+    public boolean admits(List<Entry> entries, Limits within, double fillMax) {
+        return new Merge(this, within, fillMax).fresh(entries).size() == entries.size();
     }
 
     /** Returns this state with the fresh entries applied. */
     public State apply(List<Entry> entries) {
-        return with(new Merge(this).fresh(entries));
+        return with(new Merge(this, limits, Limits.ROOM).fresh(entries));
     }
 
     /**
@@ -265,6 +271,7 @@ public final class State {
                         after.root,
                         after.bytes,
                         after.tombstones,
+                        after.tombstoneBytes,
                         after.reserve,
                         lineage.followedBy(root, after.lineage),
                         after.limits);
@@ -294,21 +301,25 @@ public final class State {
         }
         long total = bytes;
         int dead = tombstones;
+        long deadBytes = tombstoneBytes;
         Reserve reserved = reserve;
         for (Entry entry : fresh) {
             Entry own = trie.get(entry.key());
             total += Merge.growth(entry, own);
             reserved = reserved.replace(own, entry);
             dead += (entry.isTombstone() ? 1 : 0) - (own != null && own.isTombstone() ? 1 : 0);
+            deadBytes += tombstoneBytes(entry) - tombstoneBytes(own);
         }
         Trie<Entry> changed = trie.update(fresh, List.of());
         Root after = new Root(changed, watermark);
-        return new State(changed, watermark, after, total, dead, reserved, lineage.then(root, fresh), limits);
+        return new State(
+                changed, watermark, after, total, dead, deadBytes, reserved, lineage.then(root, fresh), limits);
     }
 
     private State without(List<Hash> keys, long raised) {
         long total = bytes;
         int dead = tombstones;
+        long deadBytes = tombstoneBytes;
         Reserve reserved = reserve;
         for (Hash key : keys) {
             Entry own = trie.get(key);
@@ -316,9 +327,11 @@ public final class State {
                 total -= own.accountedLength();
                 reserved = reserved.replace(own, null);
                 dead -= own.isTombstone() ? 1 : 0;
+                deadBytes -= tombstoneBytes(own);
             }
         }
         Trie<Entry> changed = trie.update(List.of(), keys);
-        return new State(changed, raised, new Root(changed, raised), total, dead, reserved, Lineage.NONE, limits);
+        return new State(
+                changed, raised, new Root(changed, raised), total, dead, deadBytes, reserved, Lineage.NONE, limits);
     }
 }

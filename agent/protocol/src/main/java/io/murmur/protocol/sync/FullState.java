@@ -4,7 +4,7 @@ import io.murmur.protocol.state.State;
 
 /**
  * Records that the state rejected a peer's entry for lack of capacity. The state counts as full until it shrinks or a
- * timeout elapses. A full agent requests no new keys, and runs a sweep instead of repairs, because peers would
+ * timeout elapses. A full agent requests no new keys, and takes part in no ordinary repair, because peers would
  * keep resending entries that it cannot store.
  *
  * @param fill the fraction of its limits that the state took at the rejection

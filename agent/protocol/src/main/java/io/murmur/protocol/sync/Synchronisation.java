@@ -7,6 +7,7 @@ import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.Message;
@@ -76,9 +77,6 @@ public final class Synchronisation {
     private long freshNanos = NEVER;
     private long missingNanos = NEVER;
 
-    /** Up to when a peer's sweeps have passed on its deletions to this agent. */
-    private long sweptMillis;
-
     private @Nullable FullState fullState;
     private long heardVersion;
     private boolean restored;
@@ -92,6 +90,9 @@ public final class Synchronisation {
 
         /** When peers with its watermark responded without a match. It may have had and deleted their values. */
         History contact = History.NONE;
+
+        /** Up to when it has all that its peers could send, although it matched none. They may be incomplete. */
+        long drainedMillis;
 
         long togetherMillis;
         long matchedNanos = NEVER;
@@ -165,6 +166,7 @@ public final class Synchronisation {
             interrupt(next);
         } else {
             returning.requested = 0;
+            returning.drainedMillis = 0;
             returning.matchedNanos = NEVER;
             onMissing();
             enter(next);
@@ -232,6 +234,11 @@ public final class Synchronisation {
         return synchronised;
     }
 
+    /** Returns whether the agent may answer from its entries. */
+    public boolean isReady() {
+        return synchronised && !isIncomplete();
+    }
+
     /** Returns whether the agent's state recently matched a peer's. */
     public boolean isInSync() {
         return local.nowNanos() - agreedNanos <= timing.quietIntervalNanosMax();
@@ -270,27 +277,10 @@ public final class Synchronisation {
         return local.peers() == 0 && !isAbsenceKnown();
     }
 
-    /** Returns the time up to which matches show that the agent lacks no entry. */
+    /** Returns the time up to which the agent lacks no entry of its peers, or {@link Long#MAX_VALUE} for the present. */
     public long completeMillis() {
-        return Math.min(missedMillis, isReturning() ? sharedMillis() : Long.MAX_VALUE);
-    }
-
-    /** Returns whether the agent needs a match, and repairs will bring it no further. */
-    public boolean isStalled() {
-        return isIncomplete() || (completeMillis() != Long.MAX_VALUE && local.nowNanos() - missingNanos >= STALL_NANOS);
-    }
-
-    /** Returns whether the agent is not ready, and gets nothing from peers that differ. They may be full. */
-    public boolean awaitsFullPeers() {
-        return !synchronised
-                && returning != null
-                && returning.respondedNanos > missingNanos
-                && local.nowNanos() - missingNanos >= STALL_NANOS / 6;
-    }
-
-    /** Returns until when peers have responded without a break, since the end of the history. */
-    public long contactMillis() {
-        return returning == null ? 0 : returning.contact.endOfPeriodAt(sharedMillis());
+        long matchedMillis = Math.min(missedMillis, isReturning() ? sharedMillis() : Long.MAX_VALUE);
+        return returning == null ? matchedMillis : Math.max(matchedMillis, returning.drainedMillis);
     }
 
     private boolean isAbsent() {
@@ -321,15 +311,6 @@ public final class Synchronisation {
         restart(SyncState.INCOMPLETE);
     }
 
-    /** Handles a request of a peer's sweep. */
-    public void onSwept(long millis) {
-        sweptMillis = Math.max(sweptMillis, Math.min(millis, local.wallMillis()));
-    }
-
-    public long sweptByPeerMillis() {
-        return sweptMillis;
-    }
-
     /** Records that an old entry was missing from the replica. */
     public void onMissing() {
         missingNanos = local.nowNanos();
@@ -342,15 +323,29 @@ public final class Synchronisation {
         }
         if (returning != null) {
             if (watermark == local.state().watermark()) {
-                long nowMillis = local.wallMillis();
-                long lastMillis = returning.contact.endMillis();
-                boolean continues = nowMillis - lastMillis < STALL_NANOS / NANOS_PER_MILLI;
-                returning.contact = returning.contact.with(continues ? lastMillis : nowMillis, nowMillis);
+                onContact(returning);
             }
             boolean first = local.nowNanos() - returning.respondedNanos >= STALL_NANOS;
             returning.levelNanos =
                     first || watermark >= local.state().watermark() ? local.nowNanos() : returning.levelNanos;
             returning.respondedNanos = local.nowNanos();
+        } else if (local.nowNanos() - missingNanos >= STALL_NANOS) {
+            missedMillis = Long.MAX_VALUE; // a newcomer among incomplete peers is current without any match
+        }
+    }
+
+    private void onContact(Returning away) {
+        long nowMillis = local.wallMillis();
+        long quietMillis = nowMillis - STALL_NANOS / NANOS_PER_MILLI;
+        long lastMillis = away.contact.endMillis();
+        away.contact = away.contact.with(lastMillis > quietMillis ? lastMillis : nowMillis, nowMillis);
+        // An agent with room to spare would have received any entry that these peers have.
+        if (away.contact.endOfPeriodAt(quietMillis) >= nowMillis
+                && local.nowNanos() - missingNanos >= STALL_NANOS
+                && local.state().fill() < Limits.ROOM * 7 / 8
+                && !local.isRejoining()) {
+            away.drainedMillis = quietMillis;
+            recover();
         }
     }
 
@@ -359,7 +354,7 @@ public final class Synchronisation {
         long now = local.nowNanos();
         // the latest writes went with the digest
         long sentMillis = local.wallMillis() - roundTripNanos / NANOS_PER_MILLI;
-        if (now - freshNanos < SECOND && now - missingNanos >= IN_FLIGHT_NANOS && !isFull()) {
+        if (now - freshNanos < SECOND && now - missingNanos >= (isIncomplete() ? STALL_NANOS : IN_FLIGHT_NANOS)) {
             agreed(peer, sentMillis);
         } else if (!isReturning() && isInSync()) {
             share(sentMillis);

@@ -5,35 +5,37 @@ import static io.murmur.protocol.testing.Swarm.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.expiry.Lifetime;
+import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.testing.Cases;
-import io.murmur.protocol.testing.Datagram;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.protocol.wire.Message;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that an agent that is too small for its peers' entries concludes nothing from those that it has. */
 class SmallAgentTest {
-    private static final int CAPACITY = 400;
+    /** The entries that a small agent writes, and that it has room for. */
+    private static final int LIMIT = 194;
+
+    private static final int ROOM = 400;
 
     private static State small() {
-        return State.empty(new Limits(512, 16_384, CAPACITY, Long.MAX_VALUE));
+        return State.empty(new Limits(512, 16_384, LIMIT, Long.MAX_VALUE));
     }
 
     /** The large agents come first. */
@@ -88,7 +90,7 @@ class SmallAgentTest {
         IntStream.range(large, large + small).forEach(swarm::crash);
         swarm.run(40 * SECOND);
         delete(swarm, 0, "access/", 100);
-        delete(swarm, 0, "job/", 5 * CAPACITY);
+        delete(swarm, 0, "job/", 5 * ROOM);
         put(swarm, 0, "new/", 100);
         swarm.network().loss(loss);
 
@@ -101,30 +103,6 @@ class SmallAgentTest {
         assertEquals(100, count(swarm, large, "new/", 100));
     }
 
-    @Test
-    void aFullAgentCollectsNothingWhileItLacksAnOlderDeletion() {
-        Swarm swarm = swarm(2, 1);
-        put(swarm, 0, "access/", 1);
-        swarm.run(70 * SECOND);
-        swarm.network().only((from, to) -> from != 2 && to != 2);
-        delete(swarm, 0, "access/", 1);
-        delete(swarm, 0, "job/", 5 * CAPACITY);
-        swarm.run(70 * SECOND);
-        swarm.rewriting((_, to, bytes) -> to == 2 && pushes(bytes, "access/0") ? Bytes.NONE : bytes);
-
-        swarm.network().heal();
-
-        assertFalse(swarm.until(() -> swarm.agent(0).state().watermark() > 0, 120 * SECOND));
-        swarm.rewriting((_, _, bytes) -> bytes);
-        await(swarm, swarm::agrees, () -> assertEquals(0, count(swarm, 0, "access/", 1)));
-    }
-
-    private static boolean pushes(Bytes datagram, String key) {
-        return Datagram.decoded(datagram).messages().stream()
-                .anyMatch(message -> message instanceof Message.Push push
-                        && push.entry().keyText().equals(key));
-    }
-
     /** They stay in sync with each other, so only the tombstones that arrive show what they have missed. */
     @Test
     void aShortPartitionUndoesNoDeletion() {
@@ -133,7 +111,7 @@ class SmallAgentTest {
         swarm.run(70 * SECOND);
         swarm.network().only((from, to) -> from < 2 == to < 2);
         delete(swarm, 0, "access/", 100);
-        delete(swarm, 0, "job/", 5 * CAPACITY);
+        delete(swarm, 0, "job/", 5 * ROOM);
         swarm.run(120 * SECOND);
 
         swarm.network().heal();
@@ -146,11 +124,11 @@ class SmallAgentTest {
     void aNewcomerGetsPastTheTombstonesAndIsNotReadyUntilThen(int large) {
         Swarm swarm = swarm(large, 0);
         put(swarm, 0, "config/", 300);
-        delete(swarm, 0, "job/", 5 * CAPACITY);
+        delete(swarm, 0, "job/", 5 * ROOM);
 
         int index = swarm.add(Roster.of(List.of(Swarm.member(large))), small(), List.of(Swarm.address(0)));
 
-        await(swarm, () -> swarm.agent(index).sync().isSynchronised(), () -> {});
+        await(swarm, () -> isReady(swarm, index), () -> {});
         assertEquals(300, count(swarm, index, "config/", 300));
         assertTrue(swarm.agent(index).sync().isComplete());
     }
@@ -158,7 +136,7 @@ class SmallAgentTest {
     @Test
     void anAgentThatLacksLiveKeysIsNeverComplete() {
         Swarm swarm = swarm(2, 1);
-        put(swarm, 0, "config/", CAPACITY + 1);
+        put(swarm, 0, "config/", ROOM + 1);
         int newcomer = swarm.add(Roster.of(List.of(Swarm.member(3))), small(), List.of(Swarm.address(0)));
         swarm.run(SECOND);
 
@@ -173,7 +151,7 @@ class SmallAgentTest {
     void aValueDoesNotReturnAfterAnUpdateThatDidNotFitHasExpired() {
         Swarm swarm = swarm(1, 0);
         Roster all = Roster.of(List.of(Swarm.member(1)));
-        swarm.add(all, State.empty(new Limits(512, 16_384, CAPACITY, 4_000)), List.of(Swarm.address(0)));
+        swarm.add(all, State.empty(new Limits(512, 16_384, LIMIT, 2_000)), List.of(Swarm.address(0)));
         put(swarm, 0, "lease/", 1);
         swarm.run(5 * SECOND);
         Bytes key = Bytes.of(Swarm.bytes("lease/0"));
@@ -181,6 +159,7 @@ class SmallAgentTest {
         EntryDraft draft = new EntryDraft(key, value, Scope.SWARM, new Lifetime(300_000, false));
         swarm.act(0, agent -> assertInstanceOf(Outcome.Written.class, agent.write(swarm.nowNanos(), draft)));
         delete(swarm, 0, "job/", 200);
+        capacity(swarm, 200);
         swarm.run(290 * SECOND);
         assertTrue(swarm.agent(0).state().watermark() > 0);
 
@@ -193,14 +172,15 @@ class SmallAgentTest {
     /** The deleted keys and the new ones do not fit together. */
     @Test
     void aFullAgentDiscardsOnlyDeletedKeys() {
-        Swarm swarm = swarm(0, 3);
+        Swarm swarm = swarm(2, 1);
         put(swarm, 0, "config/", 50);
         put(swarm, 0, "monday/", 300);
         swarm.run(70 * SECOND);
         swarm.network().only((from, to) -> from != 2 && to != 2);
+        capacity(swarm, ROOM);
         delete(swarm, 0, "monday/", 300);
         for (int part = 0; part < 30; part++) {
-            await(swarm, () -> swarm.agent(0).state().size() <= CAPACITY - 10, () -> {});
+            await(swarm, () -> swarm.agent(0).state().size() <= ROOM - 10, () -> {});
             put(swarm, 0, "tuesday/" + part + "/", 10);
         }
         swarm.run(100 * SECOND);
@@ -211,94 +191,83 @@ class SmallAgentTest {
         assertEquals(0, count(swarm, 2, "monday/", 300));
         assertTrue(RejoinTest.discarded(swarm).stream()
                 .allMatch(entry -> entry.keyText().startsWith("monday/")));
-        assertEquals(CAPACITY, swarm.agent(2).state().limits().entriesMax());
     }
 
     @Test
-    void anAbsenceDuringTheRejoinOfAFullAgentUndoesNoDeletion() {
-        Swarm swarm = swarm(1, 2);
-        put(swarm, 0, "access/", 50);
-        swarm.run(70 * SECOND);
-        swarm.network().only((from, to) -> from != 2 && to != 2);
-        delete(swarm, 0, "job/", CAPACITY);
-        swarm.run(90 * SECOND);
-        put(swarm, 0, "config/", 2 * CAPACITY);
-        swarm.network().heal();
-        await(swarm, () -> swarm.agent(2).sync().isIncomplete(), () -> {});
-        swarm.run(3 * SECOND);
-        assertNotSame(swarm.agent(2).state(), swarm.agent(2).replica());
-        swarm.network().only((from, to) -> from != 2 && to != 2);
-        delete(swarm, 0, "access/", 50);
-        delete(swarm, 0, "config/", 2 * CAPACITY);
-        assertTrue(swarm.until(() -> swarm.agent(0).state().tombstones() == 0, 110 * SECOND));
+    void writersStopAtTheCapacityAndBothSidesOfAPartitionFit() {
+        Swarm swarm = swarm(2, 2);
+        capacity(swarm, LIMIT);
+        swarm.network().only((from, to) -> from % 2 == to % 2);
+        put(swarm, 0, "even/", LIMIT);
+        put(swarm, 1, "odd/", LIMIT);
+        assertEquals(new Outcome.Rejected(WriteRejection.FULL), swarm.put(0, "more", "value"));
 
         swarm.network().heal();
 
-        await(swarm, swarm::agrees, () -> assertEquals(0, count(swarm, 0, "access/", 50)));
+        await(swarm, swarm::agrees, () -> assertTrue(isReady(swarm, 2) && isReady(swarm, 3)));
+        assertEquals(2 * LIMIT, swarm.agent(3).state().size());
+        delete(swarm, 3, "even/", 1);
+        assertEquals(new Outcome.Rejected(WriteRejection.FULL), swarm.delete(3, "absent"));
     }
 
-    /** Each has keys that the others refused, so no two match. */
-    private static Swarm allFull() {
+    /** The tombstones are few, or the values alone leave no room. */
+    @ParameterizedTest
+    @CsvSource({"370, 20", "390, 100", "1000, 1000"})
+    void theHorizonStaysWhereCollectingWouldFreeNoRoom(int values, int deletions) {
+        Swarm swarm = swarm(2, 1);
+        put(swarm, 0, "config/", values);
+        delete(swarm, 0, "job/", deletions);
+
+        assertFalse(swarm.until(() -> swarm.agent(0).state().watermark() > 0, 200 * SECOND));
+    }
+
+    /** Three sides of a partition have written more than fits anywhere, so no two agents match. */
+    private static Swarm allIncomplete() {
         Swarm swarm = swarm(0, 3);
-        put(swarm, 0, "shared/", CAPACITY - 20);
-        swarm.run(SECOND);
         swarm.network().only((_, _) -> false);
-        IntStream.range(0, 3).forEach(index -> put(swarm, index, "own/" + index + "/", 20));
+        IntStream.range(0, 3).forEach(index -> put(swarm, index, "own/" + index + "/", LIMIT));
         swarm.network().heal();
         swarm.run(100 * SECOND);
+        assertFalse(IntStream.range(0, 3).anyMatch(index -> isReady(swarm, index)));
         return swarm;
     }
 
     @Test
-    void aNewcomerAmongFullAgentsIsReadyOnlyWithTheKeysOfAll() {
-        Swarm swarm = allFull();
+    void aLargerAgentGetsTheKeysOfAllAndCollectsForThem() {
+        Swarm swarm = allIncomplete();
+        delete(swarm, 0, "own/0/", LIMIT);
+        delete(swarm, 1, "own/1/", LIMIT);
+        assertFalse(swarm.until(() -> swarm.agent(0).state().watermark() > 0, 200 * SECOND));
+
         int large = swarm.join(0);
-        int small = swarm.add(Roster.of(List.of(Swarm.member(4))), small(), List.of(Swarm.address(0)));
 
-        await(swarm, () -> swarm.agent(large).sync().isSynchronised(), () -> {});
-
-        assertEquals(CAPACITY + 40, swarm.agent(large).state().size());
-        assertFalse(swarm.until(() -> swarm.agent(small).sync().isSynchronised(), 100 * SECOND));
+        await(swarm, () -> isReady(swarm, large), () -> {});
+        assertEquals(LIMIT, count(swarm, large, "own/2/", LIMIT));
+        await(swarm, () -> swarm.agrees() && IntStream.range(0, 3).allMatch(index -> isReady(swarm, index)), () -> {});
+        assertEquals(LIMIT, count(swarm, 0, "own/2/", LIMIT));
+        assertEquals(0, count(swarm, 2, "own/0/", LIMIT));
     }
 
     @Test
-    void agentsThatAreAllFullGetRoomFromDeletions() {
-        Swarm swarm = allFull();
-        swarm.network().loss(0.2);
+    void anIncompleteAgentThatRestartsWithMoreRoomRecoversAmongIncompletePeers() {
+        Swarm swarm = allIncomplete();
 
-        delete(swarm, 0, "shared/", 200);
+        swarm.reboot(
+                0,
+                swarm.emptyState().join(swarm.agent(0).state()),
+                swarm.agent(0).lastVersion(),
+                1);
 
-        await(swarm, swarm::agrees, () -> {});
-        assertEquals(0, count(swarm, 1, "shared/", 200));
-        assertEquals(
-                CAPACITY - 220 + 60,
-                swarm.agent(1).state().size() - swarm.agent(1).state().tombstones());
-        await(
-                swarm,
-                () -> swarm.running().stream().allMatch(agent -> agent.sync().isComplete()),
-                () -> {});
+        await(swarm, () -> isReady(swarm, 0), () -> {});
+        assertEquals(3 * LIMIT, swarm.agent(0).state().size());
     }
 
-    /** The large agent restarts just as the small one collects, so each waits for the other to be complete. */
-    @ParameterizedTest
-    @Cases(quick = "false", more = "true")
-    void aStaleAgentMergesWithAFullOneThatHasNoOtherPeer(boolean bothRestart) {
-        Swarm swarm = swarm(1, 1);
-        swarm.run(70 * SECOND);
-        put(swarm, 0, "config/", 100);
-        swarm.run(SECOND);
-        swarm.crash(1);
-        swarm.run(40 * SECOND);
-        put(swarm, 0, "new/", 200);
-        delete(swarm, 0, "job/", 5 * CAPACITY);
-        swarm.reboot(1, true, 0);
-        assertTrue(swarm.until(() -> swarm.agent(1).state().watermark() > 0, 200 * SECOND));
+    private static boolean isReady(Swarm swarm, int index) {
+        return swarm.agent(index).sync().isReady();
+    }
 
-        swarm.reboot(0, true, 1);
-        if (bothRestart) {
-            swarm.reboot(1, true, 0);
-        }
-
-        await(swarm, swarm::agrees, () -> assertEquals(200, count(swarm, 0, "new/", 200)));
+    private static void capacity(Swarm swarm, int entries) {
+        Limits capacity = new Limits(512, 16_384, entries, Long.MAX_VALUE);
+        swarm.running().forEach(agent -> agent.capacity(swarm.nowNanos(), capacity));
     }
 }

@@ -2,6 +2,7 @@ package io.murmur.protocol.gossip;
 
 import static io.murmur.protocol.testing.Swarm.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,15 +25,15 @@ import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Tests an agent whose capacity is smaller than its peers' state. */
+/** Tests an agent whose room is smaller than its peers' state. */
 class FullAgentTest {
     private static final int WRITTEN = 1_000;
     private static final int FULL = 3;
-    private static final long BYTES_MAX = 150_000;
+    private static final long BYTES_MAX = 80_000;
+    private static final long ROOM_BYTES = 165_000;
 
     private final Swarm swarm = swarm();
 
@@ -53,7 +54,7 @@ class FullAgentTest {
 
     @Test
     void peersDoNotKeepResendingEntriesToAFullAgent() {
-        assertTrue(swarm.agent(FULL).state().bytes() > BYTES_MAX - 1_000);
+        assertTrue(swarm.agent(FULL).state().bytes() > ROOM_BYTES - 1_000);
         assertEquals(WRITTEN, swarm.agent(1).state().size());
         swarm.history().clear();
         swarm.run(60 * SECOND);
@@ -93,14 +94,15 @@ class FullAgentTest {
     }
 
     @Test
-    void aFullAgentWritesEntriesThatGovernTheSwarmUpToAnEighthOfItsCapacity() {
+    void aFullAgentWritesEntriesThatGovernTheSwarmUpToAnEighthOfItsLimits() {
         int written = 0;
-        while (swarm.agent(FULL).state().bytes() < 2 * BYTES_MAX
+        while (swarm.agent(FULL).state().bytes() < 2 * ROOM_BYTES
                 && tryWrite(FULL, "murmur/revocation/" + written, 500) instanceof Outcome.Written) {
             written++;
         }
 
-        assertEquals(BYTES_MAX * 9 / 8.0, (double) swarm.agent(FULL).state().bytes(), 1_000);
+        assertEquals(
+                ROOM_BYTES + BYTES_MAX / 8.0, (double) swarm.agent(FULL).state().bytes(), 1_000);
     }
 
     private Entry write(int index, String name, int bytes) {
@@ -118,24 +120,32 @@ class FullAgentTest {
     }
 
     @Test
-    void aFullAgentReceivesALongerValueAndTheTtlOfAKeyThatItHas() {
+    void aFullAgentIsUnreadyAndKeepsAValueWhoseUpdateDoesNotFit() {
         Entry held = swarm.agent(FULL).state().trie().iterator().next();
-        EntryDraft draft = new EntryDraft(
-                Bytes.of(held.keyBytes()),
-                new EntryDraft.Value(Bytes.of(new byte[3_000])),
-                Scope.SWARM,
-                new Lifetime(60_000, false));
 
-        swarm.act(0, agent -> assertInstanceOf(Outcome.Written.class, agent.write(swarm.nowNanos(), draft)));
+        swarm.put(0, held.keyText(), new byte[3_000]);
         swarm.run(SECOND);
 
-        Entry updated = Objects.requireNonNull(swarm.agent(FULL).state().get(held.key()));
-        assertEquals(3_000, updated.valueLength());
-        assertTrue(swarm.agent(FULL).expiries().expiryMillis(updated) > 0);
+        assertEquals(held, swarm.agent(FULL).state().get(held.key()));
+        assertFalse(swarm.agent(FULL).sync().isReady());
     }
 
     @Test
-    void aFullAgentDeletesKeysThatItLacksUpToAFifteenthOfItsCapacity() {
+    void aFullAgentExchangesTheDeletionsThatRumoursMissed() {
+        swarm.network().only((from, to) -> from != FULL && to != FULL);
+        swarm.delete(0, "key1");
+        swarm.delete(FULL, "key2");
+        swarm.run(SECOND + SECOND / 2);
+        swarm.network().heal();
+
+        assertTrue(swarm.until(
+                () -> text(swarm.agent(FULL), "key1").isEmpty()
+                        && text(swarm.agent(0), "key2").isEmpty(),
+                20 * SECOND));
+    }
+
+    @Test
+    void aFullAgentDeletesKeysThatItLacksUpToAnEighthOfItsLimits() {
         int deleted = 0;
         for (int i = 0; i < WRITTEN; i++) {
             if (text(swarm.agent(FULL), "key" + i).isEmpty()
@@ -145,9 +155,9 @@ class FullAgentTest {
         }
         swarm.run(SECOND);
 
-        assertEquals(BYTES_MAX * 16 / 15.0, (double) swarm.agent(FULL).state().bytes(), 1_000);
+        assertEquals(
+                ROOM_BYTES + BYTES_MAX / 8.0, (double) swarm.agent(FULL).state().bytes(), 1_000);
         assertEquals(deleted, swarm.agent(0).state().tombstones());
-        assertEquals(BYTES_MAX, swarm.agent(FULL).state().limits().stateBytesMax());
     }
 
     @Test
@@ -156,7 +166,7 @@ class FullAgentTest {
             swarm.delete(0, "key" + i);
             swarm.run(SECOND / 1_000);
         }
-        assertTrue(swarm.until(swarm::agrees, 120 * SECOND));
+        assertTrue(swarm.until(() -> swarm.agrees() && swarm.agent(FULL).sync().isReady(), 120 * SECOND));
     }
 
     private String text(Agent agent, String key) {

@@ -2,21 +2,24 @@ package io.murmur.protocol.gossip;
 
 import static io.murmur.protocol.testing.Swarm.MILLI;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.Origin;
 import io.murmur.protocol.state.OwnedKey;
 import io.murmur.protocol.state.Reserve;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Datagram;
 import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.Children;
 import io.murmur.protocol.wire.Message;
+import io.murmur.protocol.wire.RecordReader;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -57,13 +60,22 @@ class ReserveFormatTest {
     }
 
     @Test
-    void aSweepGetsAResponseForEverySubtree() {
+    void aSweepOfRelease07GetsAResponseForEverySubtreeEvenFromAFullAgent() {
         long[] hashes = new long[Children.COUNT];
         Arrays.fill(hashes, 1);
         Message.Nodes request = new Message.Nodes(0, 0, Children.of(hashes));
 
-        assertTrue(Sweep.isRequest(request));
         assertEquals(16, respond(request).size());
+        swarm.agent(0).sync().onRefused(5);
+        assertEquals(16, respond(request).size());
+    }
+
+    @Test
+    void aFullAgentsRoomHasItsEntriesBytesAndMemory() {
+        Bytes message = Bytes.of(HexFormat.of().parseHex("11000000000000019000000000000100000000000000020000"));
+
+        assertEquals(new Limits(1, 0, 400, 65_536, 131_072), FullRepair.room(new RecordReader(message)));
+        assertNull(FullRepair.room(new RecordReader(Bytes.of(Arrays.copyOf(message.toArray(), 24)))));
     }
 
     @Test

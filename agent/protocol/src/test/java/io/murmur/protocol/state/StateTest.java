@@ -67,14 +67,14 @@ class StateTest {
 
     @Test
     void aFullStateAcceptsOnlyEntriesThatDoNotGrowIt() {
-        Limits limits = new Limits(8, 4, 2, 100);
+        Limits limits = new Limits(8, 4, 1, 100);
         State state = State.empty(limits).apply(List.of(put(1, "a", hasher), put(1, "b", hasher)));
         assertEquals(2, state.size());
         assertEquals(Verdict.FULL, state.judge(put(9, "c", hasher)));
         assertEquals(Verdict.FRESH, state.judge(put(9, "a", hasher)));
         assertEquals(Verdict.FRESH, state.judge(tombstone(9, "a", hasher)));
         assertSame(state, state.apply(List.of(put(9, "c", hasher))));
-        State narrow = State.empty(new Limits(8, 4, 2, 24)).apply(List.of(put(1, "a", hasher)));
+        State narrow = State.empty(new Limits(8, 4, 2, 12)).apply(List.of(put(1, "a", hasher)));
         assertEquals(24, narrow.bytes());
         assertEquals(Verdict.FULL, narrow.judge(Samples.entry(2, 0, "a", 2, hasher)));
         assertEquals(Verdict.FULL, narrow.judge(put(2, "b", hasher)));
@@ -83,7 +83,8 @@ class StateTest {
     @Test
     void aFullStateAcceptsADeletionOrAReplacementWithALongerSeal() {
         Entry stored = put(1, "a", hasher).sealed(new byte[96]);
-        State full = State.empty(new Limits(8, 4, 9, stored.accountedLength())).apply(List.of(stored));
+        State full =
+                State.empty(new Limits(8, 4, 9, stored.accountedLength() / 2)).apply(List.of(stored));
 
         assertEquals(Verdict.FRESH, full.judge(tombstone(2, "a", hasher).sealed(new byte[Entry.SEAL_BYTES_MAX])));
         assertEquals(Verdict.FRESH, full.judge(put(2, "a", hasher).sealed(new byte[Entry.SEAL_BYTES_MAX])));
@@ -106,7 +107,7 @@ class StateTest {
 
     @Test
     void enforcesTheMemoryLimitEvenForShortEntries() {
-        long memory = Limits.memoryBytes(2, 50);
+        long memory = Limits.memoryBytes(1, 25);
         State state = State.empty(new Limits(8, 4, 9, 1_000, memory))
                 .apply(List.of(put(1, "a", hasher), put(1, "b", hasher)));
         assertEquals(2, state.size());
@@ -116,7 +117,7 @@ class StateTest {
 
     @Test
     void stopsFillingUpWithinOneBatch() {
-        State state = State.empty(new Limits(8, 4, 2, 1000))
+        State state = State.empty(new Limits(8, 4, 1, 1000))
                 .apply(List.of(put(1, "a", hasher), put(1, "b", hasher), put(1, "c", hasher)));
         assertEquals(2, state.size());
     }

@@ -156,7 +156,9 @@ class SynchronisationTest {
         for (Input input : inputs) {
             if (after(input) != INCOMPLETE) {
                 assertTrue(input != Input.REFUSE);
-                assertTrue(refusedMillis == Long.MAX_VALUE || sync.isInSync(), "recovered without a match");
+                assertTrue(
+                        refusedMillis == Long.MAX_VALUE || sync.isInSync() || input == Input.DIFFER,
+                        "recovered without a peer");
                 refusedMillis = Long.MAX_VALUE;
             } else {
                 refusedMillis = Math.min(refusedMillis, local.wallMillis());
