@@ -2,19 +2,25 @@ package io.murmur.sim.audit;
 
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.deletion.LeaveMarker;
+import io.murmur.protocol.expiry.ExpiryRecord;
 import io.murmur.protocol.gossip.GossipSettings;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.sim.check.Room;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.Swarm;
+import io.murmur.sim.scenario.Fault;
 import io.murmur.sim.scenario.Scenario;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that tombstones are collected when they are due, once faults and writes have ended. */
+/** Checks that tombstones are collected no sooner than room requires, and when they are due once faults and writes have ended. */
 final class CollectionCheck {
     private static final long MILLI = 1_000_000L;
 
@@ -24,9 +30,6 @@ final class CollectionCheck {
     /** Idle agents begin a round only every 8 s, and need one to notice that an absence has ended. */
     private static final long SLACK_MILLIS = 30_000;
 
-    /** How long an agent counts as full after it has refused an entry, and then as incomplete. */
-    private static final long FULL_MILLIS = 64_000 + 30_000;
-
     private static final int EVERY_ROUNDS = 10;
 
     private final Scenario scenario;
@@ -34,14 +37,20 @@ final class CollectionCheck {
     private final GossipSettings settings;
     private final int calmRound;
 
+    /** Whether watermarks come only from honest agents with right clocks. */
+    private final boolean isFaithful;
+
     /** When an agent was last alone, or waited for an absent one. */
     private long heldBackMillis;
 
     /** When no tombstone was last due. A late write can make room short, and old tombstones due at once. */
     private long nothingDueMillis;
 
-    /** When an agent was last short of room. */
-    private long crowdedMillis;
+    /** The agents' states after the previous round, and the highest watermark so far. */
+    private List<State> before = List.of();
+
+    private long watermark;
+    private @Nullable Violation needless;
 
     private boolean pending = true;
     private @Nullable Violation due;
@@ -52,14 +61,15 @@ final class CollectionCheck {
         this.swarm = swarm;
         this.settings = scenario.settings().gossip();
         this.calmRound = scenario.quiescentFrom();
+        this.isFaithful = scenario.faults().stream()
+                .noneMatch(fault -> fault instanceof Fault.Lie || fault instanceof Fault.Clock);
     }
 
     void check(BitSet judged) {
-        if (judged.stream().mapToObj(this::state).anyMatch(Room::isShort)) {
-            crowdedMillis = millisAt(swarm.rounds());
-        }
+        checkHorizon();
         if (swarm.rounds() <= calmRound
                 || swarm.isPartitioned()
+                || judged.cardinality() == 1
                 || judged.stream().anyMatch(this::isHeldBack)) {
             heldBackMillis = millisAt(swarm.rounds());
         }
@@ -67,7 +77,7 @@ final class CollectionCheck {
             pending = false;
             due = null;
             judged.stream().forEach(this::examine);
-            if (due == null || isOverfull(judged)) {
+            if (due == null) {
                 nothingDueMillis = millisAt(swarm.rounds());
             } else if (millisAt(swarm.rounds()) - nothingDueMillis > SLACK_MILLIS) {
                 overdue = due;
@@ -75,13 +85,48 @@ final class CollectionCheck {
         }
     }
 
-    /** An agent that cannot match its peers cannot know that it has every tombstone. */
-    private boolean isOverfull(BitSet judged) {
-        return Room.isOverfull(judged.stream().mapToObj(this::state).toList());
+    /** A watermark may be younger than the horizon only if that frees room at an agent that can hold the values. */
+    private void checkHorizon() {
+        List<Agent> agents = IntStream.range(0, swarm.capacity())
+                .mapToObj(swarm::agent)
+                .filter(Objects::nonNull)
+                .toList();
+        long highest = agents.stream()
+                .mapToLong(agent -> agent.state().watermark())
+                .max()
+                .orElse(0);
+        boolean early = highest > watermark
+                && swarm.trueMillis() - Version.millis(highest) < settings.horizonNanos() / MILLI / 2;
+        if (early && needless == null && isFaithful && before.stream().noneMatch(state -> freesRoom(state, agents))) {
+            needless = new Violation(
+                    "the horizon shrinks only for room",
+                    swarm.rounds(),
+                    "the watermark rose to " + Version.text(highest));
+        }
+        watermark = Math.max(watermark, highest);
+        before = agents.stream().map(Agent::replica).toList();
     }
 
-    private State state(int index) {
-        return Objects.requireNonNull(swarm.agent(index)).state();
+    /** The share is less than the sixteenth that is promised, because entries may have arrived within the round. */
+    private static boolean freesRoom(State state, List<Agent> agents) {
+        int entries = state.tombstones();
+        long bytes = state.tombstoneBytes();
+        for (Entry entry : state.trie()) {
+            if (ExpiryRecord.isSpent(entry, 0)) { // it and its key may have ended with their owner
+                entries += 2;
+                bytes += 2L * entry.accountedLength();
+            }
+        }
+        for (Agent agent : agents) {
+            for (Limits limits :
+                    List.of(agent.capacity(), agent.state().limits().room())) {
+                if (limits.fill(entries, bytes) >= 1 / 32.0
+                        && limits.fill(state.size() - entries, state.bytes() - bytes) <= 1) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private boolean isHeldBack(int index) {
@@ -94,9 +139,7 @@ final class CollectionCheck {
 
     private void examine(int index) {
         Agent agent = Objects.requireNonNull(swarm.agent(index));
-        long dueMillis = Math.max(
-                heldBackMillis + ageMillis(agent) * 9 / 8,
-                Room.isShort(agent.state()) ? 0 : crowdedMillis + FULL_MILLIS);
+        long dueMillis = heldBackMillis + ageMillis(agent) * 9 / 8;
         if (agent.state().tombstones() == 0 || dueMillis + SLACK_MILLIS > millisAt(scenario.roundsMax())) {
             return;
         }
@@ -115,10 +158,12 @@ final class CollectionCheck {
     private long ageMillis(Agent agent) {
         State state = agent.state();
         long retention = settings.tombstoneNanos() / MILLI;
-        if (Room.isShort(state)) {
+        double share =
+                Room.holdsValues(agent.capacity(), state) ? agent.capacity().fill(state.tombstones(), 0) : 0;
+        if (share >= 1 / 16.0 && Room.isShort(agent)) {
             return settings.horizonNanos() == 0 ? retention : FULL_AGE_MILLIS;
         }
-        if (state.limits().fill(state.tombstones(), 0) >= 1 / 4.0) {
+        if (share >= 1 / 4.0) {
             return retention;
         }
         if (settings.horizonNanos() > 0) {
@@ -138,6 +183,6 @@ final class CollectionCheck {
     }
 
     List<Violation> violations() {
-        return overdue == null ? List.of() : List.of(overdue);
+        return Stream.of(overdue, needless).filter(Objects::nonNull).toList();
     }
 }

@@ -2,11 +2,11 @@ package io.murmur.sim.audit;
 
 import io.murmur.crdt.part.Part;
 import io.murmur.crdt.part.ValueKind;
+import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.merkle.Hash;
-import io.murmur.protocol.state.State;
+import io.murmur.protocol.state.Version;
 import io.murmur.sim.check.DurabilityChecker;
 import io.murmur.sim.check.Removals;
-import io.murmur.sim.check.Room;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.scenario.Fault;
@@ -43,6 +43,9 @@ public final class DataAudit {
     private final CollectionCheck collection;
     private final BitSet judged = new BitSet();
 
+    /** Those of the judged agents that have readers, because they are not incomplete. */
+    private final BitSet serving = new BitSet();
+
     /** The latest version of each counter part that no base covers yet. */
     private final Map<Hash, Copies> unfolded = new LinkedHashMap<>();
 
@@ -58,7 +61,7 @@ public final class DataAudit {
         this.swarm = swarm;
         this.clients = clients;
         this.removals = removals;
-        log = new EntryLog(swarm, clients);
+        log = new EntryLog(swarm, clients, scenario.faults().stream().anyMatch(Fault.Clock.class::isInstance));
         absences = new Absences(scenario, swarm);
         revivals = new Revivals(scenario, swarm, absences);
         collection = new CollectionCheck(scenario, swarm);
@@ -68,23 +71,25 @@ public final class DataAudit {
     public void check(IntStream agents) {
         judged.clear();
         agents.forEach(judged::set);
+        serving.clear();
+        judged.stream().filter(index -> !agent(index).sync().isIncomplete()).forEach(serving::set);
         absences.update();
         log.update(removals);
         log.fresh().forEach(this::noteFold);
         log.all().forEach(this::noteWitness);
         log.drops().forEach(drop -> checkDrop(drop.copies(), drop.agent()));
         revivals.update(log.all());
-        collection.check(judged);
+        collection.check(serving);
     }
 
     private void noteWitness(Copies value) {
         if (!value.mayBeShared && value.isUnshared() && value.holders.get(value.author)) {
-            long watermark = state(value.author).watermark();
+            long watermark = agent(value.author).state().watermark();
             // a datagram may still have been on its way to an author that was just cut off
             value.mayBeShared = !absences.isAwaySince(value.author, value.millis - Absences.MARGIN_MILLIS - 1_000)
                     && swarm.trueMillis() - value.millis <= 1_000;
             value.mayBeShared |= absences.senders(value.author)
-                    .anyMatch(other -> state(other).watermark() <= watermark);
+                    .anyMatch(other -> agent(other).state().watermark() <= watermark);
         }
         if (value.witnessedMillis == Long.MAX_VALUE
                 && !value.arrived.isEmpty()
@@ -107,20 +112,27 @@ public final class DataAudit {
         boolean lasts = value.write != null
                 && !value.entry.isTombstone()
                 && !value.write.lifetime().withOwner();
-        if (lasts && swarm.honest(agent) && !isObsolete(value) && !hasHadWrongClocks() && !maySetAside(value, agent)) {
+        if (lasts
+                && swarm.honest(agent)
+                && !isObsolete(value)
+                && !isAhead(value, agent)
+                && !maySetAside(value, agent)) {
             judge(value, null, "no live key vanishes", "has vanished at agent " + agent);
         }
     }
 
-    private boolean hasHadWrongClocks() {
-        return scenario.faults().stream()
-                .anyMatch(fault -> fault instanceof Fault.Clock && fault.from() < swarm.rounds());
+    /** A version that is ahead of true time or of an agent's clock is withdrawn until it is corrected. */
+    private boolean isAhead(Copies value, int agent) {
+        long driftMillis = scenario.settings().gossip().driftNanosMax() / 1_000_000;
+        return log.versions(value).anyMatch(each -> each.skewed)
+                || Version.millis(value.entry.version()) > agent(agent).wallMillis() + driftMillis;
     }
 
     /** Returns whether an agent has saved a value that the swarm lacks, or has only just received. */
     private boolean maySetAside(Copies value, int agent) {
         boolean known = value.witnessedMillis <= swarm.trueMillis() - Absences.MARGIN_MILLIS;
-        return value.savedBy.get(agent) && !(known && swarm.allHonest() && absences.meets(agent, witnesses(value)));
+        return value.savedBy.get(agent)
+                && !(known && serving.get(agent) && swarm.allHonest() && absences.meets(agent, witnesses(value)));
     }
 
     private void noteFold(Copies fresh) {
@@ -158,7 +170,10 @@ public final class DataAudit {
     public List<Violation> finish() {
         for (Copies value : log.all()) {
             boolean held = value.holders.intersects(judged);
-            if (held && value.deletion != null && hasEnded(value.deletion) && hasArrived(value.deletion, value)) {
+            if (value.holders.intersects(serving)
+                    && value.deletion != null
+                    && hasEnded(value.deletion)
+                    && hasArrived(value.deletion, value)) {
                 judge(
                         value,
                         whyUndone(value, value.deletion),
@@ -170,6 +185,11 @@ public final class DataAudit {
                         whyLost(value),
                         "no write is lost",
                         value.savedBy.isEmpty() ? "is gone" : "was set aside by " + value.savedBy);
+            } else if (!value.holders.intersects(serving)
+                    && !serving.isEmpty()
+                    && !hasEnded(value)
+                    && !isObsolete(value)) {
+                judge(value, null, "no ready agent lacks a value", "is only at incomplete agents");
             }
         }
         return Stream.of(violations.values(), clients.violations(), collection.violations())
@@ -187,7 +207,7 @@ public final class DataAudit {
     /** An owner that has crashed publishes its keys again if it has kept its disk. One that has left need not. */
     private boolean hasOwner(Copies value) {
         return judged.get(value.author)
-                && Objects.requireNonNull(swarm.agent(value.author)).id() == value.entry.owner()
+                && agent(value.author).id() == value.entry.owner()
                 && value.disks.get(value.author)
                 && !(absences.wasAwayAfter(value.author, value.millis)
                         && scenario.faults().stream().anyMatch(Fault.Leave.class::isInstance));
@@ -232,9 +252,6 @@ public final class DataAudit {
         if (value.skewed || deletion.skewed) {
             return Limit.WRONG_CLOCK;
         }
-        if (isOnlyInFullAgents(value)) {
-            return Limit.FULL_AGENT;
-        }
         if (deletion.holders.intersects(judged)) {
             return null;
         }
@@ -247,15 +264,8 @@ public final class DataAudit {
         return offline && !returnsWithOwner ? deletion.excuse : value.excuse;
     }
 
-    /** An agent catches up only once it has room for the swarm's values. */
-    private boolean isOnlyInFullAgents(Copies value) {
-        return value.holders.stream().filter(judged::get).mapToObj(this::state).allMatch(Room::isShort)
-                && !value.holders.intersects(Objects.requireNonNull(value.deletion).disks)
-                && Room.isOverfull(judged.stream().mapToObj(this::state).toList());
-    }
-
-    private State state(int index) {
-        return Objects.requireNonNull(swarm.agent(index)).state();
+    private Agent agent(int index) {
+        return Objects.requireNonNull(swarm.agent(index));
     }
 
     private void judge(Copies value, @Nullable Limit limit, String rule, String what) {

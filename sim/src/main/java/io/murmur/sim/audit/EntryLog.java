@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class EntryLog {
     private final Swarm swarm;
     private final ClientLog clients;
+    private final boolean hasClockFault;
     private final List<Copies> all = new ArrayList<>();
     private final Map<Entry, Copies> entries = new HashMap<>();
     private final Map<Hash, List<Copies>> versions = new HashMap<>();
@@ -44,7 +45,8 @@ final class EntryLog {
     /** An agent had an entry before the last round, and has it no more. */
     record Drop(Copies copies, int agent) {}
 
-    EntryLog(Swarm swarm, ClientLog clients) {
+    EntryLog(Swarm swarm, ClientLog clients, boolean hasClockFault) {
+        this.hasClockFault = hasClockFault;
         this.swarm = swarm;
         this.clients = clients;
         this.states = new State[swarm.capacity()];
@@ -177,7 +179,7 @@ final class EntryLog {
 
     private Copies add(Entry entry, int author, @Nullable Write write) {
         long aheadMillis = Version.millis(entry.version()) - swarm.trueMillis();
-        boolean skewed = swarm.hasTimestamps()
+        boolean skewed = hasClockFault
                 && Math.abs(aheadMillis) > swarm.plan().settings().gossip().driftNanosMax() / 1_000_000;
         Copies copies = new Copies(entry, author, swarm.trueMillis(), write, skewed);
         List<Copies> others = versions.computeIfAbsent(entry.key(), _ -> new ArrayList<>());

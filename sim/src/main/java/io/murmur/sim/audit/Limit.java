@@ -12,9 +12,6 @@ public enum Limit {
     LONG_PARTITION,
     /** A key returned that was written during an absence or just before it, or that ends with its absent owner, and the tombstone was gone. */
     OFFLINE_WRITE,
-    /** An agent without room for the swarm's values has yet to learn of a deletion. */
-    FULL_AGENT,
-
     /** A counter was folded without one of its parts. */
     LATE_SHARE,
     /** A version from a wrong clock was withdrawn or reordered. */

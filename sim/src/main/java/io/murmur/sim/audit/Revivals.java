@@ -48,7 +48,7 @@ final class Revivals {
                 State state = agent.state();
                 collectsAlone.set(index, state.watermark() > watermarks[index] && absences.aloneMillis(index) > 0);
                 wasCrowded.set(index, crowded.get(index));
-                crowded.set(index, Room.isShort(state));
+                crowded.set(index, Room.isShort(agent));
                 watermarks[index] = state.watermark();
                 highestWatermark = Math.max(highestWatermark, state.watermark());
             }
@@ -96,7 +96,7 @@ final class Revivals {
                 return true;
             }
             apart |= absences.meets(index, everyone) && (absences.isLossy() || !absences.meets(index, deletion.disks));
-            strangers |= absences.meets(index, value.holders) && !value.holders.intersects(crowded);
+            strangers |= absences.meets(index, value.holders);
         }
         value.apartMillis += apart || strangers ? intervalMillis : 0;
         return apart ? value.apartMillis >= Absences.MARGIN_MILLIS : strangers && value.apartMillis >= STRANGERS_MILLIS;

@@ -4,15 +4,12 @@ import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.State;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Invariant 6: datagrams per round, entries, bytes and members stay within their limits, whatever peers send. */
 public final class BoundsChecker implements Checker {
     private final ViolationLog findings = new ViolationLog("bounds hold");
     private final Bounds bounds;
-    private final Map<Integer, Limits> capacities = new HashMap<>();
     private int[] sent = new int[0];
     private long lastCheckedRound;
 
@@ -46,8 +43,11 @@ public final class BoundsChecker implements Checker {
             State state = view.state(agent);
             Roster roster = view.roster(agent);
             if (state != null && roster != null) {
-                checkState(view, agent, state, bounds.settings().limits());
-                checkState(view, agent, state, capacity(agent, state.limits()));
+                checkState(
+                        view,
+                        agent,
+                        state,
+                        state.limits().within(bounds.settings().limits()));
                 checkLimit(
                         view,
                         agent,
@@ -58,28 +58,20 @@ public final class BoundsChecker implements Checker {
         }
     }
 
-    /** A rejoin gives an agent room for its old values, which it keeps if the swarm still has them. */
-    private Limits capacity(int agent, Limits limits) {
-        if (limits.equals(bounds.settings().limits())) {
-            return limits;
-        }
-        return capacities.merge(agent, limits, (one, other) -> other.fill(1, 1) < one.fill(1, 1) ? other : one);
-    }
-
     private void checkState(ObservedSwarm view, int agent, State state, Limits limits) {
-        checkLimit(view, agent, "entries", state.size(), withReserve(limits.entriesMax()));
-        checkLimit(view, agent, "bytes of state", state.bytes(), withReserve(limits.stateBytesMax()));
+        checkLimit(view, agent, "entries", state.size(), withMargin(limits.entriesMax()));
+        checkLimit(view, agent, "bytes of state", state.bytes(), withMargin(limits.stateBytesMax()));
         checkLimit(
                 view,
                 agent,
                 "bytes of memory",
                 Limits.memoryBytes(state.size(), state.bytes()),
-                withReserve(limits.memoryBytesMax()));
+                withMargin(limits.memoryBytesMax()));
     }
 
-    /** The entries that govern the swarm may exceed a capacity by an eighth, and a full agent's updates by a sixteenth. */
-    private static long withReserve(long capacity) {
-        return capacity + Math.min(capacity / 8 + capacity / 16, Long.MAX_VALUE - capacity);
+    /** An agent accepts twice its limits and a sixteenth. Governing entries and its own deletions may each add an eighth. */
+    private static long withMargin(long limit) {
+        return (long) (limit * (2 + 1 / 16.0 + 2 / 8.0));
     }
 
     private void checkLimit(ObservedSwarm view, int agent, String what, long value, long max) {

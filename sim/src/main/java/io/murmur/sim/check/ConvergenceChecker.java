@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Invariant 4: without a partition, all live agents converge on one root within a bounded number of rounds after the
@@ -19,11 +20,11 @@ import java.util.stream.IntStream;
  * does a result that the leader of the swarm publishes for an aggregate.
  *
  * <p>After a fault, agents that are not peers get longer to find each other, and need a running seed for that.
- * So do agents that are short of room, whose tombstones must age first. Nothing is required while the values do not fit.
+ * So do agents that have been incomplete. While they are, they answer nothing, and need not agree.
  */
 public final class ConvergenceChecker implements Checker {
 
-    /** The minute for which a full agent keeps tombstones, the 64 s until it retries, and a minute for the repairs. */
+    /** The minute for which tombstones are kept, the 64 s until a full agent retries, and a minute for the repairs. */
     private static final int CROWDED_ROUNDS = 920;
 
     private final ViolationLog findings = new ViolationLog("all agree when calm");
@@ -68,10 +69,6 @@ public final class ConvergenceChecker implements Checker {
             return;
         }
         int disagreeing = disagreeing(view);
-        if (disagreeing > 0 && Room.isOverfull(view)) {
-            raisedRound = view.round();
-            return;
-        }
         if (disagreeing > 0 && reunionRounds > 0 && (calm <= reunionRounds || !view.seedsRun()) && peersAgree(view)) {
             apartRound = view.round();
         }
@@ -149,7 +146,7 @@ public final class ConvergenceChecker implements Checker {
                 raised += state.watermark();
                 sum += view.group(agent) + (roster == null ? 0 : roster.size());
                 most = Math.max(most, state.tombstones());
-                crowdedRound = Room.isShort(state) ? view.round() : crowdedRound;
+                crowdedRound = view.isIncomplete(agent) ? view.round() : crowdedRound;
             }
         }
         return new Totals(raised, sum, most);
@@ -174,7 +171,7 @@ public final class ConvergenceChecker implements Checker {
         BitSet differing = new BitSet();
         for (int slot = 0; slot < view.slots(); slot++) {
             int agent = view.agentAt(slot);
-            State state = view.running(agent) ? view.state(agent) : null;
+            State state = served(view, agent);
             first = first == null ? state : first;
             if (state != null && first != null) {
                 boolean agrees = state.equals(firstByGroup.computeIfAbsent(view.group(agent), _ -> state))
@@ -185,11 +182,15 @@ public final class ConvergenceChecker implements Checker {
         return differing.stream();
     }
 
+    private static @Nullable State served(ObservedSwarm view, int agent) {
+        return view.running(agent) && !view.isIncomplete(agent) ? view.state(agent) : null;
+    }
+
     private static boolean allEqual(ObservedSwarm view) {
         State first = null;
         for (int slot = 0; slot < view.slots(); slot++) {
             int agent = view.agentAt(slot);
-            State state = view.running(agent) ? view.state(agent) : null;
+            State state = served(view, agent);
             first = first == null ? state : first;
             if (state != null && !state.equals(first)) {
                 return false;

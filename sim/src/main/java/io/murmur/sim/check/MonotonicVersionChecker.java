@@ -93,10 +93,7 @@ public final class MonotonicVersionChecker implements Checker {
                             > settings.driftNanosMax() / NANOS_PER_MILLI
                     && held.owner() == entry.owner()
                     && Arrays.equals(held.value(), entry.value());
-            // DurabilityChecker requires a reason for that
-            boolean outgrown = held == null && (Room.isShort(before) || Room.isShort(now));
             if (!collected
-                    && !outgrown
                     && !regrouped
                     && !corrected
                     && !view.isAhead(agent, entry, settings)

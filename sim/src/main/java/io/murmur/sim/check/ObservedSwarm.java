@@ -74,6 +74,11 @@ public interface ObservedSwarm {
     /** Returns whether an agent is running, has joined, and reports that it has its peers' state. */
     boolean isReady(int agent);
 
+    /** Returns whether an agent refuses to answer from its entries, because it lacks some. */
+    default boolean isIncomplete(int agent) {
+        return false;
+    }
+
     /** Returns an agent's state, or null if it has never started. */
     @Nullable
     State state(int agent);

@@ -2,7 +2,6 @@ package io.murmur.sim.check;
 
 import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
-import io.murmur.protocol.host.Event.IgnoreReason;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import java.util.ArrayList;
@@ -38,8 +37,6 @@ public final class Removals {
         } else if (event instanceof Event.EntryWritten written
                 && written.entry().isTombstone()) {
             add(tombstones, agent, List.of(written.entry()));
-        } else if (event instanceof Event.EntryIgnored ignored && ignored.reason() == IgnoreReason.FULL) {
-            add(tombstones, agent, List.of(ignored.entry()));
         } else if (event instanceof CollectionEvent.Reconciled reconciled) {
             add(saved, agent, reconciled.discarded());
         }
@@ -54,7 +51,7 @@ public final class Removals {
         return saved.getOrDefault(agent, List.of());
     }
 
-    /** Returns the tombstones that an agent has applied. It may have collected them at once. A newer value that did not fit counts too. */
+    /** Returns the tombstones that an agent has applied. It may have collected them at once. */
     synchronized List<Entry> tombstones(int agent) {
         return tombstones.getOrDefault(agent, List.of());
     }

@@ -141,7 +141,13 @@ public class SwarmView implements ObservedSwarm {
         Agent seen = swarm.running(agent) ? swarm.agent(agent) : null;
         return seen != null
                 && seen.lifecycle() == Lifecycle.READY
-                && seen.sync().isSynchronised();
+                && seen.sync().isReady();
+    }
+
+    @Override
+    public boolean isIncomplete(int agent) {
+        Agent seen = swarm.agent(agent);
+        return seen != null && seen.sync().isIncomplete();
     }
 
     @Override

@@ -278,7 +278,11 @@ final class AgentStarter {
         State limited = state.limits().equals(own.limits())
                 ? state
                 : State.empty(own.limits()).join(state);
-        return new Agent(identity, own, shard, shard.tools(), roster, limited, empty, extension);
+        Agent agent = new Agent(identity, own, shard, shard.tools(), roster, limited, empty, extension);
+        if (plan.swarmCapacity() != null) {
+            agent.capacity(0, plan.swarmCapacity());
+        }
+        return agent;
     }
 
     /** Returns a store with an agent's persisted group and election state. */

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param pairsMax the number of pair keys that an agent retains; 0 if agents use none
  * @param machines the machines on which the agents run
  * @param limitsByAgent the limits of each agent in turn; empty if all have those of {@code settings}
+ * @param swarmCapacity the limits at which all writers stop, or null
  * @param programs the programs that the agents run, or null
  */
 public record Plan(
@@ -46,6 +47,7 @@ public record Plan(
         int pairsMax,
         MachinePlan machines,
         List<Limits> limitsByAgent,
+        @Nullable Limits swarmCapacity,
         @Nullable SwarmPrograms programs) {
     /** The size of the largest preformed tree whose top unit can elect a leader: 128 units of 10,000 agents. */
     public static final int ELECTED_AGENTS_MAX = 1_280_000;
@@ -122,6 +124,7 @@ public record Plan(
                 0,
                 MachinePlan.NONE,
                 List.of(),
+                null,
                 null);
     }
 
@@ -150,6 +153,7 @@ public record Plan(
                 max,
                 machines,
                 limitsByAgent,
+                swarmCapacity,
                 programs);
     }
 

@@ -87,7 +87,7 @@ final class AvailabilityMonitor implements EventSink.Factory {
                 ledRounds.put(index, all.rounds());
             }
             leaderlessRounds = Math.max(leaderlessRounds, all.rounds() - ledRounds.getOrDefault(index, all.rounds()));
-            healthy &= led && agent.sync().isSynchronised();
+            healthy &= led && agent.sync().isReady();
         }
         if (!healthy || !isWhole(all, view, injector)) {
             healthyRound = -1;

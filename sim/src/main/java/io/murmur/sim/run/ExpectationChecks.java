@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks a scenario's expectations. */
@@ -174,9 +175,13 @@ final class ExpectationChecks {
         return (overfull || tracker.settled())
                 && writers.waiting() == 0
                 && followed.stream().allMatch(Expectation::isOver)
-                && (single || overfull || agreed())
+                && (single || agreed())
                 && writers.largeValues().isOver()
-                && writers.merging().isOver(UpdateTracker.judged(swarm));
+                && writers.merging().isOver(serving());
+    }
+
+    private IntStream serving() {
+        return UpdateTracker.judged(swarm).filter(index -> !view.isIncomplete(index));
     }
 
     private boolean agreed() {
@@ -234,8 +239,7 @@ final class ExpectationChecks {
             nearby(all);
         }
         followed.forEach(expectation -> all.addAll(expectation.violations()));
-        all.addAll(writers.merging()
-                .violations(UpdateTracker.judged(swarm), name -> audit != null && audit.isExact(name)));
+        all.addAll(writers.merging().violations(serving(), name -> audit != null && audit.isExact(name)));
         all.addAll(writers.largeValues().violations());
         return all;
     }

@@ -6,13 +6,11 @@ import io.murmur.protocol.state.Version;
 import io.murmur.sim.audit.ClientLog;
 import io.murmur.sim.audit.ClientLog.Write;
 import io.murmur.sim.check.Expectation;
-import io.murmur.sim.check.Room;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.scenario.Fault;
 import io.murmur.sim.scenario.Scenario;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -50,9 +48,6 @@ final class ExpiryChecker implements Expectation {
     /** The values that a live agent stores, or whose TTL is yet to end in this run. */
     private final List<Value> open = new ArrayList<>();
 
-    /** The agents that have been short of room, and so may have refused an expiry record. */
-    private final BitSet crowded = new BitSet();
-
     private final Map<String, Violation> violations = new TreeMap<>();
     private int known;
 
@@ -81,9 +76,6 @@ final class ExpiryChecker implements Expectation {
             }
         }
         int[] judged = UpdateTracker.judged(swarm).toArray();
-        for (int index : judged) {
-            crowded.set(index, crowded.get(index) || Room.isShort(agent(index).state()));
-        }
         long nowMillis = swarm.trueMillis();
         open.removeIf(value -> {
             boolean ended = nowMillis >= value.write.endMillis();
@@ -130,7 +122,7 @@ final class ExpiryChecker implements Expectation {
                         >= Version.millis(write.entry().version())
                                 + write.lifetime().millis()
                 && !agent.expiries().isExpired(write.entry())
-                && !crowded.get(index);
+                && !agent.sync().isIncomplete();
     }
 
     /** Returns whether nothing can have ended a value yet. */

@@ -6,6 +6,7 @@ import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.State;
 import io.murmur.sim.check.ConvergenceChecker;
 import io.murmur.sim.check.Expectation;
 import io.murmur.sim.check.ObservedSwarm;
@@ -26,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a swarm ends as good as new. Its rosters and tree must be in order throughout a window in which it sends no
- * more than an idle swarm. It must then agree, and spread a write as fast as a new swarm. None of this is
- * expected if its values do not fit in every agent.
+ * more than an idle swarm. It must then agree, and spread a write as fast as a new swarm. If its values leave no room for
+ * a write, it must only agree, except for the agents that are too small for them and say so.
  */
 final class HealthCheck implements Expectation {
     static final String HEALTHY = "healthyWithinRounds";
@@ -35,9 +36,6 @@ final class HealthCheck implements Expectation {
     private static final long PURPOSE = 0x4EA17;
     private static final int WINDOW_ROUNDS = 50;
     private static final int FANOUT = 3;
-
-    /** By then the agents have met again, and know which values are live. */
-    private static final int OVERFULL_ROUNDS = 450;
 
     /** Even in a new swarm, a write now and then misses an agent, which then needs a repair. */
     private static final int PROBES_MAX = 2;
@@ -90,13 +88,6 @@ final class HealthCheck implements Expectation {
             over = true;
             return;
         }
-        long calm = swarm.rounds() - scenario.quiescentFrom();
-        if (calm >= OVERFULL_ROUNDS && calm % WINDOW_ROUNDS == 0 && Room.isOverfull(view)) {
-            overfull = true;
-            healthy = true;
-            over = true;
-            return;
-        }
         if (probe != null) {
             awaitProbe(probe);
             return;
@@ -109,7 +100,7 @@ final class HealthCheck implements Expectation {
         boolean isLast = swarm.rounds()
                 >= scenario.quiescentFrom() + scenario.expectations().healthyWithinRounds();
         checkWindow(isLast || swarm.rounds() >= scenario.roundsMax());
-        over = probe == null && isLast;
+        over |= probe == null && isLast;
     }
 
     private void checkWindow(boolean isLast) {
@@ -128,7 +119,17 @@ final class HealthCheck implements Expectation {
                     Symptom.of("agents whose state differs from the first", () -> ConvergenceChecker.differing(view));
             if (differing.isPresent()) {
                 trouble = differing.describe(); // they do briefly whenever tombstones are collected
-            } else if (failing(agent -> Room.hasSpare(agent.state())).findAny().isPresent()) {
+            } else if (!allHaveRoomForValues()) {
+                healthy = true;
+                overfull = true;
+                over = true;
+            } else if (failing(agent -> agent.capacity()
+                                    .fill(
+                                            agent.state().size() + 2,
+                                            agent.state().bytes() + 256)
+                            <= 1)
+                    .findAny()
+                    .isPresent()) {
                 trouble = "an agent has no room for a write";
             } else {
                 window = null;
@@ -140,7 +141,7 @@ final class HealthCheck implements Expectation {
     private List<Symptom> symptoms() {
         List<Symptom> all = new ArrayList<>();
         all.add(Symptom.of(
-                "agents that are not ready", () -> failing(agent -> agent.sync().isSynchronised())));
+                "agents that are not ready", () -> failing(agent -> agent.sync().isReady() || isTooSmall(agent))));
         all.addAll(memberships.accurate(injector));
         if (scenario.hierarchy() != null) {
             all.addAll(tree.oneTree());
@@ -152,6 +153,28 @@ final class HealthCheck implements Expectation {
             }
         }
         return all;
+    }
+
+    private List<Agent> agents() {
+        return UpdateTracker.judged(swarm).mapToObj(swarm::agent).toList();
+    }
+
+    /** Returns whether an incomplete agent lacks room for the values, or no agent has room for their tombstones too. */
+    private boolean isTooSmall(Agent agent) {
+        if (!agent.sync().isIncomplete()) {
+            return false;
+        }
+        State all = Room.union(agents());
+        return !Room.holdsValues(agent.state().limits().room(), all)
+                || agents().stream()
+                        .allMatch(each -> each.state().limits().room().fill(all.size(), all.bytes()) > 7 / 8.0);
+    }
+
+    private boolean allHaveRoomForValues() {
+        return failing(agent -> agent.sync().isReady()
+                        && (!Room.isShort(agent) || Room.holdsValues(agent.capacity(), agent.state())))
+                .findAny()
+                .isEmpty();
     }
 
     private boolean endsWithForget() {

@@ -289,6 +289,7 @@ public final class Simulation {
                 scenario.tuning().pairsMax(),
                 scenario.machines(),
                 scenario.tuning().limitsByAgent(),
+                scenario.tuning().swarmCapacity(),
                 programs);
     }
 

@@ -116,7 +116,7 @@ final class ScenarioKeys {
                     0,
                     0,
                     Limits.ENTRIES_CEILING,
-                    "the maximum number of entries, including tombstones; 0 for the agent's default"),
+                    "the number of entries, including tombstones, at which writes stop; 0 for the agent's default"),
             byAgent(
                     "entriesByAgent",
                     Limits.ENTRIES_CEILING,
@@ -126,7 +126,13 @@ final class ScenarioKeys {
                     "memoryByAgent",
                     Integer.MAX_VALUE,
                     "[0, 0, 50000]",
-                    "such a list with the memory for each agent's entries, in bytes, of which an entry takes its length and 256; 0 for no limit"));
+                    "such a list with the memory for each agent's entries, in bytes, of which an entry takes its length and 256; 0 for no limit"),
+            Key.integer(
+                    "capacityBytes",
+                    0,
+                    0,
+                    Integer.MAX_VALUE,
+                    "the swarm's capacity, counted as in `memoryByAgent`: writes stop there instead of at each agent's own limits; 0 for none"));
 
     private static final Key<Integer> WRITES_FROM =
             Key.integer("from", 0, "the first round that is preceded by writes");

@@ -10,6 +10,7 @@ import io.murmur.protocol.membership.MembershipSettings;
 import io.murmur.protocol.state.Limits;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Overrides of the agents' LAN defaults. A value of 0 keeps the default.
@@ -26,6 +27,7 @@ import java.util.stream.IntStream;
  * @param entriesMax the maximum number of entries
  * @param entriesByAgent the same for each agent in turn
  * @param memoryByAgent the maximum memory of each agent's entries in turn, in bytes
+ * @param capacityBytes the swarm's capacity, as memory
  */
 public record Tuning(
         long tombstoneMillis,
@@ -39,7 +41,8 @@ public record Tuning(
         long forgetMillis,
         int entriesMax,
         List<Integer> entriesByAgent,
-        List<Integer> memoryByAgent) {
+        List<Integer> memoryByAgent,
+        int capacityBytes) {
     /** No overrides. */
     public static final Tuning NONE = new Tuning(0, 0, 0, 0, 0);
 
@@ -53,7 +56,20 @@ public record Tuning(
 
     /** Creates overrides that keep the default bandwidth. */
     public Tuning(long tombstoneMillis, int newsMax, int payloadsMax, int datagramsMax, int groupMax) {
-        this(tombstoneMillis, newsMax, payloadsMax, datagramsMax, groupMax, 0, false, 1, 0, 0, List.of(0), List.of(0));
+        this(
+                tombstoneMillis,
+                newsMax,
+                payloadsMax,
+                datagramsMax,
+                groupMax,
+                0,
+                false,
+                1,
+                0,
+                0,
+                List.of(0),
+                List.of(0),
+                0);
     }
 
     Tuning withPairKeys(boolean used) {
@@ -69,7 +85,8 @@ public record Tuning(
                 forgetMillis,
                 entriesMax,
                 entriesByAgent,
-                memoryByAgent);
+                memoryByAgent,
+                capacityBytes);
     }
 
     /** Returns the limits of each agent in turn, or none if all have those of {@link #settings}. */
@@ -82,6 +99,11 @@ public record Tuning(
                         memoryByAgent.get(index % memoryByAgent.size())))
                 .toList();
         return each.stream().allMatch(all::equals) ? List.of() : each;
+    }
+
+    /** Returns the limits at which all writers stop, or null if each has only its own. */
+    public @Nullable Limits swarmCapacity() {
+        return capacityBytes == 0 ? null : limited(Limits.DEFAULT, 0, capacityBytes);
     }
 
     private static Limits limited(Limits all, int entries, long memoryBytes) {

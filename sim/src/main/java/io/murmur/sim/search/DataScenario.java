@@ -77,6 +77,9 @@ final class DataScenario {
         int small = capacities();
         Map<String, Object> workload = workload();
         faults(small);
+        if (draws.chance(0.4)) {
+            settings.put("capacityBytes", capacity * ENTRY_BYTES * draws.oneOf(1, 1, 3));
+        }
         // each agent has a region of its own, by which the faults name it
         Map<String, Object> regions = keys("names", names(0, agents + newcomers), "block", 1, "labelled", false);
         Map<String, Object> root = keys("seed", seed, "agents", agents, "topology", tree ? "hierarchical" : "flat");

@@ -50,6 +50,7 @@ class ElectedStartScenarioTest {
                 0,
                 MachinePlan.NONE,
                 List.of(),
+                null,
                 null);
         return new Swarm(plan, (first, count) -> (agent, now, event) -> {
             if (event instanceof TreeEvent change) {

@@ -67,6 +67,7 @@ final class LagTest {
                 0,
                 new MachinePlan(perMachine, 2, false, 1 << 20, 1, 10, 10, 10, 10, 10, 10),
                 List.of(),
+                null,
                 null);
     }
 }

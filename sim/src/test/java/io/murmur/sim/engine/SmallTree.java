@@ -80,6 +80,7 @@ final class SmallTree implements AutoCloseable {
                 0,
                 MachinePlan.NONE,
                 List.of(),
+                null,
                 null));
     }
 

@@ -63,6 +63,7 @@ final class TenureLogTest {
                 0,
                 scenario.machines(),
                 List.of(),
+                null,
                 null);
     }
 }

@@ -67,6 +67,7 @@ class GatherJudgeTest {
                 0,
                 MachinePlan.NONE,
                 List.of(),
+                null,
                 null);
         return new Swarm(plan, sinks);
     }
