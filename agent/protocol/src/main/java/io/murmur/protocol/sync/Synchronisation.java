@@ -27,6 +27,9 @@ public final class Synchronisation {
     /** In a stream of writes roots never match. It then suffices that no older entry has arrived for this long. */
     private static final long IN_FLIGHT_NANOS = 3 * SECOND;
 
+    /** How long entries that were missing may take to reach every peer. */
+    private static final long SPREAD_NANOS = 10 * SECOND;
+
     /** How long agents that all start together look for an established peer, before they report to be synchronised. */
     private static final long COLD_START_NANOS = SECOND;
 
@@ -377,7 +380,10 @@ public final class Synchronisation {
             requestHistory(returning, peer);
         }
         agreedNanos = local.nowNanos();
-        missedMillis = isIncomplete() ? missedMillis : Long.MAX_VALUE;
+        // After a partition, the other peers may still lack old deletions, which must not be collected yet.
+        if (!isIncomplete() && local.nowNanos() - missingNanos >= SPREAD_NANOS) {
+            missedMillis = Long.MAX_VALUE;
+        }
     }
 
     private void shareTogether(Returning away, long millis) {
