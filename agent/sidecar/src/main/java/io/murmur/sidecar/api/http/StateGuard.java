@@ -77,6 +77,10 @@ public final class StateGuard {
 
     /** Ends the watches of the state, whose clients would take silence for no change. */
     public void endWatches() {
-        watchEnds.stream().filter(watchEnds::remove).forEach(Runnable::run);
+        for (Runnable end : watchEnds) {
+            if (watchEnds.remove(end)) {
+                end.run();
+            }
+        }
     }
 }
