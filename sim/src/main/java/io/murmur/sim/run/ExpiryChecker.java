@@ -19,12 +19,13 @@ import java.util.TreeMap;
 
 /**
  * Checks what readers see of the workload's values: none long after its TTL has ended, and each that an agent stores
- * until then. No expiry may replace a permanent value.
+ * until then. No expiry may replace a permanent value, and no ended ephemeral value may stay in a state.
  */
 final class ExpiryChecker implements Expectation {
     private static final String HIDDEN = "ended keys are hidden";
     private static final String SHOWN = "keys are shown until they end";
     private static final String KEPT = "an end deletes no later write";
+    private static final String ERASED = "ended values are erased";
 
     /** An agent may receive a key shortly before its expiry record. */
     private static final int ROUNDS_MAX = 3;
@@ -168,6 +169,23 @@ final class ExpiryChecker implements Expectation {
                         .forEach(index -> reportShown(index, write.entry()));
             }
         }
+        UpdateTracker.judged(swarm)
+                .forEach(index -> clients.all().stream()
+                        .filter(write -> isUnerased(write, agent(index)))
+                        .forEach(write -> report(ERASED, "agent " + index + " still stores " + write.entry())));
         return List.copyOf(violations.values());
+    }
+
+    /** One that the watermark has passed waits for its next rise. */
+    private boolean isUnerased(Write write, Agent agent) {
+        Entry entry = write.entry();
+        Entry record = agent.expiries().recordOf(entry);
+        long keptMillis = swarm.plan().settings().gossip().tombstoneNanos() / 2_000_000 + LONG_AGO_MILLIS;
+        return record != null
+                && write.lifetime().millis() == 0
+                && entry.equals(agent.state().get(entry.key()))
+                && agent.expiries().isExpired(entry)
+                && entry.version() > agent.state().watermark()
+                && Version.millis(record.version()) + keptMillis < agent.wallMillis();
     }
 }

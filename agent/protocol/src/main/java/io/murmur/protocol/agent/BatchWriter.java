@@ -7,7 +7,6 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
-import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Verdict;
 import io.murmur.protocol.state.Version;
@@ -99,25 +98,22 @@ final class BatchWriter {
     void write(ExpiryWrite request) {
         switch (request) {
             case ExpiryWrite.RecordUpdate update -> updateRecord(update);
-            case ExpiryWrite.Rewrite(Entry entry) -> {
-                EntryDraft.Content content = entry.kind() == Kind.REFERENCE
-                        ? new EntryDraft.LargeValue(entry.reference(), entry.referenceBytes())
-                        : new EntryDraft.Value(Bytes.of(entry.value()));
-                write(new EntryDraft(Bytes.of(entry.keyBytes()), content, entry.scope(), ephemeral(entry)));
+            case ExpiryWrite.Rewrite(Entry entry, Entry tombstone) -> {
+                Entry copy = records.copyAbove(entry, tombstone.version());
+                if (local.state().judge(copy) == Verdict.FRESH) { // like a renewal, it may exceed the capacity
+                    writes.apply(records.expiryRecord(copy, ephemeral(entry)));
+                    writes.apply(copy);
+                }
             }
             case ExpiryWrite.Reserved(Bytes name, Bytes value, Lifetime lifetime) -> {
                 EntryDraft.Content content = value == null ? new EntryDraft.Deletion() : new EntryDraft.Value(value);
-                write(new EntryDraft(records.ownKey(name), content, Scope.SWARM, lifetime));
+                BatchOutcome _ = write(List.of(new EntryDraft(records.ownKey(name), content, Scope.SWARM, lifetime)));
             }
         }
     }
 
     private Lifetime ephemeral(Entry entry) {
         return new Lifetime(0, true, writes.expiries().endsWithApplication(entry));
-    }
-
-    private void write(EntryDraft draft) {
-        BatchOutcome _ = write(List.of(draft));
     }
 
     private void updateRecord(ExpiryWrite.RecordUpdate update) {

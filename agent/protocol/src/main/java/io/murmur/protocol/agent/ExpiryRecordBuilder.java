@@ -18,11 +18,13 @@ import java.util.List;
 /**
  * Builds expiring entries and their expiry records.
  *
- * <p>The tombstone of an entry with a TTL reuses the entry's version and wins on content hash alone, so it can never
- * supersede a newer write. The format requires a later version for an entry without a TTL. Only agents of 0.6 apply such
- * tombstones.
+ * <p>The tombstone of an expiring entry reuses the entry's version and wins on content hash alone, so it can never
+ * supersede a newer write.
  */
 final class ExpiryRecordBuilder {
+    /** The versions between an ephemeral entry and its record. Its rewrites use them, and later writes exceed them. */
+    private static final int SPARE_VERSIONS = 32;
+
     private final AgentContext local;
     private final Signer signer;
     private final long retentionMillis;
@@ -33,34 +35,38 @@ final class ExpiryRecordBuilder {
         this.retentionMillis = retentionNanos / 1_000_000;
     }
 
-    /**
-     * Returns the sealed entry for a draft. One with a TTL gets a version at which its tombstone supersedes it.
-     */
+    /** Returns the sealed entry for a draft. One that expires gets a version at which its tombstone supersedes it. */
     Entry entry(EntryDraft draft) {
-        Hasher hasher = local.tools().hasher();
-        byte[] key = draft.key().toArray();
         while (true) { // succeeds for half of all versions
-            Origin origin = origin(draft.scope());
-            Entry entry = draft.at(origin, hasher);
-            if (draft.lifetime().millis() == 0
-                    || Entry.tombstone(origin, key, hasher).supersedes(entry)) {
+            Entry entry = draft.at(origin(draft.scope()), local.tools().hasher());
+            if (!draft.lifetime().expires() || losesToTombstone(entry)) {
                 return signer.sealed(entry);
             }
         }
     }
 
+    /** Returns a sealed copy just above a version. A fresh one would supersede the writes that are yet to arrive. */
+    Entry copyAbove(Entry entry, long version) {
+        Entry copy = VersionRepair.copy(local, entry, version + 1);
+        return losesToTombstone(copy) ? signer.sealed(copy) : copyAbove(entry, version + 1);
+    }
+
+    private boolean losesToTombstone(Entry entry) {
+        Origin origin = new Origin(entry.version(), entry.owner(), entry.scope());
+        return Entry.tombstone(origin, entry.keyBytes(), local.tools().hasher()).supersedes(entry);
+    }
+
     /** Returns the expiry record for an entry that is being written now. */
     Entry expiryRecord(Entry entry, Lifetime lifetime) {
-        long expiry = lifetime.millis() == 0 ? 0 : local.wallMillis() + lifetime.millis();
-        boolean reusesVersion = lifetime.millis() > 0
-                && Entry.tombstone(
-                                new Origin(entry.version(), entry.owner(), entry.scope()),
-                                entry.keyBytes(),
-                                local.tools().hasher())
-                        .supersedes(entry);
-        long deletion =
-                reusesVersion ? 0 : Version.of(expiry == 0 ? local.wallMillis() + retentionMillis / 2 : expiry, 0);
-        return expiryRecord(entry, Fields.of(entry, lifetime, expiry, deletion));
+        boolean loses = losesToTombstone(entry); // a version that 0.7 or a clock's correction chose may not
+        if (lifetime.millis() > 0) {
+            long expiry = local.wallMillis() + lifetime.millis();
+            return expiryRecord(
+                    entry, Fields.of(entry, lifetime, expiry, loses ? 0 : Version.of(expiry, 0), false), loses);
+        }
+        local.clock().observe(entry.version() + SPARE_VERSIONS, local.wallNanos());
+        long deletion = Version.of(local.wallMillis() + retentionMillis / 2, 0);
+        return expiryRecord(entry, Fields.of(entry, lifetime, 0, deletion, loses), loses);
     }
 
     /** Returns the tombstone for an obsolete expiry record. */
@@ -71,10 +77,11 @@ final class ExpiryRecordBuilder {
                 local.tools().hasher()));
     }
 
-    private Entry expiryRecord(Entry entry, Fields fields) {
+    private Entry expiryRecord(Entry entry, Fields fields, boolean reusesVersion) {
         Hasher hasher = local.tools().hasher();
         byte[] key = ExpiryRecord.key(PublicKeyContent.writer(local), entry.key());
-        byte[] keySeal = sealOfTombstone(entry.keyBytes(), fields.deletion(), entry.version(), entry.scope());
+        byte[] keySeal = sealOfTombstone(
+                entry.keyBytes(), reusesVersion ? 0 : fields.deletion(), entry.version(), entry.scope());
         while (true) {
             Origin origin = origin(entry.scope());
             byte[] recordSeal = sealOfTombstone(key, fields.deletion(), origin.version(), entry.scope());

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *  0  format      1 byte   1
  *  1  flags       1 byte   1: the key expires with its owner; 2: its owner deletes it when an application ends;
- *                          4: it governs the swarm
+ *                          4: it governs the swarm; 8: the key's tombstone reuses its version, whatever the deletion
  *  2  version     8 bytes  of the expiring entry
  * 10  expiry      8 bytes  Unix milliseconds; 0 if there is no TTL
  * 18  deletion    8 bytes  the version of both tombstones; 0 if each reuses the version of the entry it deletes
@@ -45,6 +45,7 @@ public final class ExpiryRecord {
     private static final byte FORMAT = 1;
     private static final byte WITH_OWNER = 1;
     private static final byte WITH_APPLICATION = 2;
+    static final byte ERASABLE = 8;
     private static final int SALT_AT = 26;
     private static final int HEADER_BYTES = 27;
     private static final int SALTS = 256;
@@ -54,9 +55,10 @@ public final class ExpiryRecord {
     /** The fields of a record, without its seals. */
     public record Fields(long version, int flags, long expiryMillis, long deletion) {
         /** Returns the fields for an entry. */
-        public static Fields of(Entry entry, Lifetime lifetime, long expiryMillis, long deletion) {
+        public static Fields of(Entry entry, Lifetime lifetime, long expiryMillis, long deletion, boolean erasable) {
             int flags = (lifetime.withOwner() ? WITH_OWNER : 0)
                     | (lifetime.withApplication() ? WITH_APPLICATION : 0)
+                    | (erasable ? ERASABLE : 0)
                     | (Reserve.covers(entry) ? Reserve.EXPIRY_FLAG : 0);
             return new Fields(entry.version(), flags, expiryMillis, deletion);
         }

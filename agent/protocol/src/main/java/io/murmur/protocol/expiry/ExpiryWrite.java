@@ -14,8 +14,8 @@ public sealed interface ExpiryWrite {
      */
     record RecordUpdate(Entry expiryRecord, @Nullable Entry entry) implements ExpiryWrite {}
 
-    /** A new version of an entry that expires only with this agent, and that other agents have deleted. */
-    record Rewrite(Entry entry) implements ExpiryWrite {}
+    /** A new version of an entry that expires only with this agent, just above a tombstone that others have applied. */
+    record Rewrite(Entry entry, Entry tombstone) implements ExpiryWrite {}
 
     /**
      * A swarm-scoped entry under a reserved name that this agent owns.

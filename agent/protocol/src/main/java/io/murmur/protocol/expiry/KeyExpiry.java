@@ -116,9 +116,14 @@ final class KeyExpiry implements Trie.Leaf {
         return expired;
     }
 
-    /** Returns whether the tombstones could supersede newer writes. This release never applies those. */
+    /** Returns whether the record's tombstone is never applied. Nor is the key's, unless it is erasable. */
     boolean deletesLate() {
         return fields.deletion() != 0;
+    }
+
+    /** Returns whether a key without a TTL has a tombstone with its own version, which supersedes no later write. */
+    boolean isErasable() {
+        return expiryMillis() == 0 && (fields.flags() & ExpiryRecord.ERASABLE) != 0;
     }
 
     /** Returns the earliest time at which the key may be deleted, before allowing for clock drift. */
@@ -138,8 +143,13 @@ final class KeyExpiry implements Trie.Leaf {
 
     /** Returns whether a tombstone of the key or of the record has the version of the pre-signed one. */
     boolean isPreSigned(Entry tombstone) {
-        long reused = tombstone.key().equals(position) ? fields.version() : recordEntry.version();
-        return tombstone.version() == (deletesLate() ? fields.deletion() : reused);
+        return tombstone.version() == deletion(tombstone);
+    }
+
+    private long deletion(Entry entry) {
+        boolean ofKey = entry.key().equals(position);
+        long reused = ofKey ? fields.version() : recordEntry.version();
+        return deletesLate() && !(ofKey && isErasable()) ? fields.deletion() : reused;
     }
 
     private Seals seals() {
@@ -147,8 +157,7 @@ final class KeyExpiry implements Trie.Leaf {
     }
 
     private Entry tombstone(Entry entry, Bytes seal, Hasher hasher) {
-        long version = deletesLate() ? fields.deletion() : entry.version();
-        Origin origin = new Origin(version, entry.owner(), entry.scope());
+        Origin origin = new Origin(deletion(entry), entry.owner(), entry.scope());
         return Entry.tombstone(origin, entry.keyBytes(), hasher).sealed(seal.toArray());
     }
 

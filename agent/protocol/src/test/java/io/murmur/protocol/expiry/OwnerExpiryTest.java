@@ -30,7 +30,7 @@ class OwnerExpiryTest {
         swarm.network().only((from, to) -> from == 2 == (to == 2));
         assertTrue(swarm.until(() -> keys.read(5, "web") == null, 10 * SECOND));
         assertEquals("10.0.0.2", keys.read(2, "web"));
-        swarm.run(200 * SECOND);
+        swarm.run(30 * SECOND); // too short for an erasure
         swarm.network().heal();
         assertTrue(swarm.until(() -> keys.allRead("web", "10.0.0.2"), 30 * SECOND));
         assertTrue(swarm.history().events(Event.EntryRevived.class).count() >= 7);
@@ -55,7 +55,7 @@ class OwnerExpiryTest {
         swarm.run(100 * SECOND);
         swarm.crash(2);
         swarm.run(500 * SECOND);
-        assertEquals(2, keys.held(0), "its owner might return");
+        assertEquals(1, keys.held(0), "the record hides the value at any agent that returns with it");
         assertTrue(swarm.until(() -> keys.held(0) == 0 && swarm.agrees(), 400 * SECOND));
         assertTrue(swarm.until(() -> swarm.agent(0).state().size() == 0 && swarm.agrees(), 400 * SECOND));
     }
