@@ -6917,6 +6917,69 @@ paths:
                 $ref: "#/components/schemas/Health"
         default:
           $ref: "#/components/responses/Problem"
+  /v1/capacity:
+    get:
+      operationId: getCapacity
+      summary: "Returns the swarm's capacity, and how much of it this agent uses."
+      security:
+        - token:
+            - read
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Capacity"
+        default:
+          $ref: "#/components/responses/Problem"
+    put:
+      operationId: putCapacity
+      summary: "Sets the capacity of all agents. Where a change of keys needs a permit, so does this."
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CapacityChange"
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Capacity"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`permit`: The change of keys has no valid permit."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: Precondition failed."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`copies`: Fewer copies than requested."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
   /v1/passport-request:
     get:
       operationId: getPassport-request
@@ -7327,6 +7390,21 @@ components:
           items:
             $ref: "#/components/schemas/AggregateDefinition"
           description: in the order of their names
+    Amount:
+      description: An amount of data.
+      type: object
+      required:
+        - entryBytes
+        - largeValueBytes
+      properties:
+        entryBytes:
+          type: integer
+          format: int64
+          description: "the size of entries, including tombstones. Each counts as its size plus 256 bytes"
+        largeValueBytes:
+          type: integer
+          format: int64
+          description: the size of large values
     Answer:
       description: An answer to a question.
       type: object
@@ -7446,6 +7524,45 @@ components:
         id:
           type: string
           description: that of the call
+    Capacity:
+      description: "The swarm's capacity, and its use at this agent."
+      type: object
+      required:
+        - agent
+        - used
+        - fill
+        - small
+      properties:
+        swarm:
+          $ref: "#/components/schemas/Amount"
+          description: "where writers stop; absent if the swarm has no capacity, so that each agent stops at its own limits"
+        agent:
+          $ref: "#/components/schemas/Amount"
+          description: what this agent's heap and limits are sized for
+        used:
+          $ref: "#/components/schemas/Amount"
+          description: what this agent stores
+        fill:
+          type: number
+          format: double
+          description: "the fraction that entries take of the tightest limit on this agent's writes, including `limits`"
+        small:
+          type: boolean
+          description: whether this agent is sized for less than the swarm's capacity
+    CapacityChange:
+      description: A new capacity.
+      type: object
+      required:
+        - entryBytes
+      properties:
+        entryBytes:
+          type: integer
+          format: int64
+          description: "the size of entries, from 64 KiB to 1 TiB"
+        largeValueBytes:
+          type: integer
+          format: int64
+          description: "the size of large values; by default half of `entryBytes`, up to 64 MiB"
     Census:
       description: "A question to every agent of a roll. Other agents than the asker have counts only once it has closed, and they have only the asker's word for the result: the proof is the certificate."
       type: object

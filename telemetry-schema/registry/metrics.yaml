@@ -207,6 +207,22 @@ metrics:
     unit: "By"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
     entity_associations: [murmur.agent]
+  - name: murmur.state.limit
+    stability: development
+    requirement_level: recommended
+    brief: The size of entries at which the agent rejects writes. Each entry counts as its size plus 256 bytes.
+    instrument: updowncounter
+    unit: "By"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
+    entity_associations: [murmur.agent]
+  - name: murmur.state.utilization
+    stability: development
+    requirement_level: recommended
+    brief: The fraction that entries take of the tightest limit on the agent's writes. Other agents' writes can raise it above 1.
+    instrument: gauge
+    unit: "1"
+    annotations: {code_generation: {metric_value_type: double}, murmur: {basic: {}}}
+    entity_associations: [murmur.agent]
   - name: murmur.content.fetches
     stability: development
     requirement_level: recommended

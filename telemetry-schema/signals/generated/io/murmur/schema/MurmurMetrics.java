@@ -1180,6 +1180,17 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of());
 
+    /** The size of entries at which the agent rejects writes. Each entry counts as its size plus 256 bytes. */
+    public static final Signal.Metric STATE_LIMIT = new Signal.Metric(
+            "murmur.state.limit",
+            Instrument.UPDOWNCOUNTER,
+            false,
+            "By",
+            "The size of entries at which the agent rejects writes. Each entry counts as its size plus 256 bytes.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
     /** Number of entries received from peers. */
     public static final Signal.Metric STATE_MERGES = new Signal.Metric(
             "murmur.state.merges",
@@ -1220,6 +1231,17 @@ public final class MurmurMetrics {
             false,
             "By",
             "Total size of the entries in the replicated state.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** The fraction that entries take of the tightest limit on the agent's writes. Other agents' writes can raise it above 1. */
+    public static final Signal.Metric STATE_UTILIZATION = new Signal.Metric(
+            "murmur.state.utilization",
+            Instrument.GAUGE,
+            true,
+            "1",
+            "The fraction that entries take of the tightest limit on the agent's writes. Other agents' writes can raise it above 1.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
@@ -1606,10 +1628,12 @@ public final class MurmurMetrics {
             STATE_COLLECTIONS,
             STATE_DISCARDED,
             STATE_HORIZON,
+            STATE_LIMIT,
             STATE_MERGES,
             STATE_RESCUED,
             STATE_SIZE,
             STATE_USAGE,
+            STATE_UTILIZATION,
             STATE_WRITES,
             SUBSCRIPTION_CHANGES,
             SWARM_LEGACY,
@@ -1684,10 +1708,12 @@ public final class MurmurMetrics {
             Map.entry("murmur.service.instances", new Basic(List.of("murmur.service.health"), List.of(), List.of())),
             Map.entry("murmur.state.discarded", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.state.horizon", new Basic(List.of(), List.of(), List.of())),
+            Map.entry("murmur.state.limit", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.state.merges", new Basic(List.of("murmur.state.merge.outcome"), List.of("forged", "full"), List.of())),
             Map.entry("murmur.state.rescued", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.state.size", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.state.usage", new Basic(List.of(), List.of(), List.of())),
+            Map.entry("murmur.state.utilization", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.state.writes", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.swarm.legacy", new Basic(List.of("murmur.legacy.kind"), List.of(), List.of())),
             Map.entry("murmur.swarm.patterns", new Basic(List.of("murmur.pattern.kind"), List.of(), List.of())),
@@ -2226,6 +2252,11 @@ public final class MurmurMetrics {
         return meter.gaugeBuilder(STATE_HORIZON.name()).ofLongs().setUnit(STATE_HORIZON.unit()).setDescription(STATE_HORIZON.brief());
     }
 
+    /** The size of entries at which the agent rejects writes. Each entry counts as its size plus 256 bytes. Unit: {@code By}. */
+    public static LongUpDownCounterBuilder stateLimit(Meter meter) {
+        return meter.upDownCounterBuilder(STATE_LIMIT.name()).setUnit(STATE_LIMIT.unit()).setDescription(STATE_LIMIT.brief());
+    }
+
     /** Number of entries received from peers. Unit: {@code {entry}}. */
     public static LongCounterBuilder stateMerges(Meter meter) {
         return meter.counterBuilder(STATE_MERGES.name()).setUnit(STATE_MERGES.unit()).setDescription(STATE_MERGES.brief());
@@ -2244,6 +2275,11 @@ public final class MurmurMetrics {
     /** Total size of the entries in the replicated state. Unit: {@code By}. */
     public static LongUpDownCounterBuilder stateUsage(Meter meter) {
         return meter.upDownCounterBuilder(STATE_USAGE.name()).setUnit(STATE_USAGE.unit()).setDescription(STATE_USAGE.brief());
+    }
+
+    /** The fraction that entries take of the tightest limit on the agent's writes. Other agents' writes can raise it above 1. Unit: {@code 1}. */
+    public static DoubleGaugeBuilder stateUtilization(Meter meter) {
+        return meter.gaugeBuilder(STATE_UTILIZATION.name()).setUnit(STATE_UTILIZATION.unit()).setDescription(STATE_UTILIZATION.brief());
     }
 
     /** Number of entries that the agent's application wrote, and of rejected writes. Excludes entries with reserved names, such as events, services, votes and expiry records. Unit: {@code {entry}}. */

@@ -48,6 +48,22 @@ public record HeapShares(long heapBytes, Limits entries, Limits home, long conte
                 limits.keyBytesMax(), limits.valueBytesMax(), limits.entriesMax(), limits.stateBytesMax(), memoryBytes);
     }
 
+    /** Returns the most that these limits admit. */
+    public Capacity holds() {
+        long ofLimits = Limits.memoryBytes(entries.entriesMax(), Math.min(entries.stateBytesMax(), 1L << 39));
+        return new Capacity(
+                Math.max(Capacity.ENTRY_BYTES_MIN, Math.min(entries.memoryBytesMax(), ofLimits)),
+                Math.min(contentBytes, 1L << 39));
+    }
+
+    /** Returns the limits on writes in a swarm with a capacity, which replaces the heap's share but no setting. */
+    public static Limits writable(Config config, Capacity swarm) {
+        long ofSetting = config.limits().heap().bytes() == 0
+                ? Long.MAX_VALUE
+                : of(config, Long.MAX_VALUE).entries.memoryBytesMax();
+        return within(config.limits().limits(), Math.min(swarm.entryBytes(), ofSetting));
+    }
+
     /** Returns the capacity of the signature cache, at most {@code wanted}. */
     public int seals(int wanted) {
         return (int) Math.min(wanted, historyBytes / SEAL_BYTES);

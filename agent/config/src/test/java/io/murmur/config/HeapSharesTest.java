@@ -32,6 +32,16 @@ class HeapSharesTest {
     }
 
     @Test
+    void theSwarmsCapacityReplacesTheHeapsShareButNoSetting() throws ConfigException {
+        Capacity swarm = Capacity.of(100 * MEBI);
+        Config lower = ConfigReader.read("test", "limits: {heap: 64MiB, entries: 9}", Map.of());
+
+        assertEquals(100 * MEBI, HeapShares.writable(Config.DEFAULT, swarm).memoryBytesMax());
+        assertEquals(12 * MEBI, HeapShares.writable(lower, swarm).memoryBytesMax());
+        assertEquals(9, HeapShares.writable(lower, swarm).entriesMax());
+    }
+
+    @Test
     void agentsWithACommonHeapLimitHaveTheSameCapacity() throws ConfigException {
         Config common = ConfigReader.read("test", "limits: {heap: 64MiB}", Map.of());
         HeapShares large = HeapShares.of(common, 512 * MEBI);

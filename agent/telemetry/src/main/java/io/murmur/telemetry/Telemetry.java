@@ -231,6 +231,11 @@ public final class Telemetry implements AutoCloseable {
         shared.gauges().setHorizonSource(seconds);
     }
 
+    /** Starts reporting the agent's capacity. */
+    public void observeCapacity(Supplier<Gauges.Use> source) {
+        shared.gauges().setUseSource(source);
+    }
+
     /** Sets the source of the gauges of lost groups and legacy agents. */
     public void observeSwarm(Supplier<SwarmGauges.Reading> source) {
         shared.swarm().setSource(source);

@@ -34,6 +34,7 @@ import io.murmur.telemetry.metric.ApplicationCounts;
 import io.murmur.telemetry.metric.Cells;
 import io.murmur.telemetry.metric.EventCounts;
 import io.murmur.telemetry.metric.FaultyGauge;
+import io.murmur.telemetry.metric.Gauges;
 import io.murmur.telemetry.metric.OutcomeCounts;
 import io.murmur.telemetry.metric.ThreadHistograms;
 import io.murmur.telemetry.rollup.RolledUpMetricsTest;
@@ -242,6 +243,7 @@ class TelemetryTest {
         telemetry.observeTroubles(() -> Set.of(AgentTrouble.values()));
         telemetry.observeSwarm(SwarmSamples::reading);
         telemetry.observeHorizon(() -> 60);
+        telemetry.observeCapacity(() -> new Gauges.Use(1 << 20, 0.5));
         telemetry.observeFaulty(() -> List.of(new FaultyGauge.Faulty(EventSamples.PEER, "", "")));
         telemetry.observeDecisions(DecisionSamples::view);
         telemetry.observePassport(() -> 604_800);

@@ -61,7 +61,12 @@ public final class AgentCalls {
                 Problem.of(ProblemKind.KEY_SIZE, "a key must have 1 to " + limits.keyBytesMax() + " bytes");
             case KEY_OWNER -> Problem.of(ProblemKind.KEY_OWNER, "only its writers may change it");
             case VALUE_SIZE -> Problem.of(ProblemKind.VALUE_SIZE, "the limit is " + limits.valueBytesMax() + " bytes");
-            case FULL -> Problem.of(ProblemKind.FULL, "delete entries, or raise the agent's limits or memory");
+            case FULL ->
+                Problem.of(
+                        ProblemKind.FULL,
+                        node.budget().swarm() == null
+                                ? "delete entries, or raise the agent's limits or memory"
+                                : "delete entries, or raise the limit that `murmur capacity` shows");
             case BUSY -> Problem.of(ProblemKind.BUSY, "earlier writes are waiting to be gossiped; retry later");
             case LEAVING -> Problem.of(ProblemKind.LEAVING, "write to another agent");
             case CLOCK -> Problem.of(ProblemKind.CLOCK, node.troubles().reason(Trouble.CLOCK));

@@ -4,6 +4,7 @@ import io.murmur.bls.BlsUnavailableException;
 import io.murmur.config.ProcessText;
 import io.murmur.sidecar.api.http.JsonException;
 import io.murmur.sidecar.cli.admin.AgentCommand;
+import io.murmur.sidecar.cli.admin.CapacityCommand;
 import io.murmur.sidecar.cli.admin.DiscardedCommand;
 import io.murmur.sidecar.cli.admin.DoctorCommand;
 import io.murmur.sidecar.cli.admin.ExpelCommand;
@@ -174,6 +175,7 @@ public final class Murmur implements Runnable {
             PatternsCommand.class,
             TraceCommand.class,
             ReloadCommand.class,
+            CapacityCommand.class,
             KeysCommand.class,
             DoctorCommand.class,
             CompletionCommand.class,

@@ -7,9 +7,11 @@ import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.api.http.StateGuard;
 import io.murmur.sidecar.feature.admin.AdminRoutes;
+import io.murmur.sidecar.feature.admin.CapacityRoutes;
 import io.murmur.sidecar.feature.admin.ConfigSource;
 import io.murmur.sidecar.feature.admin.KeyEntries;
 import io.murmur.sidecar.feature.admin.Operations;
+import io.murmur.sidecar.feature.admin.SwarmCapacity;
 import io.murmur.sidecar.feature.admission.AdmissionRoutes;
 import io.murmur.sidecar.feature.admission.Enforcement;
 import io.murmur.sidecar.feature.admission.OwnCredentials;
@@ -117,6 +119,7 @@ final class Features {
 
     // Observers exist before the agent starts, so that they miss no event.
     private final KeyEntries keyEntries = new KeyEntries();
+    private final SwarmCapacity.Records capacities = new SwarmCapacity.Records();
     private final IssuerEntries issuerEntries = new IssuerEntries();
     private final Catalogue catalogue = new Catalogue();
     private final @Nullable RemoteAgents remoteAgents;
@@ -155,7 +158,7 @@ final class Features {
         authorityEntries = new AuthorityEntries(admission.id());
         feed = new Feed(new SecureRandom().nextLong(), config.api().watchHistory(), heap.historyBytes());
         isolation = new IsolationWatch(config.agent().join(), troubles, System::nanoTime);
-        memory = new MemoryTrouble(heap, troubles);
+        memory = new MemoryTrouble(troubles);
         collection = new CollectionWatch(config, troubles, System::nanoTime);
         discarded = new DiscardedWatch(config, store.discarded(), troubles, InstantSource.system(), System::nanoTime);
         refusals = new Refusals(troubles, config.security().envelopeMin() == 3, System::nanoTime);
@@ -176,7 +179,8 @@ final class Features {
             observers.add(remoteAgents);
         }
         observers.addAll(List.of(catalogue, handlers, workers, openCalls, censusLog));
-        observers.addAll(List.of(authorityEntries, issuerEntries, collection, discarded, incomplete));
+        observers.addAll(
+                List.of(authorityEntries, issuerEntries, collection, discarded, incomplete, capacities.observer()));
         if (ledgerGossip != null) {
             observers.add(ledgerGossip);
         }
@@ -233,6 +237,7 @@ final class Features {
         startServiceRoutes(new ServiceRoutes(node, services), registrations, entries);
         add(new AdminRoutes(node, operations, version, signals));
         add(operations.keys());
+        startCapacity(node, operations);
         startHealthChecks(node);
         add(Feature.every(LOAD_REPORT_SECONDS, new LoadReport(node)::publish));
         startVoting(voting, store, telemetry);
@@ -290,6 +295,12 @@ final class Features {
                         issuer -> admission.refusedBy(issuer, Refusal.REVOKED))));
     }
 
+    private void startCapacity(Node node, Operations operations) {
+        SwarmCapacity capacity = add(new SwarmCapacity(node, capacities, operations.keys()));
+        add(new CapacityRoutes(node, capacity));
+        capacity.tick(); // at once, so that a saved capacity applies to the first write
+    }
+
     private void startHealthChecks(Node node) {
         StateGuard state = new StateGuard(node);
         guard = state::guard;
@@ -298,7 +309,7 @@ final class Features {
         add(Feature.every(
                 1,
                 () -> isolation.tick(node.config().agent().join(), node.view().isWaiting())));
-        add(Feature.every(1, () -> memory.check(node.view())));
+        add(Feature.every(1, () -> memory.check(node.view(), node.budget())));
         add(Feature.every(1, () -> overload.tick(node.takeStallNanos())));
         add(Feature.every(1, () -> refusals.tick(node.view().roster())));
     }

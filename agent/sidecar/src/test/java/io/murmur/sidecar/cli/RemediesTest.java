@@ -22,8 +22,8 @@ import picocli.CommandLine;
 /** Finds the commands in the sources of health problems, of doctor's findings and of the page's remedies. */
 class RemediesTest {
     /** These only show something. */
-    static final List<String> DIAGNOSTIC =
-            List.of("health", "doctor", "members", "tree", "list", "discarded", "keys", "voters", "ledger status");
+    static final List<String> DIAGNOSTIC = List.of(
+            "health", "doctor", "members", "tree", "list", "discarded", "keys", "capacity", "voters", "ledger status");
 
     private static final Pattern REPORTS =
             Pattern.compile("\\.raise\\(|findings\\.add|notes\\.add|LedgerTrouble\\.Cause");

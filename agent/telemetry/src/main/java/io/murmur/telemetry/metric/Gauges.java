@@ -24,15 +24,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Gauges implements AutoCloseable {
     /**
-     * One for each member status, trouble, reported dead member and tree level, one for the leader, and five plain
+     * One for each member status, trouble, reported dead member and tree level, one for the leader, and seven plain
      * gauges.
      */
     public static final int SERIES =
-            Series.MEMBERS.size() + Series.TROUBLES.size() + AgentSnapshot.DEAD_MAX + 1 + Series.LEVELS.size() + 5;
+            Series.MEMBERS.size() + Series.TROUBLES.size() + AgentSnapshot.DEAD_MAX + 1 + Series.LEVELS.size() + 7;
 
     private final ObservableLongMeasurement entries;
     private final ObservableLongMeasurement bytes;
     private final ObservableLongMeasurement horizon;
+    private final ObservableLongMeasurement limit;
+    private final ObservableDoubleMeasurement utilization;
     private final ObservableLongMeasurement members;
     private final ObservableLongMeasurement dead;
     private final ObservableLongMeasurement leaders;
@@ -44,14 +46,20 @@ public final class Gauges implements AutoCloseable {
     private volatile @Nullable Supplier<AgentSnapshot> stateSource;
     private volatile @Nullable Supplier<Set<AgentTrouble>> troubleSource;
     private volatile @Nullable LongSupplier horizonSource;
+    private volatile @Nullable Supplier<Use> useSource;
     private volatile BooleanSupplier hasVoters = () -> false;
     private volatile int awareness;
     private volatile double clockAheadSeconds;
+
+    /** The limit on an agent's writes, and the fraction of it that is used. */
+    public record Use(long limitBytes, double fill) {}
 
     public Gauges(Meter meter) {
         entries = MurmurMetrics.stateSize(meter).buildObserver();
         bytes = MurmurMetrics.stateUsage(meter).buildObserver();
         horizon = MurmurMetrics.stateHorizon(meter).buildObserver();
+        limit = MurmurMetrics.stateLimit(meter).buildObserver();
+        utilization = MurmurMetrics.stateUtilization(meter).buildObserver();
         members = MurmurMetrics.membershipSize(meter).buildObserver();
         dead = MurmurMetrics.memberDead(meter).buildObserver();
         leaders = MurmurMetrics.groupLeaders(meter).buildObserver();
@@ -60,7 +68,19 @@ public final class Gauges implements AutoCloseable {
         troubles = MurmurMetrics.agentTroubles(meter).buildObserver();
         difference = MurmurMetrics.clockDifference(meter).buildObserver();
         callback = meter.batchCallback(
-                this::observe, entries, bytes, horizon, members, dead, leaders, terms, score, troubles, difference);
+                this::observe,
+                entries,
+                bytes,
+                horizon,
+                limit,
+                utilization,
+                members,
+                dead,
+                leaders,
+                terms,
+                score,
+                troubles,
+                difference);
     }
 
     public void setStateSource(Supplier<AgentSnapshot> now) {
@@ -73,6 +93,10 @@ public final class Gauges implements AutoCloseable {
 
     public void setHorizonSource(LongSupplier seconds) {
         horizonSource = seconds;
+    }
+
+    public void setUseSource(Supplier<Use> now) {
+        useSource = now;
     }
 
     public void hasVoters(BooleanSupplier now) {
@@ -109,6 +133,12 @@ public final class Gauges implements AutoCloseable {
         LongSupplier seconds = horizonSource;
         if (seconds != null) {
             horizon.record(seconds.getAsLong());
+        }
+        Supplier<Use> use = useSource;
+        if (use != null) {
+            Use now = use.get();
+            limit.record(now.limitBytes());
+            utilization.record(now.fill());
         }
         Supplier<Set<AgentTrouble>> known = troubleSource;
         if (known != null) {

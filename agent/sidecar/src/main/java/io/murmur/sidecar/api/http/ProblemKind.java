@@ -80,7 +80,7 @@ public enum ProblemKind {
     PERMIT(
             409,
             "The change of keys has no valid permit",
-            "With an authority and `security.envelopeMin: 3`, only an agent with a permit changes the swarm's keys."),
+            "With an authority and `security.envelopeMin: 3`, only an agent with a permit changes the swarm's keys or its capacity."),
     ISSUER(
             409,
             "The agent is an issuer",
@@ -177,7 +177,10 @@ public enum ProblemKind {
             "The ledger may have applied the write, or may still apply it. Or a call's callee is gone, and it may have run. Or an addition's first attempt may have counted."),
     COPIES(504, "Fewer copies than requested", "The write stays in effect and keeps spreading."),
     VERSION(505, "HTTP version not supported", "The request is not HTTP/1.0 or HTTP/1.1."),
-    FULL(507, "Out of capacity", "The agent has reached its configured limits or its memory limit."),
+    FULL(
+            507,
+            "Out of capacity",
+            "The agent has reached the swarm's capacity, its configured limits or its memory limit."),
     NOT_SAVED(
             507,
             "The agent's disk is failing",

@@ -31,22 +31,25 @@ public final class DoctorCommand extends ApiCommand {
             description = "Also check this configuration file, and the ports, seeds and disk that it names.")
     private @Nullable Path file;
 
-    /** The JSON output. Each finding describes one problem. The swarm and the protection are absent if the agent does not respond. */
+    /** The JSON output. Each finding describes one problem; the lines about the capacity are none. The swarm and the protection are absent if the agent does not respond. */
     record Diagnosis(
             boolean well,
             List<String> findings,
             @Nullable SwarmDocument swarm,
             @Nullable String protection,
-            @Nullable String exposure) {}
+            @Nullable String exposure,
+            List<String> capacity) {}
 
     @Override
     public Integer call() {
         List<String> findings = new ArrayList<>();
         List<String> notes = new ArrayList<>();
+        List<String> capacity = List.of();
         SwarmCheck swarm = null;
         boolean running = true;
         try {
             swarm = examine(findings);
+            capacity = swarm.capacityNotes(agent());
             SetupCheck setup = SetupCheck.of(
                     agent(), swarm.health(), swarm.swarm().coverage().partial());
             // A revoked agent hears no issuer, and cannot become one.
@@ -76,11 +79,13 @@ public final class DoctorCommand extends ApiCommand {
                     findings,
                     swarm == null ? null : swarm.swarm(),
                     admission == null ? null : admission.protection(),
-                    exposure)));
+                    exposure,
+                    capacity)));
         } else {
             findings.forEach(out()::println);
             if (swarm != null && admission != null) {
                 describe(swarm, findings.isEmpty());
+                capacity.forEach(out()::println);
                 notes.forEach(out()::println);
                 admission.notes().forEach(out()::println);
             }

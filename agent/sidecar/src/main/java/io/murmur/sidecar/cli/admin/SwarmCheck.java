@@ -57,11 +57,27 @@ record SwarmCheck(
 
     /** Names the first few other members that announce each trouble. */
     List<String> troubledMembers(Client client) {
+        return members(client, Stream.of(TroubleTag.values()).filter(tag -> tag != TroubleTag.CAPACITY));
+    }
+
+    /** Says how much of the capacity is used, and warns of agents that are too small for it. These are not problems. */
+    List<String> capacityNotes(Client client) {
+        List<String> notes = new ArrayList<>();
+        CapacityCheck.of(client).ifPresent(capacity -> {
+            notes.add(capacity.use());
+            capacity.warning().ifPresent(notes::add);
+            if (capacity.capacity().swarm() != null) {
+                notes.addAll(members(client, Stream.of(TroubleTag.CAPACITY)));
+            }
+        });
+        return notes;
+    }
+
+    private List<String> members(Client client, Stream<TroubleTag> tags) {
         if (swarm.coverage().agents() <= 1 || paths == null || SetupCheck.hasTrouble(health, Set.of("incomplete"))) {
             return List.of();
         }
-        return Stream.of(TroubleTag.values())
-                .flatMap(tag ->
+        return tags.flatMap(tag ->
                         holders(client, tag).map(member -> describe(tag, member.name() + " at " + member.address())))
                 .toList();
     }
@@ -80,7 +96,10 @@ record SwarmCheck(
                 "store: " + member + " cannot save to its disk, so it does not vote. Free or repair that disk";
             case MEMORY ->
                 "memory: " + member + " is full or nearly full, so it may reject writes and miss those of others."
-                        + " Delete entries, or raise its heap and limits";
+                        + " Delete entries, or raise the limit that `murmur capacity` shows there";
+            case CAPACITY ->
+                "warning: " + member + " is sized for less than the swarm's capacity, and stops serving if the state"
+                        + " outgrows it. Raise its heap, or lower the capacity to what `murmur capacity` shows there";
             case HORIZON ->
                 "horizon: " + member + " shortens the swarm's horizon for lack of room, so a partition may undo"
                         + " deletions. Raise its heap and limits, or delete fewer keys";

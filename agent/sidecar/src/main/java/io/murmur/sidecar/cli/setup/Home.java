@@ -12,6 +12,7 @@ import io.murmur.sidecar.feature.enrol.Grant;
 import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.host.store.DiskStore;
 import io.murmur.sidecar.trust.authority.DelegationFile;
+import io.murmur.sidecar.trust.authority.InitialCapacity;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.security.KeyFile;
 import io.murmur.sidecar.trust.security.PassportAdvice;
@@ -174,6 +175,7 @@ record Home(Path config, Path data, Path authorityKey) {
     /** Moves single files, because the directory may be a volume. Replaces those of an interrupted setup. */
     private void publish(Path draft) throws IOException {
         delete(data.resolve(DelegationFile.NAME));
+        delete(data.resolve(InitialCapacity.NAME));
         for (Path file : list(draft, "")) {
             if (!file.endsWith(STORE)) {
                 delete(data.resolve(file.getFileName()));

@@ -1,7 +1,9 @@
 package io.murmur.sidecar.cli.setup;
 
+import io.murmur.config.Capacity;
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
+import io.murmur.config.Size;
 import io.murmur.config.text.ConfigException;
 import io.murmur.disk.DurableFiles;
 import io.murmur.sidecar.cli.base.Failure;
@@ -11,6 +13,7 @@ import io.murmur.sidecar.feature.enrol.TokenTerms;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.os.transport.Links;
 import io.murmur.sidecar.trust.authority.Delegation;
+import io.murmur.sidecar.trust.authority.InitialCapacity;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.voting.epoch.Epoch;
 import java.io.IOException;
@@ -64,6 +67,13 @@ public final class InitCommand extends SetupCommand {
     private String returnWithin = "365d";
 
     @Option(
+            names = "--capacity",
+            paramLabel = "SIZE",
+            description =
+                    "How much the swarm stores in entries, such as 32MiB (default: what the first agent's heap holds). `murmur capacity` changes it.")
+    private @Nullable String capacity;
+
+    @Option(
             names = "--secret",
             paramLabel = "DIR",
             description =
@@ -82,8 +92,15 @@ public final class InitCommand extends SetupCommand {
 
     @Override
     void run() throws IOException, ConfigException, InterruptedException {
+        InitialCapacity initial = new InitialCapacity(
+                capacity == null
+                        ? 0
+                        : parse(
+                                "--capacity",
+                                capacity,
+                                text -> Capacity.of(Size.parse(text).bytes()).entryBytes()));
         if (secret != null) {
-            writeSecret(secret, issuerCount == null ? 2 : issuerCount);
+            writeSecret(secret, issuerCount == null ? 2 : issuerCount, initial);
             return;
         }
         if (issuerCount != null) {
@@ -126,7 +143,7 @@ public final class InitCommand extends SetupCommand {
         chosen.put("swarm.id", swarm.id());
         chosen.put("swarm.topology", config.hierarchical() ? "hierarchical" : "flat");
         Path keyFile = key == null ? home.authorityKey() : key;
-        withKey(swarm, keyFile, () -> install(home, swarm.issuer(USES).membership(name, List.of()), chosen));
+        withKey(swarm, keyFile, () -> install(home, swarm.issuer(USES, initial).membership(name, List.of()), chosen));
         say("created the swarm " + swarm.id() + "; to start this agent again: " + restart(home, List.of()));
         say(keyFile + " controls the swarm: move it offline" + (voters > 0 ? " once the voters are appointed" : "")
                 + ", and keep a backup");
@@ -137,7 +154,8 @@ public final class InitCommand extends SetupCommand {
         start(home, List.of(), voters == 0 ? null : new FirstVoters(config, voters, keyFile, this::say));
     }
 
-    private void writeSecret(Path directory, int issuers) throws IOException, ConfigException, InterruptedException {
+    private void writeSecret(Path directory, int issuers, InitialCapacity initial)
+            throws IOException, ConfigException, InterruptedException {
         if (addresses.isEmpty() || voters > 0 || issuers < 1 || issuers > ISSUERS_MAX) {
             throw new Failure(
                     Failure.MISUSE,
@@ -160,7 +178,7 @@ public final class InitCommand extends SetupCommand {
             for (int i = 0; i < issuers; i++) {
                 Home.writeSecret(
                         directory.resolve("issuer-" + i + ".token"),
-                        swarm.issuer(TokenTerms.UNLIMITED).text());
+                        swarm.issuer(TokenTerms.UNLIMITED, initial).text());
             }
         });
         say("created the swarm " + swarm.id() + ". Give each issuer its own token in " + directory

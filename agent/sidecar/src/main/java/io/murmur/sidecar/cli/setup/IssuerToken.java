@@ -13,6 +13,7 @@ import io.murmur.sidecar.feature.enrol.TokenAddresses;
 import io.murmur.sidecar.feature.enrol.TokenTerms;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.DelegationFile;
+import io.murmur.sidecar.trust.authority.InitialCapacity;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
 import io.murmur.sidecar.trust.security.OwnerKey;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that one of a swarm's first issuers starts with.
@@ -27,6 +29,7 @@ import java.util.List;
  * @param key the swarm's key in Base64
  * @param token the swarm's first join token
  * @param uses how many agents that may enrol
+ * @param capacity null in a token of release 0.7 or earlier, whose swarm keeps its limits
  */
 record IssuerToken(
         String swarmId,
@@ -36,7 +39,8 @@ record IssuerToken(
         OwnerKey identity,
         DelegationFile delegation,
         JoinToken token,
-        int uses) {
+        int uses,
+        @Nullable InitialCapacity capacity) {
     private static final int FORMAT = 1;
     private static final int FIELD_BYTES_MAX = 2_048;
 
@@ -47,8 +51,10 @@ record IssuerToken(
 
     static IssuerToken parse(String text) throws IOException {
         RecordReader from;
+        InitialCapacity capacity;
         try {
             from = new RecordReader(SwarmFile.ISSUER_TOKEN.parse(text));
+            capacity = text.contains("MURMUR CAPACITY") ? SwarmFile.CAPACITY.parse(text) : null;
         } catch (SwarmFileException e) {
             throw new IOException("the token " + e.getMessage(), e);
         }
@@ -66,21 +72,22 @@ record IssuerToken(
         }
         OwnerKey identity = OwnerKey.of(secret.toArray(), new Hasher());
         return new IssuerToken(
-                swarmId, key, authority, returnWithin, identity, delegation, JoinToken.parse(token), uses);
+                swarmId, key, authority, returnWithin, identity, delegation, JoinToken.parse(token), uses, capacity);
     }
 
     String text() {
         return SwarmFile.ISSUER_TOKEN.text(new RecordWriter()
-                .u8(FORMAT)
-                .text(swarmId)
-                .text(key)
-                .bytes(authority)
-                .u64(returnWithin.toMillis())
-                .bytes(Bytes.of(identity.secret()))
-                .sized(delegation.encode())
-                .text(token.text())
-                .u32(uses)
-                .toBytes());
+                        .u8(FORMAT)
+                        .text(swarmId)
+                        .text(key)
+                        .bytes(authority)
+                        .u64(returnWithin.toMillis())
+                        .bytes(Bytes.of(identity.secret()))
+                        .sized(delegation.encode())
+                        .text(token.text())
+                        .u32(uses)
+                        .toBytes())
+                + (capacity == null ? "" : SwarmFile.CAPACITY.text(capacity));
     }
 
     boolean hasEnded() {
@@ -95,9 +102,12 @@ record IssuerToken(
                 identity, new Grant(swarmId, true, List.of(key), authority, passport, returnWithin, seeds), this);
     }
 
-    /** Writes the delegation and the join token's terms and names into a data directory. */
+    /** Writes the delegation, the capacity and the join token's terms and names into a data directory. */
     void write(Path directory) throws IOException {
         delegation.write(directory.resolve(DelegationFile.NAME));
+        if (capacity != null) {
+            SwarmFile.CAPACITY.create(directory.resolve(InitialCapacity.NAME), capacity);
+        }
         TokenAddresses.saveNames(directory, token);
         JoinTokens.install(
                 directory,

@@ -7,6 +7,7 @@ import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.trust.authority.Authority;
 import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.authority.DelegationFile;
+import io.murmur.sidecar.trust.authority.InitialCapacity;
 import io.murmur.sidecar.trust.security.Keyring;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import java.security.SecureRandom;
@@ -56,7 +57,7 @@ final class NewSwarm {
     }
 
     /** Creates another issuer, at which the join token has this many uses. */
-    IssuerToken issuer(int uses) {
+    IssuerToken issuer(int uses, InitialCapacity capacity) {
         OwnerKey identity = generate();
         DelegationFile delegation = DelegationFile.sign(
                 new Authority(authorityKey, InstantSource.system(), random),
@@ -65,6 +66,7 @@ final class NewSwarm {
                 Duration.ofDays(Delegation.DAYS_MAX),
                 PASSPORT_LIFETIME,
                 /* changesKeys= */ true);
-        return new IssuerToken(id(), key, authorityKey.publicKey(), returnWithin, identity, delegation, token, uses);
+        return new IssuerToken(
+                id(), key, authorityKey.publicKey(), returnWithin, identity, delegation, token, uses, capacity);
     }
 }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which agents may change the swarm's keys. With an authority and proven senders, that takes a
+ * Decides which agents may change the swarm's keys and its capacity. With an authority and proven senders, that takes a
  * {@link KeyPermit}. Thread-safe.
  */
 final class KeyPermits {
@@ -41,18 +41,24 @@ final class KeyPermits {
         this.authorities = required ? authorities : null;
     }
 
+    boolean areRequired() {
+        return authorities != null;
+    }
+
     /** Returns whether the author of a plan was allowed to issue it. */
-    synchronized boolean allows(PublishedIndex.Item<IssuedPlan> issued) {
-        KeyPermit permit = issued.value().permit();
+    boolean allows(PublishedIndex.Item<IssuedPlan> issued) {
+        return allows(issued, issued.value().permit());
+    }
+
+    synchronized boolean allows(PublishedIndex.Item<?> issued, @Nullable KeyPermit permit) {
         return authorities == null
                 || (permit != null
                         && permit.covers(issued.owner(), Version.millis(issued.version()))
                         && authorities.anySigned(key -> permit.isSignedBy(key, signatures)));
     }
 
-    /** Returns whether the author of a plan has been revoked since its permit began. */
-    boolean isRevoked(PublishedIndex.Item<IssuedPlan> issued) {
-        KeyPermit permit = issued.value().permit();
+    /** Returns whether the author of an entry has been revoked since its permit began. */
+    boolean isRevoked(PublishedIndex.Item<?> issued, @Nullable KeyPermit permit) {
         Revocation revocation = revocations.apply(issued.owner());
         return permit != null && revocation != null && revocation.atMillis() >= permit.fromMillis();
     }
@@ -66,13 +72,19 @@ final class KeyPermits {
         if (!authorities.anySigned(key -> permit.isSignedBy(key, signatures))) {
             throw new OperationException(Reason.PERMIT, "the permit is not signed by the key in security.authority");
         }
-        own = requireValid(permit);
+        own = requireValid(permit, "keys");
     }
 
-    /** Returns the permit for a plan that this agent issues now, or null if it needs none. */
+    /** Returns the permit for a change that this agent makes now, or null if it needs none. */
     @Nullable
-    KeyPermit require() throws OperationException {
-        return authorities == null ? null : requireValid(find(authorities).orElse(own));
+    KeyPermit require(String subject) throws OperationException {
+        return authorities == null ? null : requireValid(find(authorities).orElse(own), subject);
+    }
+
+    /** Returns this agent's valid permit, or null if it has or needs none. */
+    @Nullable
+    KeyPermit held() {
+        return authorities == null ? null : find(authorities).orElse(null);
     }
 
     /** Returns a valid permit, installed or in an issuer's delegation file. Prefers the current authority's. */
@@ -87,13 +99,13 @@ final class KeyPermits {
                 .findFirst();
     }
 
-    private KeyPermit requireValid(@Nullable KeyPermit permit) throws OperationException {
+    private KeyPermit requireValid(@Nullable KeyPermit permit, String subject) throws OperationException {
         if (permit != null && permit.covers(self, System.currentTimeMillis())) {
             return permit;
         }
         String id = Encodings.hex(self);
         String problem = permit == null
-                ? "a change of keys needs the authority's permit"
+                ? "a change of " + subject + " needs the authority's permit"
                 : permit.agent() != self
                         ? "the permit is for agent " + Encodings.hex(permit.agent())
                         : "the permit is not valid at this time";

@@ -82,6 +82,10 @@ public final class KeyRotation implements Feature {
         return swarm;
     }
 
+    KeyPermits permits() {
+        return permits;
+    }
+
     /** Lets this agent issue the steps of a rotation, in a swarm whose authority controls them. */
     public void permit(KeyPermit permit) throws OperationException {
         permits.install(permit);
@@ -96,7 +100,7 @@ public final class KeyRotation implements Feature {
         return entries.plans().stream()
                 .filter(permits::allows)
                 .findFirst()
-                .filter(issued -> !permits.isRevoked(issued))
+                .filter(issued -> !permits.isRevoked(issued, issued.value().permit()))
                 .map(issued -> issued.value().plan())
                 .orElse(null);
     }
@@ -241,7 +245,7 @@ public final class KeyRotation implements Feature {
     }
 
     private void publishPlan(KeyPlan plan) throws OperationException {
-        Bytes value = new IssuedPlan(plan, permits.require()).encode();
+        Bytes value = new IssuedPlan(plan, permits.require("keys")).encode();
         try {
             Outcome outcome = publisher
                     .writeOnce(KeyEntries.PLAN, value, Lifetime.FOREVER)

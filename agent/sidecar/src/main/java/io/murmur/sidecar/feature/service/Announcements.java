@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 
@@ -21,13 +22,15 @@ final class Announcements {
     static final int HOLD_TICKS = 30;
 
     private final Troubles troubles;
+    private final BooleanSupplier isSmall;
     private final RandomGenerator random;
     private final Set<TroubleTag> announced = EnumSet.noneOf(TroubleTag.class);
     /** For how many consecutive ticks each tag has been due to change. */
     private final Map<TroubleTag, Integer> due = new EnumMap<>(TroubleTag.class);
 
-    Announcements(Troubles troubles, RandomGenerator random) {
+    Announcements(Troubles troubles, BooleanSupplier isSmall, RandomGenerator random) {
         this.troubles = troubles;
+        this.isSmall = isSmall;
         this.random = random;
     }
 
@@ -39,7 +42,9 @@ final class Announcements {
      */
     Set<TroubleTag> tick(int members, ToLongFunction<TroubleTag> holders) {
         for (TroubleTag tag : TroubleTag.values()) {
-            boolean active = !troubles.reason(tag.trouble).isEmpty();
+            boolean active = tag.trouble == null
+                    ? isSmall.getAsBoolean()
+                    : !troubles.reason(tag.trouble).isEmpty();
             boolean alone = tag == TroubleTag.STORE;
             if (active == announced.contains(tag)
                     || (active && !alone && holders.applyAsLong(tag) >= TroubleTag.NAMED_MAX)) {

@@ -61,7 +61,9 @@ public final class Registrations implements Feature {
         this.publisher = new FactPublisher(node);
         this.local = new LocalServices(node, publisher, signals);
         this.announcements = new Announcements(
-                node.troubles(), new SplittableRandom(node.self().id()));
+                node.troubles(),
+                node.budget()::isSmall,
+                new SplittableRandom(node.self().id()));
 
         catalogue.start(node);
     }

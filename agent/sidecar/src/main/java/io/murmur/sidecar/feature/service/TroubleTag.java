@@ -1,21 +1,24 @@
 package io.murmur.sidecar.feature.service;
 
 import io.murmur.sidecar.os.health.Trouble;
+import org.jspecify.annotations.Nullable;
 
 /** A tag with which an agent announces a trouble, so that any member can name it. */
 public enum TroubleTag {
     STORE(Trouble.STORE, "murmur.store", "failing"),
     MEMORY(Trouble.MEMORY, "murmur.memory", "full"),
-    HORIZON(Trouble.HORIZON, "murmur.horizon", "short");
+    HORIZON(Trouble.HORIZON, "murmur.horizon", "short"),
+    /** Only a warning, and so no {@link Trouble}: the agent is healthy while the state fits. */
+    CAPACITY(null, "murmur.capacity", "small");
 
     /** How many members {@code murmur doctor} names for each tag. */
     public static final int NAMED_MAX = 3;
 
-    final Trouble trouble;
+    final @Nullable Trouble trouble;
     public final String key;
     public final String value;
 
-    TroubleTag(Trouble trouble, String key, String value) {
+    TroubleTag(@Nullable Trouble trouble, String key, String value) {
         this.trouble = trouble;
         this.key = key;
         this.value = value;

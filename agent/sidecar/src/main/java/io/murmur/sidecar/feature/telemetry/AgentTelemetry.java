@@ -27,6 +27,7 @@ import io.murmur.telemetry.export.Pipeline;
 import io.murmur.telemetry.metric.AgentSnapshot;
 import io.murmur.telemetry.metric.ApplicationCounts;
 import io.murmur.telemetry.metric.FaultyGauge;
+import io.murmur.telemetry.metric.Gauges;
 import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.metric.SwarmGauges;
 import io.murmur.telemetry.recent.SpanBuffer;
@@ -172,6 +173,8 @@ public final class AgentTelemetry implements AgentSignals, AutoCloseable {
             View view = node.view();
             return AgentSnapshot.of(agent, view.state(), view.roster(), view.tree(), node.nowNanos());
         });
+        telemetry.observeCapacity(() -> new Gauges.Use(
+                node.budget().writable().memoryBytesMax(), node.budget().fill()));
         telemetry.observeHorizon(() -> node.horizon().toSeconds());
         telemetry.observeSwarm(() -> {
             View view = node.view();

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.host.node;
 
-import io.murmur.config.HeapShares;
+import io.murmur.config.Capacity;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Event.IgnoreReason;
 import io.murmur.protocol.host.WriteRejection;
@@ -9,20 +9,15 @@ import io.murmur.protocol.state.State;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
 
-/**
- * Raises {@link Trouble#MEMORY} while an agent is full or nearly full. A full agent rejects local writes and drops
- * remote ones.
- */
+/** Raises {@link Trouble#MEMORY} while an agent rejects writes for lack of capacity, or soon will. */
 public final class MemoryTrouble implements Observer {
-    private final HeapShares heap;
     private final Troubles troubles;
     private volatile boolean rejected;
 
     /** Whether an entry was rejected since the trouble was raised. */
     private boolean full;
 
-    public MemoryTrouble(HeapShares heap, Troubles troubles) {
-        this.heap = heap;
+    public MemoryTrouble(Troubles troubles) {
         this.troubles = troubles;
     }
 
@@ -33,17 +28,15 @@ public final class MemoryTrouble implements Observer {
     }
 
     /** Raises the trouble above 15/16 of a limit or after a rejection, and clears it at 14/16. Called periodically. */
-    public void check(View view) {
-        boolean justRejected = rejected;
+    public void check(View view, MemoryBudget budget) {
+        boolean refuses = rejected || view.isIncomplete();
         rejected = false;
-        if (justRejected || isFilled(view, 15)) {
-            full |= justRejected;
-            String state = full
-                    ? "the agent is full: it rejects writes and may miss those of others"
-                    : "the agent is nearly full";
-            troubles.raise(
-                    Trouble.MEMORY, state + advice(view) + " or raise its limits: " + reachedLimit(view.state()));
-        } else if (!isFilled(view, 14)) {
+        double fill = Math.max(budget.fill(), view.home().fill());
+        if (refuses || fill > 15 / 16.0) {
+            full |= refuses;
+            String state = full || fill > 1 ? "the agent is full: it rejects writes" : "the agent is nearly full";
+            troubles.raise(Trouble.MEMORY, state + advice(view) + " or raise " + reachedLimit(view, budget));
+        } else if (fill <= 14 / 16.0) {
             full = false;
             troubles.clear(Trouble.MEMORY, "the agent is no longer full");
         }
@@ -56,22 +49,22 @@ public final class MemoryTrouble implements Observer {
                 : "; delete entries";
     }
 
-    private String reachedLimit(State state) {
-        Limits limits = heap.entries();
+    private static String reachedLimit(View view, MemoryBudget budget) {
+        State state = view.state();
+        Limits limits = budget.writable();
         if (state.size() > limits.entriesMax() * 15L / 16) {
-            return "limits.entries is " + limits.entriesMax();
+            return "its limits: limits.entries is " + limits.entriesMax();
         }
-        return state.bytes() > limits.stateBytesMax() * 15L / 16
-                ? "limits.state is " + limits.stateBytesMax() + " bytes"
-                : heap.toString();
-    }
-
-    /** Returns whether the entries exceed the given fraction of any limit. */
-    private boolean isFilled(View view, int sixteenths) {
-        return isFilled(view.state(), heap.entries(), sixteenths) || isFilled(view.home(), heap.home(), sixteenths);
-    }
-
-    private static boolean isFilled(State state, Limits limits, int sixteenths) {
-        return limits.fill(state.size(), state.bytes()) > sixteenths / 16.0;
+        if (state.bytes() > limits.stateBytesMax() * 15L / 16) {
+            return "its limits: limits.state is " + limits.stateBytesMax() + " bytes";
+        }
+        Capacity swarm = budget.swarm();
+        // A larger capacity helps neither a small agent, nor one that lacks entries or is full of its own.
+        return swarm == null
+                        || budget.isSmall()
+                        || view.isIncomplete()
+                        || view.home().fill() > 14 / 16.0
+                ? "its limits: " + budget.heap()
+                : "the swarm's capacity of " + swarm + ", with the heaps that it needs: see `murmur capacity`";
     }
 }

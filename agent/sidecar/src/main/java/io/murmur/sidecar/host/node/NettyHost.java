@@ -513,7 +513,7 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
     @Override
     public void observe(Event event) {
         if (event instanceof Event.ContentFetched(Hash content, Bytes bytes, var _)) {
-            contents.put(content, bytes);
+            contents.putFetched(content, bytes);
         }
         views.onEvent(event);
         observer.event(event);

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.host.node;
 
 import io.murmur.config.Config;
+import io.murmur.config.HeapShares;
 import io.murmur.crdt.MergingValues;
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.protocol.agent.Agent;
@@ -60,6 +61,7 @@ public final class Node implements AutoCloseable {
     private final PatternWatch patterns;
     private final Troubles troubles;
     private final Durability durability;
+    private final MemoryBudget budget;
     private final CompletableFuture<Void> left;
     private volatile Member self;
     private volatile AdvertisedAddress offered;
@@ -94,6 +96,7 @@ public final class Node implements AutoCloseable {
         this.patterns = observers.patterns();
         this.troubles = troubles;
         this.durability = new Durability(config.store(), store, troubles);
+        this.budget = new MemoryBudget(this, store, HeapShares.of(config));
         this.left = observers.left();
     }
 
@@ -259,6 +262,10 @@ public final class Node implements AutoCloseable {
 
     public Durability durability() {
         return durability;
+    }
+
+    public MemoryBudget budget() {
+        return budget;
     }
 
     public Troubles troubles() {

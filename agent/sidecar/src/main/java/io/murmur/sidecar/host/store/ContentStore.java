@@ -5,7 +5,10 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.Bytes;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -27,14 +30,20 @@ public final class ContentStore {
     /** The values that the current sweep may remove. Storing or claiming a value takes it out of this set. */
     private Set<Hash> candidates = new HashSet<>();
 
+    /** The fetched values that exceed {@link #bytesMax}, oldest first. Another agent had them, so they may be evicted. */
+    private final SequencedSet<Hash> surplus = new LinkedHashSet<>();
+
     private long bytes;
+    private long writableBytes;
+    private long marginBytes;
 
     private final Object sweeping = new Object();
     private final AtomicLong sweeps = new AtomicLong();
 
-    /** @param bytesMax the maximum total size of all values */
+    /** @param bytesMax the agent's own limit on the total size of all values */
     ContentStore(long bytesMax, Runnable onChange) {
         this.bytesMax = bytesMax;
+        this.writableBytes = bytesMax;
         this.onChange = onChange;
     }
 
@@ -42,10 +51,44 @@ public final class ContentStore {
         return values.get(content);
     }
 
-    /** Stores a value. Returns false if it does not fit. */
+    public synchronized long bytes() {
+        return bytes;
+    }
+
+    /**
+     * Sets the limits, and evicts fetched values that no longer fit.
+     *
+     * @param writable the total size at which local writes stop
+     * @param margin the room for fetched values beyond the agent's own limit
+     */
+    public synchronized void limit(long writable, long margin) {
+        writableBytes = writable;
+        marginBytes = margin;
+        if (!hasRoom(0)) {
+            List.copyOf(surplus).reversed().stream()
+                    .filter(content -> !claims.containsKey(content))
+                    .takeWhile(_ -> !hasRoom(0))
+                    .forEachOrdered(this::remove);
+        }
+    }
+
+    /** Stores a value of a local write. Returns false if it does not fit. */
     public synchronized boolean put(Hash content, Bytes value) {
+        surplus.remove(content);
+        return store(content, value, bytes + value.length() <= writableBytes);
+    }
+
+    /** Stores a value from another agent, if it fits. */
+    public synchronized void putFetched(Hash content, Bytes value) {
+        boolean known = values.containsKey(content);
+        if (store(content, value, hasRoom(value.length())) && !known && bytes > bytesMax) {
+            surplus.add(content);
+        }
+    }
+
+    private boolean store(Hash content, Bytes value, boolean fits) {
         candidates.remove(content);
-        if (!values.containsKey(content) && !hasRoom(value.length())) {
+        if (!fits && !values.containsKey(content)) {
             return false;
         }
         restore(content, value);
@@ -53,8 +96,9 @@ public final class ContentStore {
         return true;
     }
 
+    /** Returns whether a value from another agent fits. */
     public synchronized boolean hasRoom(long length) {
-        return bytes + length <= bytesMax;
+        return bytes + length <= bytesMax + marginBytes;
     }
 
     /** Stores a value from the previous run, even if it exceeds the size limit. */
@@ -114,11 +158,14 @@ public final class ContentStore {
 
     private synchronized void drop(Set<Hash> unused) {
         candidates.retainAll(unused);
-        for (Hash content : candidates) {
-            Bytes value = values.remove(content);
-            bytes -= value == null ? 0 : value.length();
-            onChange.run();
-        }
+        candidates.forEach(this::remove);
         candidates.clear();
+    }
+
+    private void remove(Hash content) {
+        Bytes value = values.remove(content);
+        surplus.remove(content);
+        bytes -= value == null ? 0 : value.length();
+        onChange.run();
     }
 }

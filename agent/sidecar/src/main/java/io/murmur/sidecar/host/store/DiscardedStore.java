@@ -55,6 +55,10 @@ public final class DiscardedStore {
         return size - values.size();
     }
 
+    public synchronized long bytes() {
+        return bytes;
+    }
+
     /** Returns the values in no order. It is the same list until they change. */
     public synchronized List<DiscardedValue> all() {
         if (snapshot == null) {

@@ -109,6 +109,13 @@ public final class SwarmFile<T> {
             RevocationList::encode,
             RevocationList::read);
 
+    /** The capacity of a new swarm. It follows an issuer's token in the same file. */
+    public static final SwarmFile<InitialCapacity> CAPACITY = new SwarmFile<>(
+            "CAPACITY",
+            "The capacity that the swarm starts with. To show or change it: murmur capacity",
+            InitialCapacity::encode,
+            (bytes, hasher) -> InitialCapacity.read(bytes));
+
     /** The authority's permit for an agent to change the swarm's keys. */
     public static final SwarmFile<KeyPermit> KEY_PERMIT = new SwarmFile<>(
             "KEY PERMIT",

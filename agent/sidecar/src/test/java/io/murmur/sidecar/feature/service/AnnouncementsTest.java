@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AnnouncementsTest {
     private final Troubles troubles = new Troubles();
     private final SplittableRandom random = new SplittableRandom(1);
-    private final Announcements agent = new Announcements(troubles, random);
+    private final Announcements agent = new Announcements(troubles, () -> false, random);
 
     private Set<TroubleTag> tick(boolean full, int members) {
         if (full) {
@@ -58,7 +58,7 @@ class AnnouncementsTest {
     @ValueSource(ints = {3, 100, 10_000})
     void fewAgentsAnnounceThatAllAreFull(int size) {
         troubles.raise(Trouble.MEMORY, "full");
-        List<Announcements> all = Stream.generate(() -> new Announcements(troubles, random))
+        List<Announcements> all = Stream.generate(() -> new Announcements(troubles, () -> false, random))
                 .limit(size)
                 .toList();
         long holders = 0;

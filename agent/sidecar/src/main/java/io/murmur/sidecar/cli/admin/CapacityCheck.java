@@ -1,0 +1,48 @@
+package io.murmur.sidecar.cli.admin;
+
+import io.murmur.config.Capacity;
+import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.feature.admin.CapacityDocuments.AmountDocument;
+import io.murmur.sidecar.feature.admin.CapacityDocuments.CapacityDocument;
+import io.murmur.sidecar.host.node.MemoryBudget;
+import java.util.Optional;
+
+/** Describes the swarm's capacity and its use. */
+public record CapacityCheck(CapacityDocument capacity) {
+    static final String PATH = "/v1/capacity";
+
+    /** Asks an agent. Empty if it does not respond, or is of release 0.7 or earlier. */
+    public static Optional<CapacityCheck> of(Client client) {
+        try {
+            return Optional.of(new CapacityCheck(Json.read(client.get(PATH), CapacityDocument.class)));
+        } catch (Failure unknown) {
+            return Optional.empty();
+        }
+    }
+
+    String use() {
+        AmountDocument limit = capacity.swarm() == null ? capacity.agent() : capacity.swarm();
+        AmountDocument used = capacity.used();
+        long percent = 100 * used.entryBytes() / limit.entryBytes();
+        long ownPercent = (long) (100 * capacity.fill());
+        return "capacity: entries take " + Capacity.size(used.entryBytes()) + " of " + Capacity.size(limit.entryBytes())
+                + " (" + percent + " %"
+                + (ownPercent > percent + 1 ? ", and " + ownPercent + " % of this agent's limits" : "")
+                + "), large values " + Capacity.size(used.largeValueBytes()) + " of "
+                + Capacity.size(limit.largeValueBytes())
+                + (capacity.swarm() == null
+                        ? ". These are this agent's limits; `murmur capacity SIZE` sets one for all"
+                        : "");
+    }
+
+    /** Present if the agent is too small for its swarm. */
+    public Optional<String> warning() {
+        return Optional.ofNullable(capacity.swarm())
+                .filter(_ -> capacity.small())
+                .map(swarm -> "warning: "
+                        + MemoryBudget.warning(
+                                swarm.capacity(), capacity.agent().capacity()));
+    }
+}
