@@ -1,4 +1,5 @@
-"""Three agents full of small entries, the worst case for a collector. `scale` multiplies the time under load."""
+"""Three agents with twice the small entries that they are sized for, and with all their large values. That is nearly
+all that they accept from peers, and the worst case for a collector. `scale` multiplies the time under load."""
 
 import json
 import os
@@ -19,6 +20,7 @@ SIZE = 3
 WRITERS = SIZE * CONNECTIONS
 BATCH = 100
 FULL = 507
+LARGE_BYTES = 100_000
 EVENTS = {"elections": ELECTION, "expired leases": "its lease expired", "false deaths": DEATH}
 
 
@@ -37,7 +39,7 @@ def overwrites(build: Build, scale: float) -> Sample:
     figures: dict[str, float] = {}
     with machine(build) as host:
         options = f"{os.environ.get('MURMUR_JAVA_OPTS', '')} -XX:+PrintGC".strip()
-        agents = host.start_swarm([{"MURMUR_JAVA_OPTS": options}] * SIZE)
+        agents = host.start_swarm([{"MURMUR_JAVA_OPTS": options, "MURMUR_API_ROLE": "admin"}] * SIZE)
         wait_for("a leader", lambda: all("leader" in agent.get("leader") for agent in agents))
         time.sleep(1)  # the log lags
         before, problem = events(agents), ""
@@ -48,6 +50,7 @@ def overwrites(build: Build, scale: float) -> Sample:
             time.sleep(5)  # for an agent to exit, and for the others to notice
         counts = {name: count - before[name] for name, count in events(agents).items()}
         counts["exits"] = sum(agent.process.poll() is not None for agent in agents)
+        counts["unready agents"] = 0 if problem else sum(not agent.get("health")["ready"] for agent in agents)
         counts["loads that broke off"] = bool(problem)
         if any(counts.values()):
             host.keep_logs(problem or "the swarm was disturbed")
@@ -61,6 +64,9 @@ def events(agents: Sequence[Agent]) -> dict[str, int]:
 
 def load(agents: Sequence[Agent], seconds: float, figures: dict[str, float]) -> None:
     began = time.monotonic()
+    if double_capacity(agents[0]):
+        wait_for("the capacity", lambda: all("swarm" in agent.get("capacity") for agent in agents))
+    figures["large values, MB"] = fill_large(agents[0]) * LARGE_BYTES / 2**20
     count = fill(agents[0], 0)
     wait_for("copying", partial(has_settled, agents))
     for agent in agents[1:]:
@@ -76,6 +82,30 @@ def load(agents: Sequence[Agent], seconds: float, figures: dict[str, float]) -> 
             figures["time under overwrites, s"] = taken = time.monotonic() - began
             figures["overwrites a second"] = sum(writer.acknowledged for writer in writers) / taken
             figures["refusals"] = sum(writer.refused for writer in writers)
+
+
+def double_capacity(agent: Agent) -> bool:
+    """Returns False for release 0.7, whose receivers stop where its writers do."""
+    own = agent.get("capacity").get("agent")
+    if own:
+        doubled = json.dumps(own | {"entryBytes": 2 * own["entryBytes"]})
+        status, body = request(f"{agent.api}/v1/capacity", "PUT", doubled, {"Content-Type": "application/json"})
+        if status != 200:
+            raise Unmeasured(f"the capacity was refused: {body}")
+    return bool(own)
+
+
+def fill_large(agent: Agent) -> int:
+    """Returns how many large values fit."""
+
+    def put(number: int) -> int | None:
+        status, _ = request(f"{agent.api}/v1/entries/large/{number}", "PUT", f"{number:0{LARGE_BYTES}d}")
+        return None if status in Writer.retried else status
+
+    count = 0
+    while wait_for("writing", partial(put, count), 60, 0.05) == 200:
+        count += 1
+    return count
 
 
 def entries(agents: Sequence[Agent]) -> list[int]:
