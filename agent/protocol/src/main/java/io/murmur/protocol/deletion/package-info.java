@@ -9,7 +9,8 @@
  * <li>A watermark removes only tombstones and expired entries, so a false one needs no defence ({@code FalseWatermarkTest}).
  * <li>A stale agent spreads no value that the swarm may have deleted. Peers refuse its old values while its watermark
  *     is lower, and it withholds them from the moment that it shows theirs ({@code SequencesTest}).
- * <li>An agent raises the watermark only over deletions that it has not missed ({@code SmallAgentTest}).
+ * <li>An agent raises the watermark only over deletions that it has not missed, and early only to free room
+ *     ({@code SmallAgentTest}).
  * <li>This package removes live values only at the end of a {@link Rejoin}. In the same input it passes them to the host,
  *     unless they have expired or have no effect ({@code RejoinTest}).
  * <li>Tombstones are bounded by age and by capacity, whoever is absent ({@code RetentionTest}).

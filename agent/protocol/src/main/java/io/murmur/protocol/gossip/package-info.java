@@ -14,7 +14,7 @@
  *     descent of {@code Repair} is stateless, so any later round can repeat it ({@code RepairTest}).
  * </ol>
  *
- * <p><b>Assumptions.</b> Hashes do not collide, and the state fits every agent's limits. An agent that is alone, starts
+ * <p><b>Assumptions.</b> Hashes do not collide, and the state fits in every agent's room. An agent that is alone, starts
  * together with its peers or makes no progress for 30 s may count as synchronised without the whole state.
  */
 @NullMarked

@@ -68,8 +68,9 @@ public final class MutableContext extends AgentContext {
         state = next;
     }
 
+    /** Sets the capacity. An agent that is too small for it still stops writing before its room ends. */
     public void capacity(@Nullable Limits swarm) {
-        extras().capacity = swarm == null ? null : swarm.within(state.limits().room());
+        extras().capacity = swarm == null ? null : swarm.within(state.limits().times(Limits.ROOM * 15 / 16));
     }
 
     /** Limits what gossip shows to a part of the state, or with null ends that. */

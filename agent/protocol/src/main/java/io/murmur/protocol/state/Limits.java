@@ -61,12 +61,16 @@ public record Limits(int keyBytesMax, int valueBytesMax, int entriesMax, long st
 
     /** Returns what an agent with these limits accepts from its peers. */
     public Limits room() {
+        return times(ROOM);
+    }
+
+    public Limits times(double factor) {
         return new Limits(
                 keyBytesMax,
                 valueBytesMax,
-                (int) Math.min(ENTRIES_CEILING, ROOM * entriesMax),
-                (long) (ROOM * stateBytesMax),
-                (long) (ROOM * memoryBytesMax));
+                (int) Math.min(ENTRIES_CEILING, factor * entriesMax),
+                (long) (factor * stateBytesMax),
+                (long) (factor * memoryBytesMax));
     }
 
     /** Returns the lower of each limit. */
