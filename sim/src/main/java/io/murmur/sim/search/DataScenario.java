@@ -74,7 +74,7 @@ final class DataScenario {
 
     private Map<String, Object> draw(long seed) {
         retention();
-        int small = capacities();
+        int small = capacities(seed % 4 == 3 ? 3 : 1);
         Map<String, Object> workload = workload();
         faults(small);
         if (draws.chance(0.4)) {
@@ -100,8 +100,12 @@ final class DataScenario {
         }
     }
 
-    /** Returns an agent that is small, if any is. */
-    private int capacities() {
+    /**
+     * Returns an agent that is small, if any is.
+     *
+     * @param divisor shrinks the limits beside the workload, so that it also exceeds the agents' room
+     */
+    private int capacities(int divisor) {
         int small = draws.below(agents);
         IntUnaryOperator entries = switch (draws.oneOf(List.of("roomy", "equal", "equal", "one", "one", "mixed"))) {
             case "roomy" -> _ -> 0;
@@ -114,7 +118,7 @@ final class DataScenario {
                 unit == 1 ? "entriesByAgent" : "memoryByAgent",
                 IntStream.range(0, agents + newcomers)
                         .map(entries)
-                        .mapToObj(each -> each * unit)
+                        .mapToObj(each -> each * unit / divisor)
                         .toList());
         return small;
     }

@@ -331,14 +331,14 @@ class CheckersTest {
     }
 
     @Test
-    void anAgentMustNotExceedItsEntryLimit() {
+    void anAgentMustNotExceedItsRoom() {
         Settings lan = Settings.lan();
         Limits tight = new Limits(512, 1_024, 1, 1 << 20);
         Settings settings = new Settings(lan.gossip(), lan.membership(), tight, lan.allowance(), lan.leaveNanos());
         Bounds bounds = Bounds.of(settings, FakeSwarm.AGENTS, 0, false, false);
         swarm.states[0] = swarm.state(swarm.entry("a", 1, "v"));
         assertEquals(List.of(), check(new BoundsChecker(bounds)));
-        swarm.states[0] = swarm.state(swarm.entry("a", 1, "v"), swarm.entry("b", 1, "v"));
+        swarm.states[0] = swarm.state(swarm.entry("a", 1, "v"), swarm.entry("b", 1, "v"), swarm.entry("c", 1, "v"));
         assertFalse(check(new BoundsChecker(bounds)).isEmpty());
     }
 
