@@ -2,6 +2,7 @@ package io.murmur.protocol.agent;
 
 import io.murmur.protocol.gossip.FullRepair;
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.MutableContext;
@@ -162,10 +163,14 @@ final class DatagramHandler {
     }
 
     private static void compareRosters(Agent agent, DatagramReader datagram, Reply reply) {
-        if (isOfOwnGroup(agent, datagram)
-                && datagram.rosterDigest() != agent.local().roster().digest()
-                && agent.membership().comparesRosters()) {
+        if (!isOfOwnGroup(agent, datagram) || !agent.membership().comparesRosters()) {
+            return;
+        }
+        AwaitedMembers awaited = AwaitedMembers.orNull(agent.local());
+        if (datagram.rosterDigest() != agent.local().roster().digest()) {
             agent.membership().rosters().differs(datagram, reply);
+        } else if (awaited != null) {
+            awaited.onRosterMatched();
         }
     }
 }

@@ -55,6 +55,9 @@ public final class AwaitedMembers {
 
     private long droppedNanos;
 
+    /** Whether a peer has shown the same roster since the last tick. */
+    private boolean matched;
+
     /** Null unless this agent was late when it began to verify the death of a member that it does not list. */
     private @Nullable Checks checks;
 
@@ -189,6 +192,11 @@ public final class AwaitedMembers {
         }
     }
 
+    /** Records that a peer's roster is the same as this agent's. */
+    public void onRosterMatched() {
+        matched = true;
+    }
+
     /** Records a check that may outlast the time that the member who reported the death allows for it. */
     public void onLateCheck(Checks open) {
         checks = open;
@@ -227,10 +235,13 @@ public final class AwaitedMembers {
         int dead = 0;
         // on a saturated machine a member may have yet to start, or to complete a greeting
         boolean patient = local.patienceNanos() > 0;
+        // Without probes, only a whole roster shows that the witnesses have forgotten a member.
+        boolean unproven = probe == null && downtime == Downtime.WITNESSED && !matched;
+        matched = false;
         for (Wait wait : List.copyOf(waits.values())) {
             Member known = local.roster().find(wait.member.id());
-            boolean expired =
-                    wait.member.status() == Status.DEAD || wait.silent >= ATTEMPTS || wait.intervals >= INTERVALS_MAX;
+            boolean silent = wait.silent >= ATTEMPTS && !(unproven && wait.restored);
+            boolean expired = wait.member.status() == Status.DEAD || silent || wait.intervals >= INTERVALS_MAX;
             if (known != null && (known.status() != Status.LEFT || known.overrides(wait.member))) {
                 remove(known.id());
             } else if (!expired && patient && wait.intervals % LATE_INTERVALS != 0) {

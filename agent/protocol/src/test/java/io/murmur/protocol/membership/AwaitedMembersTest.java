@@ -2,15 +2,19 @@ package io.murmur.protocol.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.MutableContext;
+import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.testing.Datagram;
 import io.murmur.protocol.testing.Rig;
 import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.Message;
 import java.util.List;
 import java.util.Set;
@@ -67,6 +71,46 @@ class AwaitedMembersTest {
         rig.run(SECOND);
         assertEquals(
                 Set.of(Swarm.member(2), Swarm.member(3)), Set.copyOf(rig.agent().awaited()));
+    }
+
+    @Test
+    void aMemberIsAwaitedWhileTheRosterLacksWhatThePeersList() {
+        swarm.run(10 * SECOND);
+        swarm.crash(0);
+        swarm.run(10 * SECOND);
+        swarm.rewriting((_, to, bytes) -> to == 0 ? withoutClaimsAbout(Swarm.member(3), bytes) : bytes);
+        swarm.reboot(0, true, 1);
+
+        swarm.run(10 * SECOND);
+        assertTrue(swarm.agent(0).sync().isSynchronised());
+        assertEquals(List.of(Swarm.member(3)), swarm.agent(0).awaited());
+    }
+
+    private static Bytes withoutClaimsAbout(Member lost, Bytes bytes) {
+        Datagram sent = Datagram.decoded(bytes);
+        List<Message> rest = sent.messages().stream()
+                .filter(message -> !isAbout(lost, message))
+                .toList();
+        return rest.isEmpty()
+                ? Bytes.NONE
+                : new Datagram(
+                                sent.sender(),
+                                sent.group(),
+                                sent.reach(),
+                                sent.roster(),
+                                sent.watermark(),
+                                sent.root(),
+                                rest)
+                        .encoded();
+    }
+
+    private static boolean isAbout(Member member, Message message) {
+        return switch (message) {
+            case Message.Known(Member known) -> known.id() == member.id();
+            case Message.Update(Member claimed, long _) -> claimed.id() == member.id();
+            case Message.Join join -> join.self().id() == member.id();
+            default -> false;
+        };
     }
 
     @Test
