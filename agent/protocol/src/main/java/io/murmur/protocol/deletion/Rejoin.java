@@ -43,6 +43,9 @@ final class Rejoin implements Supplier<State> {
 
     private static final long STALL_NANOS = 15_000_000_000L;
 
+    /** An agent merges if its peers serve no history for this long. They are incomplete, and may be waiting for it. */
+    private static final long MERGE_NANOS = 60_000_000_000L;
+
     private static final int DOUBLINGS_MAX = 3;
 
     private final Gossip gossip;
@@ -51,6 +54,7 @@ final class Rejoin implements Supplier<State> {
     private final Absence absence;
     private final long group;
     private final long token;
+    private final long startedNanos;
 
     private History peers = History.NONE;
     private long watermark;
@@ -98,6 +102,7 @@ final class Rejoin implements Supplier<State> {
         this.absence = absence;
         this.group = local.group();
         this.token = Timer.token(Timer.REJOIN, local.nowNanos());
+        this.startedNanos = local.nowNanos();
         this.progressNanos = local.nowNanos();
         this.replica = local.state();
         this.followed = local.state();
@@ -127,9 +132,17 @@ final class Rejoin implements Supplier<State> {
         }
     }
 
-    /** Handles a peer's history. Returns false if it shows that the agent is not stale. */
+    /** Handles a peer's history. Returns false if the agent merges instead of rejoining. */
     boolean onHistory(@Nullable History theirs, DatagramReader header, Reply reply) {
         long millis = Version.millis(header.watermark());
+        if (theirs == null && watermark == Version.NEVER) {
+            progressNanos = local.nowNanos();
+            if (progressNanos - startedNanos < MERGE_NANOS) {
+                return true;
+            }
+            retention.raise(header.watermark());
+            return false;
+        }
         boolean ahead = header.watermark() > Math.max(local.state().watermark(), absence.seen());
         if (theirs == null || local.isRejoining() || !ahead || theirs.periods().isEmpty()) {
             return true;

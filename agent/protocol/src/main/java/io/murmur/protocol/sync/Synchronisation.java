@@ -103,9 +103,6 @@ public final class Synchronisation {
         long requested;
         long respondedNanos = NEVER;
         boolean hadPeers;
-
-        /** When a peer that was not behind its watermark last responded. */
-        long levelNanos;
     }
 
     public Synchronisation(AgentContext local, Timing timing, Extension extension) {
@@ -156,7 +153,6 @@ public final class Synchronisation {
         sharedMillis = 0;
         missingNanos = local.nowNanos();
         returning = new Returning();
-        returning.levelNanos = local.nowNanos();
         if (local.nowNanos() - agreedNanos < STALL_NANOS) {
             returning.contact = History.NONE.with(earlier.endMillis(), sinceMillis);
         }
@@ -328,9 +324,6 @@ public final class Synchronisation {
             if (watermark == local.state().watermark()) {
                 onContact(returning);
             }
-            boolean first = local.nowNanos() - returning.respondedNanos >= STALL_NANOS;
-            returning.levelNanos =
-                    first || watermark >= local.state().watermark() ? local.nowNanos() : returning.levelNanos;
             returning.respondedNanos = local.nowNanos();
         } else if (local.nowNanos() - missingNanos >= STALL_NANOS) {
             missedMillis = Long.MAX_VALUE; // a newcomer among incomplete peers is current without any match
@@ -427,20 +420,11 @@ public final class Synchronisation {
         boolean catchesUp = local.state().watermark() != Version.NEVER
                 && local.nowNanos() - missingNanos < SECOND
                 && (returning != null || local.wallMillis() - sinceMillis < SECOND / NANOS_PER_MILLI);
-        Bytes bytes =
-                local.isRejoining() || catchesUp || (isIncomplete() && !isStranded()) ? Bytes.NONE : served().bytes();
+        Bytes bytes = local.isRejoining() || catchesUp || isIncomplete() ? Bytes.NONE : served().bytes();
         reply.add(new Message.Chunk(History.CONTENT, bytes.length(), 0, bytes));
     }
 
-    /** Returns whether only stale peers respond. They wait for a complete peer, and this agent waits for their entries. */
-    private boolean isStranded() {
-        return returning != null && returning.respondedNanos - returning.levelNanos >= PROBATION_NANOS && !isInSync();
-    }
-
     private History served() {
-        if (isIncomplete()) { // like a new swarm, so that they merge
-            return History.NONE.with(local.wallMillis(), local.wallMillis());
-        }
         History contact = returning == null ? History.NONE : returning.contact;
         return isReturning()
                 ? earlier.union(past(periods().union(contact)))
