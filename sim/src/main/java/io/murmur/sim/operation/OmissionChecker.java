@@ -114,7 +114,7 @@ final class OmissionChecker {
                     index,
                     MemberFilter.ALL.select(new GroupState(0, agent.roster(), Facts.NONE, agent.state())),
                     -1,
-                    true);
+                    agent.awaited().stream().allMatch(member -> agent.roster().find(member.id()) != null));
         }
     }
 
