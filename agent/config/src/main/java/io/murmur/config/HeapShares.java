@@ -20,12 +20,15 @@ public record HeapShares(long heapBytes, Limits entries, Limits home, long conte
     /** The measured footprint of an agent without entries, including telemetry. */
     private static final long AGENT_BYTES = 16 * MEBI;
 
+    /** The heap that the launcher has added for entries beyond the limits. */
+    private static final String SPARE_MIB = "murmur.spareHeapMiB";
+
     /** The footprint of one cached signature. */
     private static final long SEAL_BYTES = 256;
 
     /** Budgets the heap of this process, capped at half the memory of the machine or container. */
     public static HeapShares of(Config config) {
-        long heap = Runtime.getRuntime().maxMemory();
+        long heap = Runtime.getRuntime().maxMemory() - Long.getLong(SPARE_MIB, 0) * MEBI;
         if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
             heap = Math.min(heap, system.getTotalMemorySize() / 2);
         }

@@ -79,7 +79,7 @@ class LauncherTest {
         for (String command : List.of("agent", "with-ledger agent", "health")) {
             List<String> installed = output(root, "bin/murmur", command, Map.of())
                     .lines()
-                    .filter(word -> word.startsWith("-") && !word.matches("-Xmx.*|-Xlog:all.*"))
+                    .filter(word -> word.startsWith("-") && !word.matches("-Xmx.*|-Dmurmur.spareHeap.*|-Xlog:all.*"))
                     .toList();
             List<String> image = output(root, "bin/murmur", "words " + command, Map.of())
                     .lines()
@@ -208,6 +208,12 @@ class LauncherTest {
         assertTrue(launched(root, "agent", Map.of()).contains(initial));
         assertFalse(
                 launched(root, "agent", Map.of("MURMUR_JAVA_OPTS", "-Xmx16m")).contains(initial));
+    }
+
+    @Test
+    void declaresNoSpareHeapWithinTheUsersMaximum(@TempDir Path root) throws Exception {
+        assertTrue(launched(root, "agent", Map.of("MURMUR_JAVA_OPTS", "-Xmx64m")).stream()
+                .noneMatch(word -> word.contains("spareHeap")));
     }
 
     @Test
