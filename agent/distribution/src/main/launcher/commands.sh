@@ -19,7 +19,6 @@ Usage: murmur <command> [options]
   State       delete batch list watch counter set map max min proof convergence
   Swarm       forget tag event query choose report aggregate tree count leader
   Agreement   ledger lock propose vote questions decisions cancel census found
-              voters evidence attestation revocations verify
-  Operation   discarded export import revoke expel invite delegate request
-              patterns trace reload capacity keys doctor completion ca token
-              version demo"
+              voters evidence attestation revoke revocations ca verify
+  Operation   discarded export import expel invite delegate request patterns
+              trace reload capacity keys doctor completion token version demo"

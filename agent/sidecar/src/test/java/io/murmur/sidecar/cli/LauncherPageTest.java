@@ -71,7 +71,7 @@ class LauncherPageTest {
         if (List.of("patterns", "export", "import").contains(name)) {
             return "Operation";
         }
-        if (name.equals("revocations")) { // beside verify, which reads its file
+        if (List.of("revoke", "revocations", "ca").contains(name)) { // beside verify, which reads their files
             return "Agreement";
         }
         return switch (command.getClass().getPackageName().replaceAll(".*\\.", "")) {
