@@ -1,3 +1,5 @@
+import base64
+import os
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AbstractContextManager
@@ -5,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from murmur import Batch, Client, Delete, Gap, MurmurError, Put, Snapshot
+from murmur import Batch, Client, Delete, Gap, MurmurError, Put, Snapshot, Unavailable
 from murmur._wire import EventParser, ServerEvent
 from processes import free_ports
 from relay import Relay
@@ -38,6 +40,28 @@ def test_watches_report_what_a_restart_has_lost(tmp_path_factory: pytest.TempPat
             assert isinstance(events.next(TIMEOUT), Gap)
             written = client.entries.put("b", "2")
             assert entries.next(TIMEOUT) == Put(written)
+
+
+def test_a_watch_lists_again_after_its_agent_has_lacked_entries() -> None:
+    key = base64.b64encode(os.urandom(32)).decode()
+    with lone_agent(MURMUR_SECURITY_KEYS=key) as large_api, Client(large_api, timeout=TIMEOUT) as large:
+        seed = large.version().address
+        with (
+            lone_agent(MURMUR_SECURITY_KEYS=key, MURMUR_AGENT_JOIN=seed, MURMUR_LIMITS_STATE="64KiB") as small_api,
+            Client(small_api, timeout=2) as small,
+        ):
+            small.wait_ready(TIMEOUT)
+            with small.entries.watch("n") as watch:
+                assert watch.next(TIMEOUT) == Snapshot([])
+                for number in range(20):
+                    large.entries.put(f"fill/{number}", "x" * 10_000)
+                eventually(lambda: not watch.connected)
+                with pytest.raises(Unavailable, match="use another agent"):
+                    small.entries.get("n")
+                written = large.entries.put("n", "missed")
+                for number in range(20):
+                    large.entries.delete(f"fill/{number}")
+                assert watch.next(TIMEOUT) == Snapshot([written])
 
 
 def test_a_watch_and_a_waiter_continue_at_a_new_ledger(tmp_path_factory: pytest.TempPathFactory) -> None:

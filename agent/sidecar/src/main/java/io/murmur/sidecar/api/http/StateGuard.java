@@ -18,7 +18,9 @@ public final class StateGuard {
     /** Throws a 503 problem if the agent lacks entries. */
     public static void requireComplete(Node node) throws ApiException {
         if (node.view().isIncomplete()) {
-            throw new ApiException(ProblemKind.INCOMPLETE, "use another agent; " + IncompleteTrouble.REMEDY);
+            throw new ApiException(
+                    ProblemKind.INCOMPLETE,
+                    "entries did not fit here, so use another agent; " + IncompleteTrouble.REMEDY);
         }
     }
 

@@ -122,7 +122,7 @@ final class BatchRequests {
         if (!more && Entries.mayLack(view, scope)) {
             throw new ApiException(
                     ProblemKind.INCOMPLETE,
-                    "the matching keys that it had are deleted, but others may remain; repeat this at an agent that is ready");
+                    "this agent deleted the matching keys that it had, but others may remain; repeat this at an agent that is ready");
         }
         return ApiResponse.json(200, new DeletedDocument(deleted, more));
     }

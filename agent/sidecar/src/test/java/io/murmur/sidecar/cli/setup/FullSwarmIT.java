@@ -61,9 +61,10 @@ class FullSwarmIT {
     @Test
     void anOperatorExpelsReplacesTheAuthorityAndDeletes() throws Exception {
         Sidecar ben = join("ben", "512KiB");
-        Sidecar small = join("small", "384KiB");
+        Sidecar small = join("small", "192KiB");
         Sidecar eve = join("eve", "512KiB");
         Eventually.until(() -> CommandRun.soon(ada, "invite", "enrolled").contains("eve"));
+        CommandRun.soon(ada, "delegate", "--member=small", swarm.key());
         CommandRun.soon(ada, "voters", "appoint", "ada", "ben", "small", swarm.key());
         for (Sidecar agent : swarm.agents()) {
             fill(agent);
@@ -71,7 +72,9 @@ class FullSwarmIT {
         Eventually.read(() -> CommandRun.at(ada, "doctor"), run -> run.out().contains("memory: small at"))
                 .expect(1);
 
-        CommandRun.at(ada, "expel", "eve", "--grace=1ms", swarm.key()).expect(0);
+        TestSwarm.awaitTrouble(small, Trouble.INCOMPLETE, "lacks entries");
+
+        CommandRun.at(small, "expel", "eve", "--grace=1ms", swarm.key()).expect(0);
         String id = Encodings.hex(eve.node().self().id());
         for (Sidecar agent : List.of(ben, small)) {
             Eventually.until(
@@ -87,8 +90,7 @@ class FullSwarmIT {
                 .expect(0);
         CommandRun.at(ada, "invite").expect(0);
 
-        // The small agent lacks some keys, and has others that did not fit elsewhere.
-        CommandRun.at(small, "delete", "--prefix=app/").expect(0);
+        CommandRun.at(small, "delete", "--prefix=app/").expectError(1); // it lacks some of them
         CommandRun.at(ada, "delete", "--prefix=app/").expect(0);
         CommandRun.at(ada, "put", "later", "value").expect(0);
         assertEquals("value", CommandRun.soon(small, "get", "later").strip());
