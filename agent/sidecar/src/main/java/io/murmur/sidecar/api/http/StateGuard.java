@@ -53,14 +53,16 @@ public final class StateGuard {
                 ChangeStream watch = stream.start(channel);
                 EventStream events = new EventStream(channel);
                 Runnable end = events.coalescing(() -> {
-                    watch.onIncomplete();
-                    events.end();
-                    var _ = channel.close(); // a stalled client would keep it open
+                    if (channel.isActive()) {
+                        watch.onIncomplete();
+                        events.end();
+                        var _ = channel.close(); // a stalled client would keep it open
+                    }
                 });
                 watchEnds.add(end);
                 var _ = channel.closeFuture().addListener(_ -> watchEnds.remove(end));
                 if (node.view().isIncomplete()) {
-                    endWatches();
+                    end.run();
                 }
                 return watch;
             }
@@ -79,10 +81,6 @@ public final class StateGuard {
 
     /** Ends the watches of the state, whose clients would take silence for no change. */
     public void endWatches() {
-        for (Runnable end : watchEnds) {
-            if (watchEnds.remove(end)) {
-                end.run();
-            }
-        }
+        watchEnds.forEach(Runnable::run);
     }
 }
