@@ -12,7 +12,7 @@ public final class IncompleteTrouble implements Observer {
     private Runnable onRaised = () -> {};
     private boolean raised;
 
-    /** @param listener runs whenever the trouble is raised, and must not block */
+    /** Starts observing a node. The listener runs whenever the trouble is raised, and must not block. */
     public synchronized void start(Node started, Runnable listener) {
         node = started;
         onRaised = listener;
