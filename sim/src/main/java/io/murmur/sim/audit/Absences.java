@@ -119,11 +119,6 @@ final class Absences {
         return untilMillis[index] == swarm.trueMillis() && fromMillis[index] <= millis + MARGIN_MILLIS;
     }
 
-    /** Returns whether an agent has been away since shortly after a time or longer, and is at most just back. */
-    boolean hasMissedAllSince(int index, long millis) {
-        return wasAwayAfter(index, swarm.trueMillis() - MARGIN_MILLIS) && fromMillis[index] <= millis + MARGIN_MILLIS;
-    }
-
     boolean wasAwayAfter(int index, long millis) {
         return untilMillis[index] >= millis;
     }

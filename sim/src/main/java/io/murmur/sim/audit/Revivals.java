@@ -85,9 +85,7 @@ final class Revivals {
         }
         // a returning agent also publishes the keys that end with it
         long fromMillis = value.write != null && value.write.lifetime().withOwner() ? swarm.trueMillis() : value.millis;
-        if (value.author >= 0
-                && value.holders.get(value.author)
-                && absences.hasMissedAllSince(value.author, fromMillis)) {
+        if (value.author >= 0 && value.holders.get(value.author) && absences.isAwaySince(value.author, fromMillis)) {
             return Limit.OFFLINE_WRITE;
         }
         if (!deletion.disks.isEmpty()

@@ -30,7 +30,7 @@ public final class ConvergenceChecker implements Checker {
     private final ViolationLog findings = new ViolationLog("all agree when calm");
     private final int roundsMax;
     private final int reunionRounds;
-    private Totals totals = new Totals(0, 0, 0, 0);
+    private Totals totals = new Totals(0, 0, 0);
     private int slots;
     private long raisedRound = Integer.MIN_VALUE;
     private long apartRound = Integer.MIN_VALUE;
@@ -38,14 +38,16 @@ public final class ConvergenceChecker implements Checker {
     private long resultVersion = Version.NEVER;
     private long resultRound = Integer.MIN_VALUE;
 
+    /** The smallest state since the last disturbance. Below the watermark, an expiry removes a key without a tombstone. */
+    private int fewest;
+
     /** @param membership a checksum of all groups and roster sizes; 0 before the first check */
-    private record Totals(long watermarks, long membership, int tombstones, long entries) {
+    private record Totals(long watermarks, long membership, int tombstones) {
         Totals plus(Totals other) {
             return new Totals(
                     watermarks + other.watermarks,
                     membership + other.membership,
-                    Math.max(tombstones, other.tombstones),
-                    entries + other.entries);
+                    Math.max(tombstones, other.tombstones));
         }
     }
 
@@ -61,11 +63,7 @@ public final class ConvergenceChecker implements Checker {
 
     @Override
     public void check(ObservedSwarm view) {
-        long entries = totals.entries;
         noteOwnChanges(view);
-        if (totals.entries < entries) {
-            return; // below the watermark, each agent removes an expired key by itself, a moment apart
-        }
         long calm = Math.min(view.calmRounds(), view.round() - raisedRound);
         if (calm <= roundsMax || view.round() - resultRound <= roundsMax) {
             return;
@@ -130,6 +128,7 @@ public final class ConvergenceChecker implements Checker {
     /** An agent that has just entered the sample is no change. */
     private void noteOwnChanges(ObservedSwarm view) {
         int known = slots == 0 ? view.slots() : slots;
+        fewest = view.calmRounds() == 0 ? Integer.MAX_VALUE : fewest;
         Totals now = totals(view, 0, known);
         boolean changed = now.watermarks != totals.watermarks
                 || now.tombstones > totals.tombstones
@@ -143,20 +142,20 @@ public final class ConvergenceChecker implements Checker {
         long raised = 0;
         long sum = 0;
         int most = 0;
-        long entries = 0;
         for (int slot = from; slot < to; slot++) {
             int agent = view.agentAt(slot);
             State state = view.running(agent) ? view.state(agent) : null;
             if (state != null) {
                 Roster roster = view.roster(agent);
-                entries += state.size();
                 raised += state.watermark();
                 sum += view.group(agent) + (roster == null ? 0 : roster.size());
                 most = Math.max(most, state.tombstones());
+                raisedRound = state.size() < fewest ? view.round() : raisedRound;
+                fewest = Math.min(fewest, state.size());
                 crowdedRound = view.isIncomplete(agent) ? view.round() : crowdedRound;
             }
         }
-        return new Totals(raised, sum, most, entries);
+        return new Totals(raised, sum, most);
     }
 
     /**

@@ -425,9 +425,10 @@ public final class Synchronisation {
     }
 
     private History served() {
-        History contact = returning == null ? History.NONE : returning.contact;
+        // Without the histories of the peers that it has matched, a newcomer would pass for a new swarm.
+        History others = returning == null ? History.NONE : returning.contact.union(returning.peers);
         return isReturning()
-                ? earlier.union(past(periods().union(contact)))
+                ? earlier.union(past(periods().union(others)))
                 : earlier.with(sinceMillis, local.wallMillis());
     }
 

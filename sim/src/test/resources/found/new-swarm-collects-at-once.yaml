@@ -1,5 +1,4 @@
-# Violates: no deletion is undone
-# docs/internals/protocol/deletions.md: A new swarm is such a side
+# A new swarm meets old values and tombstones. It must not collect those before all of its agents have them.
 agents: 4
 places: 6
 bootstrap: seeds

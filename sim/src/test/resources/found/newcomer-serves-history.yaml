@@ -1,4 +1,4 @@
-# A tombstone is collected a second after the writer of its value has restarted.
+# A stale agent reaches only a newcomer, whose history must cover that of the returning peer that it has matched.
 agents: 5
 places: 6
 bootstrap: seeds
