@@ -120,6 +120,7 @@ public final class Synchronisation {
         assert state == next || state.mayBecome(next) : state + " cannot become " + next;
         assert (next == SyncState.CURRENT) == (returning == null) : "only a current agent extends its history";
         state = next;
+        local.incomplete(isIncomplete());
     }
 
     /** Restores the history of an earlier run. Without one, the initial state is assumed to have been replicated. */

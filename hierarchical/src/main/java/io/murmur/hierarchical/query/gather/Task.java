@@ -1,8 +1,12 @@
 package io.murmur.hierarchical.query.gather;
 
 import io.murmur.hierarchical.query.facts.Facts;
+import io.murmur.hierarchical.query.gather.question.AggregateQuery;
+import io.murmur.hierarchical.query.gather.question.BestQuery;
 import io.murmur.hierarchical.query.gather.question.GatherQuery;
 import io.murmur.hierarchical.query.gather.question.GroupState;
+import io.murmur.hierarchical.query.gather.question.InstanceQuery;
+import io.murmur.hierarchical.query.gather.question.ServiceQuery;
 import io.murmur.hierarchical.query.gather.question.SignedQuery;
 import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.TreeEvent;
@@ -124,9 +128,17 @@ final class Task<A> {
     void coverOwnGroup() {
         GroupState group = context.group();
         int live = group.roster().live();
+        // Members, tags and keys have reserved room, but services and readings do not.
+        boolean partial = context.local().isIncomplete()
+                && (query instanceof ServiceQuery
+                        || query instanceof InstanceQuery
+                        || query instanceof BestQuery
+                        || query instanceof AggregateQuery);
         add(
                 query.answer(group, context.local()),
-                query.asksEveryAgent() ? new Coverage(1, 1, 0, Math.max(0, live - 1), false) : Coverage.ofGroup(live));
+                query.asksEveryAgent()
+                        ? new Coverage(1, 1, 0, Math.max(0, live - 1), false)
+                        : new Coverage(live, 1, 0, 0, partial));
         query.claims(group).forEach(context.local()::claim);
     }
 

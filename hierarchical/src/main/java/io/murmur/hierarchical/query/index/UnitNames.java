@@ -126,7 +126,12 @@ final class UnitNames {
             }
             roster = group.roster();
         }
-        coverage = new Coverage(group.roster().live(), 1, 0, 0, context.nowNanos() < movedNanos);
+        coverage = new Coverage(
+                group.roster().live(),
+                1,
+                0,
+                0,
+                context.nowNanos() < movedNanos || context.local().isIncomplete());
         if (coverage.changing()) {
             context.retrySoon();
         }
