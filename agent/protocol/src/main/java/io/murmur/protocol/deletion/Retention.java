@@ -11,11 +11,9 @@ import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.sync.Synchronisation;
-import java.util.Comparator;
-import java.util.Objects;
+import java.util.Collections;
+import java.util.List;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Raises the watermark over the tombstones that are old enough, and over younger ones if room is short. */
 final class Retention {
@@ -34,8 +32,8 @@ final class Retention {
     /** The last limit up to which there was no tombstone. Finding that out scans the state. */
     private long tried;
 
-    /** The room of a full peer, until the next round. */
-    private @Nullable Limits peerRoom;
+    /** Whether a full peer has needed a collection since the last round. */
+    private boolean peerIsFull;
 
     Retention(MutableContext local, Gossip gossip, Settlement settlement) {
         this.gossip = gossip;
@@ -54,9 +52,7 @@ final class Retention {
 
     /** Collects the tombstones that keep the state from fitting in a peer's room. That peer cannot do so itself. */
     void onFullPeer(Limits room) {
-        if (pressure(room) == Pressure.NEARLY_FULL) {
-            peerRoom = room;
-        }
+        peerIsFull |= pressure(room) == Pressure.NEARLY_FULL;
     }
 
     /** Returns the highest pressure on the capacity, on this agent's room, and on that of a full peer. */
@@ -64,11 +60,9 @@ final class Retention {
         if (collectable() == 0) {
             return Pressure.NONE;
         }
-        return Stream.of(local.capacity(), local.state().limits().room(), peerRoom)
-                .filter(Objects::nonNull)
-                .map(this::pressure)
-                .max(Comparator.naturalOrder())
-                .orElseThrow();
+        Pressure own = Collections.max(List.of(
+                pressure(local.capacity()), pressure(local.state().limits().room())));
+        return peerIsFull ? Pressure.NEARLY_FULL : own;
     }
 
     private Pressure pressure(Limits limits) {
@@ -105,6 +99,7 @@ final class Retention {
         GossipSettings settings = gossip.settings();
         long retention = settings.tombstoneNanos();
         Pressure pressure = pressure();
+        peerIsFull = false;
         settlement.observe(pressure != Pressure.NONE);
         if (gossip.sync().isIncomplete()) {
             return; // it may have missed any write or deletion
@@ -128,7 +123,6 @@ final class Retention {
             long dueMillis = local.wallMillis() - settings.horizonNanos() / NANOS_PER_MILLI;
             collect(Math.min(dueMillis, settlement.settledMillis()), retention, collectable);
         }
-        peerRoom = null;
     }
 
     /**

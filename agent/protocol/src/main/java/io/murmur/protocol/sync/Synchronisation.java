@@ -27,7 +27,7 @@ public final class Synchronisation {
     /** In a stream of writes roots never match. It then suffices that no older entry has arrived for this long. */
     private static final long IN_FLIGHT_NANOS = 3 * SECOND;
 
-    /** How long entries that were missing may take to reach every peer. */
+    /** How long overdue entries may take to reach every peer. */
     private static final long SPREAD_NANOS = 10 * SECOND;
 
     /** How long agents that all start together look for an established peer, before they report to be synchronised. */
@@ -79,6 +79,9 @@ public final class Synchronisation {
 
     private long freshNanos = NEVER;
     private long missingNanos = NEVER;
+
+    /** When it last received an entry that was too old for a slow link or a lagging clock. */
+    private long overdueNanos = NEVER;
 
     private @Nullable FullState fullState;
     private long heardVersion;
@@ -301,6 +304,7 @@ public final class Synchronisation {
         } else {
             onMissing();
             missedMillis = Math.min(missedMillis, local.wallMillis() - ageNanos / NANOS_PER_MILLI);
+            overdueNanos = ageNanos < STALL_NANOS ? overdueNanos : local.nowNanos();
         }
     }
 
@@ -375,7 +379,7 @@ public final class Synchronisation {
         }
         agreedNanos = local.nowNanos();
         // After a partition, the other peers may still lack old deletions, which must not be collected yet.
-        if (!isIncomplete() && local.nowNanos() - missingNanos >= SPREAD_NANOS) {
+        if (!isIncomplete() && local.nowNanos() - overdueNanos >= SPREAD_NANOS) {
             missedMillis = Long.MAX_VALUE;
         }
     }

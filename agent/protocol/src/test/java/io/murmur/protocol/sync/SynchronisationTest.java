@@ -127,6 +127,22 @@ class SynchronisationTest {
     }
 
     @Test
+    void aMatchVouchesForEntriesFromAHealedPartitionOnlyOnceTheyHaveHadTimeToSpread() {
+        start(History.NONE);
+        after(Input.MATCH_CURRENT);
+        sync.onApplied(120 * SECOND);
+        long missedMillis = local.wallMillis() - 120_000;
+
+        for (int second = 1; second <= 10; second++) {
+            assertEquals(missedMillis, sync.completeMillis());
+            sync.onApplied(5 * SECOND); // a writer's lagging clock must not prolong that
+            after(Input.SECOND, Input.MATCH_CURRENT);
+        }
+
+        assertEquals(Long.MAX_VALUE, sync.completeMillis());
+    }
+
+    @Test
     void aRestartLeavesAnAgentIncomplete() {
         start(new History(until(1).periods(), Version.NEVER, true));
 
