@@ -83,9 +83,13 @@ final class Revivals {
         if (deletion.entry.version() > highestWatermark) {
             return null;
         }
-        // a returning agent also publishes the keys that end with it
-        long fromMillis = value.write != null && value.write.lifetime().withOwner() ? swarm.trueMillis() : value.millis;
-        if (value.author >= 0 && value.holders.get(value.author) && absences.isAwaySince(value.author, fromMillis)) {
+        // a returning agent also publishes the keys that end with it, before it has compared its entries
+        boolean withOwner = value.write != null && value.write.lifetime().withOwner();
+        if (value.author >= 0
+                && value.holders.get(value.author)
+                && (withOwner
+                        ? absences.wasAwayAfter(value.author, swarm.trueMillis() - Absences.MARGIN_MILLIS)
+                        : absences.isAwaySince(value.author, value.millis))) {
             return Limit.OFFLINE_WRITE;
         }
         if (!deletion.disks.isEmpty()

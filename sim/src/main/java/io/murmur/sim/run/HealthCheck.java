@@ -123,13 +123,7 @@ final class HealthCheck implements Expectation {
                 healthy = true;
                 overfull = true;
                 over = true;
-            } else if (failing(agent -> agent.capacity()
-                                    .fill(
-                                            agent.state().size() + 2,
-                                            agent.state().bytes() + 256)
-                            <= 1)
-                    .findAny()
-                    .isPresent()) {
+            } else if (failing(HealthCheck::hasSpare).findAny().isPresent()) {
                 trouble = "an agent has no room for a write";
             } else {
                 window = null;
@@ -170,9 +164,13 @@ final class HealthCheck implements Expectation {
                         .allMatch(each -> each.state().limits().room().fill(all.size(), all.bytes()) > 7 / 8.0);
     }
 
+    private static boolean hasSpare(Agent agent) {
+        return agent.capacity().fill(agent.state().size() + 2, agent.state().bytes() + 256) <= 1;
+    }
+
     private boolean allHaveRoomForValues() {
         return failing(agent -> agent.sync().isReady()
-                        && (!Room.isShort(agent) || Room.holdsValues(agent.capacity(), agent.state())))
+                        && (hasSpare(agent) || Room.holdsValues(agent.capacity(), agent.state())))
                 .findAny()
                 .isEmpty();
     }
