@@ -102,6 +102,35 @@ class EarlierReleaseIT {
         }
     }
 
+    /** Not even the tombstones fit, so the old agent must sweep its only peer, which must adopt its watermark. */
+    @Test
+    void aFullOldAgentCatchesUpAfterDeletions(@TempDir Path folder) throws Exception {
+        try (MixedAgents agents = new MixedAgents(folder)) {
+            agents.start(0, TREE, 0);
+            agents.startOld(1, TREE, 0, Map.of("MURMUR_LIMITS_ENTRIES", "100"));
+            Requests api = agents.api(0);
+            for (int i = 0; i < 300; i++) {
+                String path = "/v1/entries/" + (i < 280 ? "job/" : "config/") + i;
+                Eventually.until(() -> api.put(path, "x").statusCode() == 200);
+            }
+            Eventually.until(() -> agents.get(1, "/v1/health").toString().contains("is full"));
+
+            CommandRun.at(Objects.requireNonNull(agents.current().get(0)), "delete", "--prefix", "job/")
+                    .expect(0);
+
+            agents.awaitAll(
+                    "the old agent has collected",
+                    agent -> agents.get(agent, "/v1/entries?prefix=config/")
+                                            .path("entries")
+                                            .size()
+                                    == 20
+                            ? ""
+                            : "lacks keys");
+            agents.awaitAll("the roots match", agent -> agents.api(agent).root().equals(api.root()) ? "" : "differs");
+            assertEquals(20, agents.get(0, "/v1/entries").path("entries").size());
+        }
+    }
+
     @Test
     void anOldAgentPassesOnValuesThatMerge(@TempDir Path folder) throws Exception {
         try (MixedAgents agents = new MixedAgents(folder)) {
