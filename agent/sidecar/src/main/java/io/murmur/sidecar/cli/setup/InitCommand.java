@@ -92,13 +92,7 @@ public final class InitCommand extends SetupCommand {
 
     @Override
     void run() throws IOException, ConfigException, InterruptedException {
-        InitialCapacity initial = new InitialCapacity(
-                capacity == null
-                        ? 0
-                        : parse(
-                                "--capacity",
-                                capacity,
-                                text -> Capacity.of(Size.parse(text).bytes()).entryBytes()));
+        InitialCapacity initial = initialCapacity();
         if (secret != null) {
             writeSecret(secret, issuerCount == null ? 2 : issuerCount, initial);
             return;
@@ -207,6 +201,16 @@ public final class InitCommand extends SetupCommand {
             Files.delete(file);
             throw e;
         }
+    }
+
+    private InitialCapacity initialCapacity() {
+        return new InitialCapacity(
+                capacity == null
+                        ? 0
+                        : parse(
+                                "--capacity",
+                                capacity,
+                                text -> Capacity.of(Size.parse(text).bytes()).entryBytes()));
     }
 
     private Duration returnWithin() {
