@@ -187,6 +187,8 @@ class TracedRoutesIT {
             new Call("GET /v1/choose", "", "gather", 2),
             new Call("GET /v1/tree/{id}", "", "gather", 2),
             new Call("DELETE /v1/members/{id}", "", "gather", 2),
+            new Call("PUT /v1/capacity", "{\"entryBytes\": 8388608}", "process", AGENTS - 1),
+            new Call("GET /v1/capacity", "", "GET /v1/capacity", 1),
             new Call("GET /v1/keys", "", "gather", 2),
             new Call("POST /v1/keys", "", "keys", 1),
             new Call("PUT /v1/keys/abcd", "", "keys", 1),
