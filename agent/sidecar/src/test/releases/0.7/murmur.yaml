@@ -1,7 +1,7 @@
 agent: {name: ada}
 security: {deliverKey: 'true', keyFile: /FOLDER/data/swarm.key, envelopeMin: '3', authority: /FOLDER/data/authority.pub, passport: /FOLDER/data/agent.passport,
   admission: passport, delegation: /FOLDER/data/agent.delegation, returnWithin: 365d}
-swarm: {id: swarm-6d313f04, topology: hierarchical}
+swarm: {id: swarm-34f7fcf6, topology: hierarchical}
 store: {dataDir: /FOLDER/data, sync: always}
 gossip: {tombstone: auto}
 membership: {forget: auto, probeInterval: 2s, probeTimeout: 1s}
