@@ -94,10 +94,19 @@ final class Merge {
         if (limits.fill(grown, grownBytes) <= fillMax) {
             return true;
         }
+        boolean inReserve = state.limits().fill(grown, grownBytes) <= Limits.ROOM + Reserve.SHARE;
+        if (inReserve && own != null && !own.isTombstone() && isInternal(entry)) {
+            return true; // or a service that has failed would stay listed as healthy
+        }
         // The second case covers a state that was saved with higher limits.
         return Reserve.covers(entry)
-                && (state.limits().fill(grown, grownBytes) <= Limits.ROOM + Reserve.SHARE
+                && (inReserve
                         || state.limits().fill(reserve.trie().size() + 1, reserve.bytes() + entry.accountedLength())
                                 <= Reserve.SHARE);
+    }
+
+    private static boolean isInternal(Entry entry) {
+        OwnedName owned = entry.isOwned() ? OwnedName.read(entry.keyBytes()) : null;
+        return owned != null && owned.isReserved();
     }
 }

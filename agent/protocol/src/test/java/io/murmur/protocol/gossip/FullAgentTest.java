@@ -105,6 +105,16 @@ class FullAgentTest {
                 ROOM_BYTES + BYTES_MAX / 8.0, (double) swarm.agent(FULL).state().bytes(), 1_000);
     }
 
+    @Test
+    void anAgentAtTheCapacityStillUpdatesItsServicesButAddsNone() {
+        write(0, "murmur/service/web", 10);
+        swarm.agent(0).capacity(swarm.nowNanos(), new Limits(512, 16_384, WRITTEN / 2, BYTES_MAX));
+
+        write(0, "murmur/service/web", 50);
+
+        assertInstanceOf(Outcome.Rejected.class, tryWrite(0, "murmur/service/db", 10));
+    }
+
     private Entry write(int index, String name, int bytes) {
         return assertInstanceOf(Outcome.Written.class, tryWrite(index, name, bytes))
                 .entry();
