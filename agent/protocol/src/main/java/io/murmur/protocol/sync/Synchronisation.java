@@ -6,8 +6,12 @@ import io.murmur.protocol.host.AwaitedMembers.Downtime;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Limits;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.Message;
@@ -100,12 +104,29 @@ public final class Synchronisation {
         /** Up to when it has all that its peers could send, although it matched none. They may be incomplete. */
         long drainedMillis;
 
+        /** The last entry of the swarm that it has refused, if there are other groups. */
+        @Nullable
+        Refused refused;
+
         long togetherMillis;
         long matchedNanos = NEVER;
         long requestedNanos = NEVER;
         long requested;
         long respondedNanos = NEVER;
         boolean hadPeers;
+    }
+
+    /** An entry that the whole group may lack, so that matching a member proves nothing. */
+    private record Refused(Hash key, long version, long watermark, long nanos) {
+        /** By then other groups would have sent it again. Its last holder may have died. */
+        private static final long TIMEOUT_NANOS = 300 * SECOND;
+
+        boolean isResolved(State state, long nowNanos) {
+            Entry held = state.get(key);
+            return (held != null && held.version() >= version)
+                    || (state.watermark() > watermark && state.watermark() >= version)
+                    || nowNanos - nanos >= TIMEOUT_NANOS;
+        }
     }
 
     public Synchronisation(AgentContext local, Timing timing, Extension extension) {
@@ -188,11 +209,12 @@ public final class Synchronisation {
         }
     }
 
-    /** Ends the state {@link SyncState#INCOMPLETE}. */
-    private void recover() {
-        if (isIncomplete()) {
+    /** Ends the state {@link SyncState#INCOMPLETE} if it can, and returns whether the agent is now in another. */
+    private boolean recover(Returning away) {
+        if (isIncomplete() && (away.refused == null || away.refused.isResolved(local.replica(), local.nowNanos()))) {
             enter(local.isRejoining() ? SyncState.REJOINING : SyncState.RETURNING);
         }
+        return !isIncomplete();
     }
 
     /** Adds the history of a state that the agent has fetched. */
@@ -309,10 +331,13 @@ public final class Synchronisation {
     }
 
     /** Handles a peer's entry that did not fit. */
-    public void onRefused(long version) {
+    public void onRefused(Hash key, long version) {
         fullState = isFull() ? fullState : FullState.of(local.state(), local.nowNanos());
         missedMillis = Math.min(missedMillis, Version.millis(version));
         restart(SyncState.INCOMPLETE);
+        if (returning != null && extension.hasOtherGroups() && Scope.SWARM.covers(key.prefix())) {
+            returning.refused = new Refused(key, version, local.replica().watermark(), local.nowNanos());
+        }
     }
 
     /** Records that an old entry was missing from the replica. */
@@ -345,8 +370,7 @@ public final class Synchronisation {
                 && local.nowNanos() - missingNanos >= STALL_NANOS
                 && local.state().fill() < Limits.ROOM * 7 / 8
                 && !local.isRejoining()) {
-            away.drainedMillis = quietMillis;
-            recover();
+            away.drainedMillis = recover(away) ? quietMillis : 0;
         }
     }
 
@@ -446,7 +470,9 @@ public final class Synchronisation {
             return false;
         }
         away.requested = 0;
-        recover();
+        if (!recover(away)) {
+            return false;
+        }
         away.peers = away.peers.union(theirs.upTo(local.wallMillis()));
         away.matchedNanos = away.matchedNanos == NEVER ? local.nowNanos() : away.matchedNanos;
         // a history that ended with a restart can also end just now, but not after this agent's start
@@ -504,7 +530,7 @@ public final class Synchronisation {
         synchronised |= !away.hadPeers;
         if (isIncomplete()) { // agents that have all refused entries give each other no history
             if (now - missingNanos >= STALL_NANOS && (isInSync() || isAlone())) {
-                recover();
+                recover(away);
             }
             return;
         }

@@ -66,7 +66,7 @@ class ReserveFormatTest {
         Message.Nodes request = new Message.Nodes(0, 0, Children.of(hashes));
 
         assertEquals(16, respond(request).size());
-        swarm.agent(0).sync().onRefused(5);
+        swarm.agent(0).sync().onRefused(Hash.ZERO, 5);
         assertEquals(16, respond(request).size());
     }
 

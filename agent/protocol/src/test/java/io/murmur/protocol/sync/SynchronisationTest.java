@@ -14,6 +14,9 @@ import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.MutableContext;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Origin;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.testing.TestContext;
@@ -28,7 +31,13 @@ class SynchronisationTest {
 
     private final TestContext context = new TestContext(1, 1);
     private final MutableContext local = context.local;
-    private final Synchronisation sync = new Synchronisation(local, GossipSettings.lan(), Extension.NONE);
+    private final Synchronisation sync = new Synchronisation(local, GossipSettings.lan(), new Extension() {
+        @Override
+        public boolean hasOtherGroups() {
+            return inTree;
+        }
+    });
+    private boolean inTree;
 
     enum Input {
         MATCH_CURRENT,
@@ -61,7 +70,7 @@ class SynchronisationTest {
                 case MATCH_RETURNING -> match(until(3_600));
                 case MATCH_INCOMPLETE -> match(History.NONE);
                 case DIFFER -> sync.onResponse(Version.NEVER);
-                case REFUSE -> sync.onRefused(Version.of(local.wallMillis(), 0));
+                case REFUSE -> sync.onRefused(entry().key(), entry().version());
                 case WITHHOLD -> {
                     local.replica(local::state);
                     sync.onWithheld();
@@ -80,6 +89,11 @@ class SynchronisationTest {
         if (sync.onHistory(theirs, PEER)) {
             endRejoin();
         }
+    }
+
+    private Entry entry() {
+        Origin origin = new Origin(Version.of(local.wallMillis(), 0), PEER, Scope.SWARM);
+        return Entry.put(origin, Swarm.bytes("key"), new byte[0], local.tools().hasher());
     }
 
     private void endRejoin() {
@@ -140,6 +154,16 @@ class SynchronisationTest {
         }
 
         assertEquals(Long.MAX_VALUE, sync.completeMillis());
+    }
+
+    @Test
+    void inATreeAMatchWithAMemberThatLacksTheSameEntryIsNoRecovery() {
+        inTree = true;
+        start(History.NONE);
+
+        assertEquals(INCOMPLETE, after(Input.REFUSE, Input.MINUTE, Input.MINUTE, Input.MATCH_CURRENT));
+        local.state(local.state().apply(List.of(entry())));
+        assertEquals(CURRENT, after(Input.SECOND, Input.MATCH_CURRENT));
     }
 
     @Test

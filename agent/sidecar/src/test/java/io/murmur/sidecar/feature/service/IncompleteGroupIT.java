@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A tree in which only the first agent has room for the entries. */
-@Timeout(120)
+@Timeout(240)
 @Tag("thorough")
 class IncompleteGroupIT {
     @AutoClose
