@@ -4,6 +4,7 @@ import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.host.store.ContentStore;
@@ -32,15 +33,16 @@ final class LargeValues {
     /**
      * Stores a value, then writes the entry that refers to it.
      *
+     * @param replaced supplies the key's visible entry, if any
      * @param writeEntry writes the entry, given the value's hash
      */
-    CompletableFuture<Outcome> write(byte[] value, Function<Hash, CompletableFuture<Outcome>> writeEntry) {
+    CompletableFuture<Outcome> write(byte[] value, Supplier<@Nullable Entry> replaced, Function<Hash, CompletableFuture<Outcome>> writeEntry) {
         Hash content = new Hasher().value(value, 0, value.length);
         Bytes bytes = Bytes.copyOf(value, 0, value.length);
         contents.claim(content);
         if (!contents.put(content, bytes)) {
             sweep();
-            if (!contents.put(content, bytes)) {
+            if (!contents.put(content, bytes, freedBy(replaced.get()))) {
                 contents.release(content);
                 return CompletableFuture.completedFuture(new Outcome.Rejected(WriteRejection.FULL));
             }
@@ -76,11 +78,22 @@ final class LargeValues {
 
     /** Removes the values that no visible entry refers to. An owner that returns serves its own again. */
     void sweep() {
-        contents.sweep(() -> {
-            View now = view.get();
-            return Stream.of(now.state(), now.home())
-                    .flatMap(state -> StreamSupport.stream(state.trie().spliterator(), false))
-                    .filter(entry -> entry.kind() == Kind.REFERENCE && now.isVisible(entry));
-        });
+        contents.sweep(this::references);
+    }
+
+    /** Returns the bytes that replacing an entry frees. A value that another key shares stays. */
+    private long freedBy(@Nullable Entry old) {
+        if (old == null || old.kind() != Kind.REFERENCE) {
+            return 0;
+        }
+        boolean shared = references().anyMatch(entry -> entry.reference().equals(old.reference()) && !entry.key().equals(old.key()));
+        return shared ? 0 : old.referenceBytes();
+    }
+
+    private Stream<Entry> references() {
+        View now = view.get();
+        return Stream.of(now.state(), now.home())
+                .flatMap(state -> StreamSupport.stream(state.trie().spliterator(), false))
+                .filter(entry -> entry.kind() == Kind.REFERENCE && now.isVisible(entry));
     }
 }

@@ -15,6 +15,7 @@ import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Refused;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
@@ -327,7 +328,7 @@ public final class Node implements AutoCloseable {
     /** Writes a large value, which is gossiped by reference. */
     public CompletableFuture<Outcome> putLarge(
             byte[] key, byte[] value, Scope scope, Lifetime lifetime, Condition condition) {
-        return values.write(value, content -> {
+        return values.write(value, () -> view().find(scope, scope.position(key, new Hasher())), content -> {
             EntryDraft.LargeValue reference = new EntryDraft.LargeValue(content, value.length);
             return writes().write(new EntryDraft(Bytes.of(key), reference, scope, lifetime), condition);
         });

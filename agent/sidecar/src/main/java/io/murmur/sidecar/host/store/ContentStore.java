@@ -73,9 +73,18 @@ public final class ContentStore {
     }
 
     /** Stores a value of a local write. Returns false if it does not fit. */
-    public synchronized boolean put(Hash content, Bytes value) {
+    public boolean put(Hash content, Bytes value) {
+        return put(content, value, 0);
+    }
+
+    /**
+     * Stores a value in place of one that the next sweep removes. Until then, the store may exceed its own limit by that
+     * one's length. A value that is no longer than the old one also fits beyond the swarm's capacity.
+     */
+    public synchronized boolean put(Hash content, Bytes value, long replacedBytes) {
         surplus.remove(content);
-        return store(content, value, bytes + value.length() <= writableBytes);
+        long growth = value.length() - replacedBytes;
+        return store(content, value, bytes + growth <= (growth <= 0 ? bytesMax : writableBytes));
     }
 
     /** Stores a value from another agent, if it fits. */

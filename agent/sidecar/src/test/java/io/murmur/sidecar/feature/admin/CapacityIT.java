@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.admin;
 
+import static io.murmur.sidecar.api.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -103,6 +104,26 @@ class CapacityIT {
             assertTrue(CommandRun.at(ben, remedy).expectError(1).contains("An issuer"));
             CommandRun.at(ada, remedy).expect(0);
             Eventually.until(() -> !ben.node().budget().isSmall());
+        }
+    }
+
+    @Test
+    void aLargeValueIsReplacedAtTheCapacityUnlessThatTakesMoreRoom() throws Exception {
+        try (TestSwarm swarm = new TestSwarm("limits: {contents: 80000B}")) {
+            Sidecar agent = swarm.start();
+            Requests api = Requests.to(agent);
+            String path = "/v1/entries/40000/0";
+            assertEquals(2, fill(agent, 40_000));
+            for (String letter : List.of("a", "b", "c")) {
+                assertEquals(200, api.put(path, letter.repeat(40_000)).statusCode());
+                assertTrue(agent.node().budget().contentBytes() <= 120_000);
+            }
+            assertProblem(507, api.put(path, "d".repeat(40_001)));
+
+            CommandRun.at(agent, "capacity", "1MiB", "--large-values=20KiB").expect(0);
+            assertEquals(200, api.put(path, "e".repeat(30_000)).statusCode());
+            assertEquals(200, api.put("/v1/entries/twin", "e".repeat(30_000)).statusCode());
+            assertProblem(507, api.put(path, "f".repeat(30_000)));
         }
     }
 
