@@ -59,6 +59,26 @@ public record HeapShares(long heapBytes, Limits entries, Limits home, long conte
                 Math.min(contentBytes, 1L << 39));
     }
 
+    /** Returns what fits whatever the size of the entries, if a lowered setting limits them, and else {@link #holds}. */
+    public Capacity surelyHolds() {
+        Capacity most = holds();
+        long bytes = Math.min(most.entryBytes(), Math.min(ofStateSetting(), ofEntriesSetting()));
+        return new Capacity(Math.max(Capacity.ENTRY_BYTES_MIN, bytes), most.contentBytes());
+    }
+
+    private long ofStateSetting() {
+        return entries.stateBytesMax() < Limits.DEFAULT.stateBytesMax() ? entries.stateBytesMax() : Long.MAX_VALUE;
+    }
+
+    private long ofEntriesSetting() {
+        return entries.entriesMax() < Limits.DEFAULT.entriesMax() ? Limits.memoryBytes(entries.entriesMax(), 0) : Long.MAX_VALUE;
+    }
+
+    /** Returns whether a lowered setting can stop entries before the heap does. */
+    public boolean isLimitedBySetting() {
+        return Math.min(ofStateSetting(), ofEntriesSetting()) < entries.memoryBytesMax();
+    }
+
     /** Returns the limits on writes in a swarm with a capacity, which replaces the heap's share but no setting. */
     public static Limits writable(Config config, Capacity swarm) {
         long ofSetting = config.limits().heap().bytes() == 0
@@ -82,12 +102,16 @@ public record HeapShares(long heapBytes, Limits entries, Limits home, long conte
 
     /** Describes the agent's capacity, for the log. */
     public String capacity() {
+        String setting = ofStateSetting() < ofEntriesSetting()
+                ? "limits.state is " + size(entries.stateBytesMax())
+                : "limits.entries is " + entries.entriesMax();
+        boolean lowered = isLimitedBySetting();
         return String.format(
                 Locale.ROOT,
-                "a heap of %d MiB fits %s of entries and %s of large values",
+                "a heap of %d MiB fits %s of entries and %s of large values%s",
                 Math.round(heapBytes * Platform.CURRENT.objectScale() / MEBI),
-                size(Math.min(entries.memoryBytesMax(), entries.stateBytesMax())),
-                size(contentBytes));
+                size(Math.min(entries.memoryBytesMax(), lowered ? Long.MAX_VALUE : entries.stateBytesMax())),
+ size(contentBytes), lowered ? ", but " + setting : "");
     }
 
     private static String size(long bytes) {
@@ -97,6 +121,9 @@ public record HeapShares(long heapBytes, Limits entries, Limits home, long conte
     /** Describes the capacity, and how to raise it. */
     @Override
     public String toString() {
+        if (isLimitedBySetting()) {
+            return capacity();
+        }
         return capacity() + "; raise it with -Xmx in " + Platform.CURRENT.optionsVariable()
                 + ", and limits.heap if it is set";
     }

@@ -175,7 +175,7 @@ public final class Sidecar implements AutoCloseable {
     private static HeapShares heap(Config config) {
         HeapShares heap = HeapShares.of(config);
         if (heap.isTooSmallFor(config)) {
-            boolean configured = !config.limits().equals(Config.DEFAULT.limits());
+            boolean configured = !config.limits().equals(Config.DEFAULT.limits()) && !heap.isLimitedBySetting();
             LOG.log(
                     Logger.Level.INFO,
                     configured ? "the heap is too small for the configured limits: " + heap : heap.capacity());

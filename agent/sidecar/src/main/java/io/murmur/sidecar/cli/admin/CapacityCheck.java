@@ -27,8 +27,10 @@ public record CapacityCheck(CapacityDocument capacity) {
         AmountDocument used = capacity.used();
         long percent = 100 * used.entryBytes() / limit.entryBytes();
         long ownPercent = (long) (100 * capacity.fill());
-        return "capacity: entries take " + Capacity.size(used.entryBytes()) + " of " + Capacity.size(limit.entryBytes())
-                + " (" + percent + " %"
+        // Under a lowered setting, an agent may hold more than it is sure to.
+        boolean holdsMore = capacity.swarm() == null && percent > ownPercent + 1;
+        return "capacity: entries take " + Capacity.size(used.entryBytes()) + (holdsMore ? " of at least " : " of ") + Capacity.size(limit.entryBytes())
+                + " (" + (holdsMore ? ownPercent : percent) + " %"
                 + (ownPercent > percent + 1 ? ", and " + ownPercent + " % of this agent's limits" : "")
                 + "), large values " + Capacity.size(used.largeValueBytes()) + " of "
                 + Capacity.size(limit.largeValueBytes())

@@ -49,7 +49,7 @@ public record CapacityRoutes(Node node, SwarmCapacity capacity) implements Featu
                 200,
                 new CapacityDocument(
                         swarm == null ? null : AmountDocument.of(swarm),
-                        AmountDocument.of(budget.heap().holds()),
+                        AmountDocument.of(budget.heap().surelyHolds()),
                         new AmountDocument(Limits.memoryBytes(state.size(), state.bytes()), budget.contentBytes()),
                         budget.fill(),
                         budget.isSmall()));

@@ -55,7 +55,7 @@ public final class MemoryBudget {
     /** Returns whether the swarm's writers may store more than this agent is sized for. */
     public boolean isSmall() {
         Capacity now = swarm;
-        return now != null && heap.holds().isBelow(now);
+        return now != null && heap.surelyHolds().isBelow(now);
     }
 
     /** Makes writes stop at the swarm's capacity. Completes when that is in effect. */
@@ -63,7 +63,7 @@ public final class MemoryBudget {
         if (!next.equals(swarm)) {
             swarm = next;
             if (isSmall()) {
-                LOG.log(Logger.Level.WARNING, warning(next, heap.holds()));
+                LOG.log(Logger.Level.WARNING, warning(next, heap.surelyHolds()));
             } else {
                 LOG.log(Logger.Level.DEBUG, "the swarm''s capacity is {0}", next);
             }

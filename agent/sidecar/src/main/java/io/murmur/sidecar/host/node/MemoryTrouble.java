@@ -61,7 +61,7 @@ public final class MemoryTrouble implements Observer {
         Capacity swarm = budget.swarm();
         // A larger capacity helps neither a small agent, nor one that lacks entries or is full of its own.
         return swarm == null
-                        || budget.isSmall()
+                        || budget.heap().holds().isBelow(swarm)
                         || view.isIncomplete()
                         || view.home().fill() > 14 / 16.0
                 ? "its limits: " + budget.heap()

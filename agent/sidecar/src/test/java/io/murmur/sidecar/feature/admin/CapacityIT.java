@@ -128,6 +128,24 @@ class CapacityIT {
     }
 
     @Test
+    void anAgentWithALoweredSettingIsSmall() throws Exception {
+        try (TestSwarm swarm = new TestSwarm("api: {writeWait: 30s}")) {
+            Sidecar plain = swarm.start();
+            Sidecar bytes = swarm.start("limits: {state: 300KiB}");
+            Sidecar count = swarm.start("limits: {entries: 1000}");
+            swarm.awaitMembers();
+            CommandRun.soon(plain, "capacity", "2MiB");
+            awaitCapacity(2 * MEBI, swarm.agents());
+
+            assertFalse(plain.node().budget().isSmall());
+            assertTrue(CommandRun.soon(bytes, "capacity").contains("sized for 300 KiB"));
+            assertTrue(CommandRun.soon(count, "capacity").contains("sized for 250 KiB"));
+            assertTrue(bytes.node().budget().heap().toString().endsWith("but limits.state is 300 KiB"));
+            assertTrue(count.node().budget().heap().toString().endsWith("but limits.entries is 1000"));
+        }
+    }
+
+    @Test
     void aMemberWithoutAPermitCannotChangeIt() throws Exception {
         try (InitSwarm swarm = new InitSwarm(folder)) {
             Sidecar ada = swarm.start("ada", HEAP_OF_12_MIB);
