@@ -309,7 +309,7 @@ final class Features {
         add(Feature.every(
                 1,
                 () -> isolation.tick(node.config().agent().join(), node.view().isWaiting())));
-        add(Feature.every(1, () -> memory.check(node.view(), node.budget())));
+        add(Feature.every(1, () -> memory.check(node)));
         add(Feature.every(1, () -> overload.tick(node.takeStallNanos())));
         add(Feature.every(1, () -> refusals.tick(node.view().roster())));
     }

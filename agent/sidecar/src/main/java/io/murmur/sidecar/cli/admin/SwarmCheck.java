@@ -96,7 +96,7 @@ record SwarmCheck(
                 "store: " + member + " cannot save to its disk, so it does not vote. Free or repair that disk";
             case MEMORY ->
                 "memory: " + member + " is full or nearly full, so it may reject writes and miss those of others."
-                        + " Delete entries, or raise the limit that `murmur capacity` shows there";
+                        + " `murmur health` there says whether to wait, delete entries or raise a limit";
             case CAPACITY ->
                 "warning: " + member + " is sized for less than the swarm's capacity, and stops serving if the state"
                         + " outgrows it. Raise its heap and any limits that you have set, or lower the capacity to"

@@ -48,6 +48,22 @@ public final class MemoryBudget {
         return writable.fill(state.size(), state.bytes());
     }
 
+    /** Says how to make room. It follows the kernel's rule for collecting tombstones early. */
+    public String advice() {
+        State state = node.view().state();
+        Limits limits = writable;
+        double deleted = limits.fill(state.tombstones(), state.tombstoneBytes());
+        double live = limits.fill(state.size() - state.tombstones(), state.bytes() - state.tombstoneBytes());
+        // Below 7/8 another limit was reached, and beyond a lowered one a sixteenth is not enough.
+        if (fill() < 7 / 8.0 || live > 1 || (deleted >= 1 / 16.0 && live > 15 / 16.0)) {
+            return "delete entries";
+        }
+        return deleted >= 1 / 16.0
+                ? "wait about a minute (or gossip.tombstone, if set) until deleted keys are collected"
+                : "delete entries (if they are small, at least a sixteenth of the limit; deleted keys take "
+                        + (int) (100 * deleted) + " %)";
+    }
+
     public long contentBytes() {
         return store.contents().bytes();
     }

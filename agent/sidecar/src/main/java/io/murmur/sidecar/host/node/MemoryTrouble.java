@@ -8,14 +8,19 @@ import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.State;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
+import java.util.function.DoubleSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Raises {@link Trouble#MEMORY} while an agent rejects writes for lack of capacity, or soon will. */
 public final class MemoryTrouble implements Observer {
     private final Troubles troubles;
     private volatile boolean rejected;
 
-    /** Whether an entry was rejected since the trouble was raised. */
-    private boolean full;
+    /** The fill at the last rejection, or NaN once there is more room than then. */
+    private volatile double rejectedFill = Double.NaN;
+
+    /** Null until the first check, because observers exist before their node. */
+    private volatile @Nullable DoubleSupplier currentFill;
 
     public MemoryTrouble(Troubles troubles) {
         this.troubles = troubles;
@@ -23,30 +28,36 @@ public final class MemoryTrouble implements Observer {
 
     @Override
     public void event(Event event) {
-        rejected |= (event instanceof Event.WriteRejected(WriteRejection reason) && reason == WriteRejection.FULL)
-                || (event instanceof Event.EntryIgnored ignored && ignored.reason() == IgnoreReason.FULL);
-    }
-
-    /** Raises the trouble above 15/16 of a limit or after a rejection, and clears it at 14/16. Called periodically. */
-    public void check(View view, MemoryBudget budget) {
-        boolean refuses = rejected || view.isIncomplete();
-        rejected = false;
-        double fill = Math.max(budget.fill(), view.home().fill());
-        if (refuses || fill > 15 / 16.0) {
-            full |= refuses;
-            String state = full || fill > 1 ? "the agent is full: it rejects writes" : "the agent is nearly full";
-            troubles.raise(Trouble.MEMORY, state + advice(view) + " or raise " + reachedLimit(view, budget));
-        } else if (fill <= 14 / 16.0) {
-            full = false;
-            troubles.clear(Trouble.MEMORY, "the agent is no longer full");
+        if ((event instanceof Event.WriteRejected(WriteRejection reason) && reason == WriteRejection.FULL)
+                || (event instanceof Event.EntryIgnored ignored && ignored.reason() == IgnoreReason.FULL)) {
+            rejected = true;
+            DoubleSupplier fill = currentFill; // a deletion may follow before the next check
+            rejectedFill = fill == null ? Double.NaN : fill.getAsDouble();
         }
     }
 
-    private static String advice(View view) {
-        State state = view.state();
-        return state.tombstones() > state.size() / 4
-                ? "; deleted keys take the room, so wait until their tombstones are collected,"
-                : "; delete entries";
+    /** Raises the trouble above 15/16 of a limit or after a rejection, and clears it at 14/16. Called periodically. */
+    public void check(Node node) {
+        View view = node.view();
+        MemoryBudget budget = node.budget();
+        DoubleSupplier current = () -> Math.max(budget.fill(), node.view().home().fill());
+        currentFill = current;
+        double fill = current.getAsDouble();
+        boolean refuses = rejected || view.isIncomplete();
+        if (rejected && Double.isNaN(rejectedFill)) {
+            rejectedFill = fill;
+        } else if (fill < rejectedFill) {
+            rejectedFill = Double.NaN;
+        }
+        rejected = false;
+        if (refuses || fill > (troubles.reason(Trouble.MEMORY).isEmpty() ? 15 : 14) / 16.0) {
+            boolean full = refuses || fill >= rejectedFill || fill > 1;
+            String state = full ? "the agent is full: it rejects writes; " : "the agent is nearly full; ";
+            troubles.raise(Trouble.MEMORY, state + budget.advice() + ", or raise " + reachedLimit(view, budget));
+        } else {
+            rejectedFill = Double.NaN;
+            troubles.clear(Trouble.MEMORY, "the agent is no longer full");
+        }
     }
 
     private static String reachedLimit(View view, MemoryBudget budget) {

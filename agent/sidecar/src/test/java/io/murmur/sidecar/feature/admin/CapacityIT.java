@@ -146,6 +146,37 @@ class CapacityIT {
     }
 
     @Test
+    void aFullAgentSaysWhetherToDeleteMoreOrToWait() throws Exception {
+        try (TestSwarm swarm = new TestSwarm("limits: {entries: 100}")) {
+            Sidecar agent = swarm.start();
+            Requests api = Requests.to(agent);
+            fill(agent, 1);
+            for (int i = 0; i < 10; i++) {
+                assertEquals(200, api.delete("/v1/entries/1/" + i).statusCode());
+                if (i == 3 || i == 9) {
+                    String advice = i == 3 ? "a sixteenth of the limit; deleted keys take 4 %" : "wait about a minute";
+                    assertTrue(api.put("/v1/entries/new", "x").body().contains(advice), advice);
+                    TestSwarm.awaitTrouble(agent, Trouble.MEMORY, advice);
+                }
+            }
+        }
+    }
+
+    @Test
+    void anAgentWithRoomAgainNoLongerSaysThatItRejectsWrites() throws Exception {
+        try (TestSwarm swarm = new TestSwarm("limits: {state: 200KiB}")) {
+            Sidecar agent = swarm.start();
+            fill(agent, 4_000);
+            TestSwarm.awaitTrouble(agent, Trouble.MEMORY, "it rejects writes");
+            // To between 14/16 and 15/16, where the problem stays.
+            for (int i = 0; agent.node().budget().fill() > 15 / 16.0; i++) {
+                assertEquals(200, Requests.to(agent).delete("/v1/entries/4000/" + i).statusCode());
+            }
+            TestSwarm.awaitTrouble(agent, Trouble.MEMORY, "nearly full");
+        }
+    }
+
+    @Test
     void aMemberWithoutAPermitCannotChangeIt() throws Exception {
         try (InitSwarm swarm = new InitSwarm(folder)) {
             Sidecar ada = swarm.start("ada", HEAP_OF_12_MIB);
