@@ -19,7 +19,6 @@ import io.murmur.sidecar.feature.admin.CapacityDocuments.CapacityDocument;
 import io.murmur.sidecar.host.node.MemoryBudget;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.trust.access.AccessRole;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** The routes that show and change the swarm's capacity. */
@@ -58,7 +57,7 @@ public record CapacityRoutes(Node node, SwarmCapacity capacity) implements Featu
     private ApiResponse change(ApiRequest request) throws ApiException {
         Capacity next;
         try {
-            next = Json.read(new String(request.body(), StandardCharsets.UTF_8), CapacityChangeDocument.class)
+            next = Json.readStrictly(request.body(), CapacityChangeDocument.class)
                     .capacity();
         } catch (IllegalArgumentException e) {
             throw ApiException.badRequest(String.valueOf(e.getMessage()));

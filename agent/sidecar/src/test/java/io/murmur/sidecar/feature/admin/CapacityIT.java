@@ -177,6 +177,17 @@ class CapacityIT {
     }
 
     @Test
+    void aMisspeltFieldChangesNothing() throws Exception {
+        try (TestSwarm swarm = new TestSwarm()) {
+            Sidecar agent = swarm.start();
+            var response = Requests.to(agent).put("/v1/capacity", "{\"entryBytes\": 1048576, \"largeValuesBytes\": 1}");
+            assertProblem(400, response);
+            assertTrue(response.body().contains("largeValuesBytes"), response::body);
+            assertNull(agent.node().budget().swarm());
+        }
+    }
+
+    @Test
     void aMemberWithoutAPermitCannotChangeIt() throws Exception {
         try (InitSwarm swarm = new InitSwarm(folder)) {
             Sidecar ada = swarm.start("ada", HEAP_OF_12_MIB);
