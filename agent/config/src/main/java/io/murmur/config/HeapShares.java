@@ -71,7 +71,9 @@ public record HeapShares(long heapBytes, Limits entries, Limits home, long conte
     }
 
     private long ofEntriesSetting() {
-        return entries.entriesMax() < Limits.DEFAULT.entriesMax() ? Limits.memoryBytes(entries.entriesMax(), 0) : Long.MAX_VALUE;
+        return entries.entriesMax() < Limits.DEFAULT.entriesMax()
+                ? Limits.memoryBytes(entries.entriesMax(), 0)
+                : Long.MAX_VALUE;
     }
 
     /** Returns whether a lowered setting can stop entries before the heap does. */
@@ -111,7 +113,8 @@ public record HeapShares(long heapBytes, Limits entries, Limits home, long conte
                 "a heap of %d MiB fits %s of entries and %s of large values%s",
                 Math.round(heapBytes * Platform.CURRENT.objectScale() / MEBI),
                 size(Math.min(entries.memoryBytesMax(), lowered ? Long.MAX_VALUE : entries.stateBytesMax())),
- size(contentBytes), lowered ? ", but " + setting : "");
+                size(contentBytes),
+                lowered ? ", but " + setting : "");
     }
 
     private static String size(long bytes) {

@@ -64,9 +64,10 @@ public final class AgentCalls {
             case FULL ->
                 Problem.of(
                         ProblemKind.FULL,
-                        node.budget().advice() + ", or raise " + (node.budget().swarm() == null
-                                ? "the agent's limits or memory"
-                                : "the limit that `murmur capacity` shows"));
+                        node.budget().advice() + ", or raise "
+                                + (node.budget().swarm() == null
+                                        ? "the agent's limits or memory"
+                                        : "the limit that `murmur capacity` shows"));
             case BUSY -> Problem.of(ProblemKind.BUSY, "earlier writes are waiting to be gossiped; retry later");
             case LEAVING -> Problem.of(ProblemKind.LEAVING, "write to another agent");
             case CLOCK -> Problem.of(ProblemKind.CLOCK, node.troubles().reason(Trouble.CLOCK));

@@ -29,7 +29,8 @@ public record CapacityCheck(CapacityDocument capacity) {
         long ownPercent = (long) (100 * capacity.fill());
         // Under a lowered setting, an agent may hold more than it is sure to.
         boolean holdsMore = capacity.swarm() == null && percent > ownPercent + 1;
-        return "capacity: entries take " + Capacity.size(used.entryBytes()) + (holdsMore ? " of at least " : " of ") + Capacity.size(limit.entryBytes())
+        return "capacity: entries take " + Capacity.size(used.entryBytes()) + (holdsMore ? " of at least " : " of ")
+                + Capacity.size(limit.entryBytes())
                 + " (" + (holdsMore ? ownPercent : percent) + " %"
                 + (ownPercent > percent + 1 ? ", and " + ownPercent + " % of this agent's limits" : "")
                 + "), large values " + Capacity.size(used.largeValueBytes()) + " of "

@@ -100,7 +100,7 @@ record SwarmCheck(
             case CAPACITY ->
                 "warning: " + member + " is sized for less than the swarm's capacity, and stops serving if the state"
                         + " outgrows it. Raise its heap and any limits that you have set, or lower the capacity to"
- + " what `murmur capacity` shows there";
+                        + " what `murmur capacity` shows there";
             case HORIZON ->
                 "horizon: " + member + " shortens the swarm's horizon for lack of room, so a partition may undo"
                         + " deletions. Raise its heap and limits, or delete fewer keys";

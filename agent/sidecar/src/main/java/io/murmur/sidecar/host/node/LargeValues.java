@@ -36,7 +36,8 @@ final class LargeValues {
      * @param replaced supplies the key's visible entry, if any
      * @param writeEntry writes the entry, given the value's hash
      */
-    CompletableFuture<Outcome> write(byte[] value, Supplier<@Nullable Entry> replaced, Function<Hash, CompletableFuture<Outcome>> writeEntry) {
+    CompletableFuture<Outcome> write(
+            byte[] value, Supplier<@Nullable Entry> replaced, Function<Hash, CompletableFuture<Outcome>> writeEntry) {
         Hash content = new Hasher().value(value, 0, value.length);
         Bytes bytes = Bytes.copyOf(value, 0, value.length);
         contents.claim(content);
@@ -86,7 +87,9 @@ final class LargeValues {
         if (old == null || old.kind() != Kind.REFERENCE) {
             return 0;
         }
-        boolean shared = references().anyMatch(entry -> entry.reference().equals(old.reference()) && !entry.key().equals(old.key()));
+        boolean shared = references()
+                .anyMatch(entry -> entry.reference().equals(old.reference())
+                        && !entry.key().equals(old.key()));
         return shared ? 0 : old.referenceBytes();
     }
 

@@ -40,7 +40,8 @@ public final class MemoryTrouble implements Observer {
     public void check(Node node) {
         View view = node.view();
         MemoryBudget budget = node.budget();
-        DoubleSupplier current = () -> Math.max(budget.fill(), node.view().home().fill());
+        DoubleSupplier current =
+                () -> Math.max(budget.fill(), node.view().home().fill());
         currentFill = current;
         double fill = current.getAsDouble();
         boolean refuses = rejected || view.isIncomplete();

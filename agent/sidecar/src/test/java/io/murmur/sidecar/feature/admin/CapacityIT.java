@@ -170,7 +170,8 @@ class CapacityIT {
             TestSwarm.awaitTrouble(agent, Trouble.MEMORY, "it rejects writes");
             // To between 14/16 and 15/16, where the problem stays.
             for (int i = 0; agent.node().budget().fill() > 15 / 16.0; i++) {
-                assertEquals(200, Requests.to(agent).delete("/v1/entries/4000/" + i).statusCode());
+                assertEquals(
+                        200, Requests.to(agent).delete("/v1/entries/4000/" + i).statusCode());
             }
             TestSwarm.awaitTrouble(agent, Trouble.MEMORY, "nearly full");
         }
