@@ -8,6 +8,7 @@ import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.host.TreeLinks;
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedKey;
 import io.murmur.protocol.state.Scope;
@@ -129,13 +130,19 @@ final class Rejoin implements Supplier<State> {
             retryNanos = local.nowNanos()
                     + (doublings == 0 ? delayNanos : local.random().jittered(delayNanos));
             local.send(reply.to(), new Message.Fetch(History.CONTENT, 0), reply.reach());
+            Member other = doublings > 1 ? local.randomPeer() : null;
+            if (other != null) { // the peer whose datagrams arrive first may never have a history
+                local.send(other.address(), new Message.Fetch(History.CONTENT, 0));
+            }
         }
     }
 
     /** Handles a peer's history. Returns false if the agent merges instead of rejoining. */
     boolean onHistory(@Nullable History theirs, DatagramReader header, Reply reply) {
         long millis = Version.millis(header.watermark());
-        if (theirs == null && watermark == Version.NEVER) {
+        if (theirs == null
+                && watermark == Version.NEVER
+                && header.watermark() > local.state().watermark()) {
             progressNanos = local.nowNanos();
             if (progressNanos - startedNanos < MERGE_NANOS) {
                 return true;

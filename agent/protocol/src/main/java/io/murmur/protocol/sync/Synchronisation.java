@@ -436,7 +436,9 @@ public final class Synchronisation {
     private void requestHistory(Returning away, long peer) {
         Member member = local.roster().find(peer);
         long intervalNanos = synchronised ? SECOND : timing.hotIntervalNanos();
-        if (member != null && local.nowNanos() - away.requestedNanos >= local.memberTimeoutNanos(intervalNanos)) {
+        boolean due = local.nowNanos() - away.requestedNanos >= local.memberTimeoutNanos(intervalNanos);
+        // The peer that matches first in every round may never have a history, so a retry skips some.
+        if (member != null && due && (away.requested == 0 || local.random().nextInt(2) == 0)) {
             away.requested = peer;
             away.requestedNanos = local.nowNanos();
             local.send(member.address(), new Message.Fetch(History.CONTENT, 0));
