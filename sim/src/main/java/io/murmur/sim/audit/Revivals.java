@@ -60,13 +60,13 @@ final class Revivals {
             } else if (copies.excuse == null && deletion != null && isMissed(copies, deletion)) {
                 copies.excuse = excuse(copies, deletion);
             }
-            if (copies.excuse == Limit.OFFLINE_WRITE && deletion != null && copies.arrived.intersects(deletion.disks)) {
+            if (copies.excuse != null && deletion != null && copies.arrived.intersects(deletion.disks)) {
                 // the key has returned, so a stale agent's later value of it wins too
                 entries.stream()
                         .filter(later -> later.excuse == null
                                 && deletion.equals(later.deletion)
                                 && later.entry.supersedes(copies.entry))
-                        .forEach(later -> later.excuse = Limit.OFFLINE_WRITE);
+                        .forEach(later -> later.excuse = copies.excuse);
             }
         }
     }

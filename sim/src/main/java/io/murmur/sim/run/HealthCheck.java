@@ -123,7 +123,9 @@ final class HealthCheck implements Expectation {
                 healthy = true;
                 overfull = true;
                 over = true;
-            } else if (failing(HealthCheck::hasSpare).findAny().isPresent()) {
+            } else if (failing(agent -> hasSpare(agent) || !Room.isShort(agent))
+                    .findAny()
+                    .isPresent()) {
                 trouble = "an agent has no room for a write";
             } else {
                 window = null;
