@@ -220,7 +220,7 @@ metrics:
     requirement_level: recommended
     brief: The fraction that entries take of the tightest limit on the agent's writes. Other agents' writes can raise it above 1.
     instrument: gauge
-    unit: "1"
+    unit: "{limit}"
     annotations: {code_generation: {metric_value_type: double}, murmur: {basic: {}}}
     entity_associations: [murmur.agent]
   - name: murmur.content.fetches

@@ -1240,7 +1240,7 @@ public final class MurmurMetrics {
             "murmur.state.utilization",
             Instrument.GAUGE,
             true,
-            "1",
+            "{limit}",
             "The fraction that entries take of the tightest limit on the agent's writes. Other agents' writes can raise it above 1.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
@@ -2277,7 +2277,7 @@ public final class MurmurMetrics {
         return meter.upDownCounterBuilder(STATE_USAGE.name()).setUnit(STATE_USAGE.unit()).setDescription(STATE_USAGE.brief());
     }
 
-    /** The fraction that entries take of the tightest limit on the agent's writes. Other agents' writes can raise it above 1. Unit: {@code 1}. */
+    /** The fraction that entries take of the tightest limit on the agent's writes. Other agents' writes can raise it above 1. Unit: {@code {limit}}. */
     public static DoubleGaugeBuilder stateUtilization(Meter meter) {
         return meter.gaugeBuilder(STATE_UTILIZATION.name()).setUnit(STATE_UTILIZATION.unit()).setDescription(STATE_UTILIZATION.brief());
     }
