@@ -129,11 +129,12 @@ final class Rejoin implements Supplier<State> {
             long delayNanos = gossip.settings().intervalNanos() << doublings;
             retryNanos = local.nowNanos()
                     + (doublings == 0 ? delayNanos : local.random().jittered(delayNanos));
-            local.send(reply.to(), new Message.Fetch(History.CONTENT, 0), reply.reach());
-            Member other = doublings > 1 ? local.randomPeer() : null;
-            if (other != null) { // the peer whose datagrams arrive first may never have a history
-                local.send(other.address(), new Message.Fetch(History.CONTENT, 0));
-            }
+            // The peer whose datagrams arrive first may never have a history.
+            Member other = doublings > 1 && unanswered % 2 == 1 ? local.randomPeer() : null;
+            local.send(
+                    other == null ? reply.to() : other.address(),
+                    new Message.Fetch(History.CONTENT, 0),
+                    other == null ? reply.reach() : Scope.GROUP);
         }
     }
 

@@ -112,7 +112,7 @@ class ErasureTest {
         push(1, tombstone);
         assertEquals("value", keys.read(1, "key"));
         swarm.run(SECOND);
-        assertTrue(stored(1, entry).supersedes(tombstone), "the owner was told");
+        assertTrue(stored(1, entry).supersedes(tombstone), "the owner was notified");
 
         swarm.network().heal();
         assertTrue(swarm.until(() -> keys.allRead("key", "value") && swarm.agrees(), 120 * SECOND));

@@ -93,7 +93,7 @@ public final class MemoryBudget {
         });
     }
 
-    /** Tells an operator that an agent is too small for its swarm. */
+    /** Returns the warning that an agent is too small for its swarm. */
     public static String warning(Capacity swarm, Capacity own) {
         return "this agent is sized for " + own + ", but the swarm's capacity is " + swarm
                 + ". It stops serving if the state outgrows it: raise its heap (-Xmx) and any limits that you have set, or"
