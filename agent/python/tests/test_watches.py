@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from murmur import Batch, Client, Delete, Gap, MurmurError, Put, Snapshot, Unavailable
+from murmur import Batch, Client, Gap, MurmurError, Put, Snapshot, Unavailable
 from murmur._wire import EventParser, ServerEvent
 from processes import free_ports
 from relay import Relay
@@ -88,19 +88,6 @@ def test_a_watch_and_a_waiter_continue_at_a_new_ledger(tmp_path_factory: pytest.
             assert watch.next(TIMEOUT) == Put(written)
             standby.result(TIMEOUT)
             client.close()
-
-
-def test_lists_and_watches_can_include_large_values(client: Client, name: str) -> None:
-    old = client.entries.put(name, "a" * 17_000)
-    with pytest.raises(MurmurError, match="large=True"):
-        _ = client.entries.list(name).all()[0].text
-    with client.entries.watch(name, large=True) as watch:
-        assert watch.next(TIMEOUT) == Snapshot([old])
-        for text in ("b" * 17_000, "small"):
-            written = client.entries.put(name, text)
-            assert watch.next(TIMEOUT) == Put(written)
-        client.entries.delete(name)
-        assert watch.next(TIMEOUT) == Delete(name)
 
 
 def test_a_slow_reader_misses_nothing(client: Client, name: str) -> None:

@@ -36,7 +36,7 @@ Change: TypeAlias = Snapshot[T] | Put[T] | Delete
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """A gossiped entry. `content` is `None` for a large value in a list or a watch without `large`."""
+    """A gossiped entry. In a list or a watch, a large value has no `content` without `large`, or if unavailable."""
 
     key: str
     content: bytes | None
@@ -49,7 +49,8 @@ class Entry:
     @property
     def value(self) -> bytes:
         if self.content is None:
-            raise MurmurError(f"{self.key!r} has a large value: read it with get, or pass large=True", "large")
+            reason = "which is unavailable, or was listed without large=True: read it with get"
+            raise MurmurError(f"{self.key!r} has a large value, {reason}", "large")
         return self.content
 
     @property

@@ -9,8 +9,11 @@ from ..proofs import SignedProof
 from ..state import Change, Delete, Entry, Put
 from ..writes import Batch
 from .connection import AsyncConnection, Headers
+from .large import AsyncLargeWatch, AsyncListedValues
 from .pages import AsyncPages
 from .watch import AsyncCollectionFeed, AsyncWatch
+
+_FETCH_SECONDS = 5  # how long an agent waits for a large value that it lacks
 
 
 class AsyncEntries:
@@ -30,13 +33,19 @@ class AsyncEntries:
         return AsyncEntries(self._connection, scope, names or None)
 
     async def get(self, key: str) -> Entry | None:
-        target = self._target(key)
-        while document := await self._connection.find(target):
+        return await self._get(key, retry=True)
+
+    async def _get(self, key: str, *, retry: bool = False) -> Entry | None:
+        connection, target = self._connection, self._target(key)
+        while document := await connection.find(target):
             if document["kind"] == "inline":
                 return self._read(document)
             try:
                 headers = [(b"Accept", b"application/octet-stream"), *_condition(document["version"])]
-                return self._read(document, await self._connection.send("GET", target, "none", headers=headers))
+                if retry:
+                    return self._read(document, await connection.send("GET", target, "none", headers=headers))
+                timeout = connection.timeout + _FETCH_SECONDS
+                return self._read(document, await connection.attempt("GET", target, b"", headers, timeout))
             except (Conflict, NotFound):
                 continue  # the large value was replaced between the two requests
         return None
@@ -98,17 +107,23 @@ class AsyncEntries:
         return SignedProof._read(read_document(await self._connection.send("GET", target, "none", timeout=timeout)))
 
     def list(self, prefix: str = "", *, large: bool = False) -> AsyncPages[Entry]:
-        """Lists entries in order. Large values are omitted, unless `large` allows a further read for each."""
+        """Lists entries in order. Large values are omitted, unless `large` allows a further read for each.
+
+        An entry whose large value is unavailable has no `content`, and a warning is logged.
+        """
         target = extend("entries" + self._query, prefix=prefix or None)
-        return AsyncPages(self._connection, target, "entries", self._read, complete=self._whole if large else None)
+        complete = AsyncListedValues(self._get, self._connection.timeout).complete if large else None
+        return AsyncPages(self._connection, target, "entries", self._read, complete=complete)
 
     def watch(self, prefix: str = "", *, large: bool = False) -> AsyncWatch[Change[Entry]]:
-        """With `large`, an entry with a large value is read when it arrives, and may by then be a later version."""
-        target = extend("watch" + self._query, prefix=prefix or None)
-        return AsyncWatch(self._connection, AsyncCollectionFeed(target, self.list(prefix, large=large), self._change))
+        """With `large`, an entry with a large value is read when it arrives, and may by then be a later version.
 
-    async def _whole(self, entry: Entry) -> Entry | None:
-        return await self.get(entry.key) if entry.content is None else entry
+        Changes of other keys overtake a slow read. If the value is unavailable, the entry comes without `content`, and
+        again when the value is available.
+        """
+        target = extend("watch" + self._query, prefix=prefix or None)
+        feed = AsyncCollectionFeed(target, self.list(prefix), self._change)
+        return AsyncLargeWatch(self._connection, feed, self._get) if large else AsyncWatch(self._connection, feed)
 
     def _target(self, key: str) -> str:
         return f"entries/{escape(key)}{self._query}"

@@ -14,7 +14,7 @@ from .._clock import Deadline, backoff
 from .._trace import Traced
 from .._wire import Document, EventParser, ServerEvent, extend
 from ..errors import MurmurError, OutcomeUnknown, Unavailable
-from ..state import Change, Put, Snapshot
+from ..state import Change, Snapshot
 from .connection import Connection
 from .pages import Pages
 from .runtime import Background, Flag, finish, interrupt
@@ -22,10 +22,10 @@ from .runtime import Background, Flag, finish, interrupt
 T = TypeVar("T")
 
 _log = logging.getLogger("murmur")
-_BUFFERED_ITEMS = 256
+BUFFERED_ITEMS = 256
 
 
-def _with_context(item: T, event: ServerEvent) -> T:
+def with_context(item: T, event: ServerEvent) -> T:
     if isinstance(item, Traced) and (traceparent := event.data.get("traceparent")):
         return replace(item, traceparent=traceparent)
     return item
@@ -69,14 +69,9 @@ class CollectionFeed(Feed[Change[T]]):
             return ()
         if event.name in ("ready", "reset"):
             self.target = self._start
-            changes: list[Change[T]] = [Snapshot(self._pages.all())]
+            changes: Sequence[Change[T]] = [Snapshot(self._pages.all())]
         else:
-            changes = []
-            for change in super().handle(event):
-                if not (isinstance(change, Put) and self._pages._complete):
-                    changes.append(change)
-                elif item := self._pages._complete(change.item):
-                    changes.append(Put(item))
+            changes = super().handle(event)
         self.target = extend(self._start, since=event.id)
         return changes
 
@@ -139,17 +134,20 @@ class Watch(Generic[T]):
         self._connection.cleanups.discard(self.close)
         for flag in (self._closed, self._started, self._readable, self._writable):
             flag.set()
-        if self._process != os.getpid():
+        if not self._is_own():
             return  # the socket is the parent's
         if response := self._response:
             interrupt(response)
         if self._reader:
             finish(self._reader.stop)
 
+    def _is_own(self) -> bool:
+        return self._process == os.getpid()
+
     def _wait(self, timeout: float | None) -> bool:
         if self._reader is None:
             raise RuntimeError("enter the watch as a context manager before you read it")
-        if self._process != os.getpid():
+        if not self._is_own():
             raise RuntimeError("the watch belongs to the parent process; open a new one after a fork")
         deadline = Deadline(timeout)
         while True:
@@ -220,7 +218,7 @@ class Watch(Generic[T]):
                 self._wait_for_room()
 
     def _receive(self, event: ServerEvent, response: httpx.Response) -> None:
-        self._deliver([_with_context(item, event) for item in self._feed.handle(event)])
+        self._deliver([with_context(item, event) for item in self._feed.handle(event)])
 
     def _deliver(self, items: Sequence[T]) -> None:
         self._items.extend(items)
@@ -230,6 +228,6 @@ class Watch(Generic[T]):
         """Stops reading while the buffer is full. The agent then holds changes back, or later sends `reset`."""
         while True:
             self._writable.clear()
-            if len(self._items) < _BUFFERED_ITEMS or self._closed.is_set():
+            if len(self._items) < BUFFERED_ITEMS or self._closed.is_set():
                 return
             self._writable.wait()
