@@ -7805,7 +7805,7 @@ components:
         share:
           type: number
           format: double
-          description: "the estimated share of live agents that have the entry, 0 to 1"
+          description: "the estimated share of live agents that have the entry, with its value, 0 to 1"
         samples:
           type: integer
           format: int32
@@ -7817,6 +7817,9 @@ components:
         coverage:
           $ref: "#/components/schemas/Coverage"
           description: "whom the share is of: the swarm, or only this agent's group"
+        onDemand:
+          type: boolean
+          description: "true if the value is above `gossip.contentMax`, so that only its writer and readers store it"
     Count:
       description: "The size of the swarm, and how far it has converged."
       type: object
@@ -7873,10 +7876,13 @@ components:
         holders:
           type: integer
           format: int32
-          description: the number of agents that have that version or a later one; absent in a flat swarm
+          description: "the number of agents that have that version or a later one, with its value; absent in a flat swarm"
         coverage:
           $ref: "#/components/schemas/Coverage"
           description: whom `holders` covers
+        onDemand:
+          type: boolean
+          description: "true if the value is above `gossip.contentMax`, so that only its writer and readers store it"
     Counter:
       description: "A counter, as far as additions have reached this agent."
       type: object

@@ -1,14 +1,17 @@
 package io.murmur.protocol.gossip;
 
+import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.roster.Member;
-import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.Version;
+import io.murmur.protocol.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates the fraction of the group that has an entry. Every gossip exchange is a sample: a peer with an equal root
  * has everything that this agent had at that time. The standard error is at most 1 / (2 sqrt(samples)).
+ * A root does not show who has a large value, so for one the matching peers are also asked.
  */
 public final class Convergence {
     private static final long NANOS_PER_MILLI = 1_000_000L;
@@ -24,6 +27,7 @@ public final class Convergence {
     private long recent;
     private int samples;
     private int next;
+    private @Nullable ValueHolders holders;
 
     Convergence(int samplesMax) {
         peers = new long[samplesMax];
@@ -34,36 +38,58 @@ public final class Convergence {
     /**
      * A convergence estimate for one entry.
      *
-     * @param share the estimated fraction of live agents that have the entry, 0..1; 1 for an agent without peers
+     * @param share the estimated fraction of live agents that have the entry, 0..1; 1 for an agent without peers,
+     *     unless it lacks the large value
      * @param samples the number of peers sampled
      * @param ageNanos the time since the entry was written
+     * @param pending the number of peers that have yet to say whether they have the large value
      */
-    public record Estimate(double share, int samples, long ageNanos) {}
+    public record Estimate(double share, int samples, long ageNanos, int pending) {}
 
     /**
      * Returns the estimate for a stored entry. Until the sample is full or covers all peers, one extra peer is counted
      * as lacking the entry. This corrects a bias: contacting a peer also delivers the entry to it.
-     *
-     * @param roster used to exclude peers that are no longer live
-     * @param peersLive the number of live members other than this agent
+     * Peers may be asked for a large value; their responses count in the next call.
      */
-    public Estimate of(Entry entry, long nowNanos, Roster roster, int peersLive) {
+    public Estimate of(Entry entry, AgentContext local) {
         long since = appliedNanos(entry.key().prefix());
+        boolean large = entry.kind() == Kind.REFERENCE;
         int met = 0;
         int matched = 0;
+        int pending = 0;
         for (int i = 0; i < samples; i++) {
-            if (seenNanos[i] > since && isLive(roster.find(peers[i]))) {
-                met++;
-                matched += matchedNanos[i] > since ? 1 : 0;
+            Member peer = seenNanos[i] > since ? local.roster().find(peers[i]) : null;
+            if (peer == null || !peer.status().live()) {
+                continue;
+            }
+            met++;
+            if (matchedNanos[i] > since) {
+                ValueHolders.Peer known = large ? holders().ask(entry, peer, local) : null;
+                matched += known == null || known.hasValue ? 1 : 0;
+                pending += known != null && known.pending ? 1 : 0;
             }
         }
-        long age = Math.max(0, nowNanos - Version.millis(entry.version()) * NANOS_PER_MILLI);
-        int counted = met < Math.min(peersLive, peers.length) ? met + 1 : met;
-        return new Estimate(peersLive == 0 ? 1 : (double) matched / Math.max(1, counted), met, age);
+        long age = Math.max(0, local.wallNanos() - Version.millis(entry.version()) * NANOS_PER_MILLI);
+        int counted = met < Math.min(local.peers(), peers.length) ? met + 1 : met;
+        if (large) { // this agent may lack the value too
+            counted++;
+            matched += local.content(entry.reference()) == null ? 0 : 1;
+        }
+        return new Estimate(counted == 0 ? 1 : (double) matched / counted, met, age, pending);
     }
 
-    private static boolean isLive(@Nullable Member member) {
-        return member != null && member.status().live();
+    private ValueHolders holders() {
+        ValueHolders known = holders;
+        if (known == null) {
+            known = new ValueHolders();
+            holders = known;
+        }
+        return known;
+    }
+
+    /** Handles a response to {@link #of}. Returns whether the chunk is of no further use. */
+    boolean onChunk(Message.Chunk chunk, long sender) {
+        return holders != null && holders.onChunk(chunk, sender);
     }
 
     void applied(Entry entry, long nowNanos) {

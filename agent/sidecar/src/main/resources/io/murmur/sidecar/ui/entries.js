@@ -43,7 +43,7 @@ export function remark(text) {
 
 /** Gossip samples only the peers, and confirms them late. This agent and the writer have the entry for certain. */
 export function spreadOf(entry, {share, coverage}) {
-  const certain = entry.owner !== swarm.self.id && swarm.members.get(entry.owner)?.status === 'alive' ? 2 : 1;
+  const certain = entry.kind === 'reference' ? 0 : entry.owner !== swarm.self.id && swarm.members.get(entry.owner)?.status === 'alive' ? 2 : 1;
   const least = Math.min(1, Math.max(share, certain / (coverage?.agents ?? swarm.members.size)));
   return {share: least, text: least < 0.01 ? 'less than ' + percent(0.01) : 'about ' + percent(least)};
 }

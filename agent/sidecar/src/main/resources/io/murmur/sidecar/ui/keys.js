@@ -53,12 +53,12 @@ async function loadLarge(wanted, {version, referenceBytes}, signal) {
   const headers = {Accept: 'application/octet-stream', 'If-Match': '"' + version + '"'};
   return request(path('entries', wanted), {headers, signal}).then(response => response.arrayBuffer()).then(
     bytes => ({value: new TextDecoder('utf-8', {fatal: true, ignoreBOM: true}).decode(bytes)}),
-    error => unshown('cannot be read. ' + error.message)).catch(() => unshown('is not text.'));
+    error => ({...unshown('cannot be read. ' + error.message), unavailable: true})).catch(() => unshown('is not text.'));
 }
 
 function Value({wanted, entry}) {
   // In a tree this asks many agents, so it is repeated only while the entry spreads.
-  const spread = useLoad(entry.version, signal => fetchJson(path('convergence', wanted), {signal}), ({share}) => share < 1).data;
+  const spread = useLoad(entry.version, signal => fetchJson(path('convergence', wanted), {signal}), ({share, onDemand}) => share < 1 && !onDemand).data;
   return html`
     ${entry.remark ? html`<p>${remark(entry.remark)}</p>` : html`<pre tabindex="0">${textOf(entry, 'value')}</pre>`}
     <${Facts} facts=${{
@@ -67,7 +67,7 @@ function Value({wanted, entry}) {
       Version: mono(String(entry.version)),
       Expires: entry.lifetime === 'owner' ? 'with the agent that wrote it' : entry.endsMillis ? time(entry.endsMillis) : 'never',
       'Stored by': spread && spreadOf(entry, spread).text + ' of the members' + (spread.coverage?.scope === 'group' ? ' of this group' : '')
-        + (spread.coverage?.partial ? ' that responded' : ''),
+        + (spread.coverage?.partial ? ' that responded' : '') + (spread.onDemand ? '; others fetch it when they read it' : ''),
     }}/>
     <${Command} ...${commandFor('get', wanted)}/><${Command} ...${commandFor('convergence', wanted)}/>`;
 }
@@ -82,7 +82,7 @@ export function Entry({subject, query}) {
       Object.assign(proof.content, unchanged ? {value: known.value} : await loadLarge(wanted, proof.content, signal));
     }
     return proof;
-  });
+  }, proof => proof.content?.unavailable === true);
   const mayWrite = useMayWrite();
   useListener('entry', ({entry}) => label(entry) === label(wanted) && proved.reload());
   return html`

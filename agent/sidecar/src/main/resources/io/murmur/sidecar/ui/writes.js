@@ -49,7 +49,7 @@ function Spread() {
       const now = await fetchJson(path('convergence', entry, {scope: entry.scope, group: true})).catch(() => null);
       const found = now && {...now, ...spreadOf(entry, now), entry};
       setSpread(found);
-      if (found === null || found.share === 1) {
+      if (found === null || found.share === 1 || found.onDemand) {
         break;
       }
       await new Promise(resolve => setTimeout(resolve, POLL_MILLIS));

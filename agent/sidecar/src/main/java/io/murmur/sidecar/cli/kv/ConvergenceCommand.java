@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
         name = "convergence",
         description = {
             "Estimate how far a write has spread.",
-            "In a tree of up to 1,024 agents, all are asked. Otherwise the estimate comes from the gossip that this agent has already received, and covers its group."
+            "In a tree of up to 1,024 agents, all are asked. Otherwise the estimate comes from the gossip that this agent has already received, and covers its group. For a large value, only agents that store its bytes count."
         })
 public final class ConvergenceCommand extends ApiCommand {
     @Parameters(paramLabel = "KEY", description = "The key that was written.")
@@ -26,7 +26,7 @@ public final class ConvergenceCommand extends ApiCommand {
     @Mixin
     private OwnerOptions writers = new OwnerOptions();
 
-    @Option(names = "--group", description = "Estimate for this agent's group only, without asking other agents.")
+    @Option(names = "--group", description = "Estimate for this agent's group only, without asking other groups.")
     private boolean group;
 
     @Override
@@ -49,11 +49,12 @@ public final class ConvergenceCommand extends ApiCommand {
         }
         return String.format(
                 Locale.ROOT,
-                "%.0f %% of %s, from %d %s; written %.1f s ago",
+                "%.0f %% of %s, from %d %s; written %.1f s ago%s",
                 100 * found.share(),
                 whom,
                 found.samples(),
                 coverage != null && coverage.groups() > 1 ? "agents in " + coverage.groups() + " groups" : "peers",
-                found.ageMillis() / 1e3);
+                found.ageMillis() / 1e3,
+                found.onDemand() == null ? "" : "; only its writer and readers store a value of this size");
     }
 }

@@ -23,7 +23,7 @@ public final class CountCommand extends ApiCommand {
             names = "--key",
             paramLabel = "KEY",
             description =
-                    "Also count the agents that have this agent's version of a key in the swarm scope, or a later one. Asks every agent.")
+                    "Also count the agents that have this agent's version of a key in the swarm scope, or a later one, with its value. Asks every agent.")
     private String key = "";
 
     @Option(
@@ -64,7 +64,8 @@ public final class CountCommand extends ApiCommand {
             CoverageDocument coverage = count.coverage();
             String bound = coverage != null && coverage.partial() ? "at least " : "";
             out.println("version " + count.version() + " of " + key + ": "
-                    + (holders == null ? "number of copies unknown" : bound + holders + " hold it"));
+                    + (holders == null ? "number of copies unknown" : bound + holders + " hold it")
+                    + (count.onDemand() == null ? "" : "; only its writer and readers store a value of this size"));
         }
         if (count.reach() < count.height()) {
             out.println("the count covers only a unit of level " + count.reach() + " of " + count.height());

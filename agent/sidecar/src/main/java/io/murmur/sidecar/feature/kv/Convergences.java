@@ -20,6 +20,7 @@ import io.murmur.sidecar.host.node.View;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,35 +32,52 @@ record Convergences(Node node) {
     private static final int ASKED_MAX = 1_024;
 
     private static final Duration WITHIN = Duration.ofSeconds(1);
+    private static final long POLL_NANOS = 10_000_000;
 
-    /** @param groupOnly whether to use only the gossip that this agent has already received */
+    /** @param groupOnly whether to sample only this agent's group */
     ConvergenceDocument of(Hash key, Scope scope, boolean groupOnly) throws ApiException {
         if (scope == Scope.AGENT) {
             throw ApiException.badRequest("keys of scope agent are not replicated");
         }
-        CompletableFuture<Convergence.@Nullable Estimate> pending = node.convergence(key);
-        Convergence.Estimate estimate = AgentCalls.await(pending);
         View view = node.view();
-        Entry entry = view.state().get(key);
+        TreeView tree = view.tree();
+        boolean otherGroups = tree != null && (tree.tree().top() > 0 || tree.cutOff());
+        boolean asksAll =
+                tree != null && otherGroups && scope == Scope.SWARM && !groupOnly && !tree.cutOff() && isSmall();
+        Convergence.Estimate estimate = estimate(key, asksAll ? Duration.ZERO : WITHIN);
+        Entry entry = node.view().state().get(key);
         if (estimate == null || entry == null) {
             throw new ApiException(Problem.notFound("there is no convergence estimate for this key"));
         }
         long ageMillis = Duration.ofNanos(estimate.ageNanos()).toMillis();
-        TreeView tree = view.tree();
-        boolean otherGroups = tree != null && (tree.tree().top() > 0 || tree.cutOff());
-        if (tree != null && otherGroups && scope == Scope.SWARM && !groupOnly && !tree.cutOff() && isSmall()) {
+        Boolean onDemand = Entries.onDemand(node, entry);
+        if (asksAll) {
             Covered<Integer> holders =
                     new GatherRequest(false, WITHIN).run(node, new HolderQuery(key, entry.version()));
             CoverageDocument coverage = holders.coverage();
             // An agent that did not respond may lack the entry.
             double share = holders.answer() / Math.max(1.0, coverage.agents() + coverage.missingAgents());
-            return new ConvergenceDocument(Math.min(1, share), coverage.agents(), ageMillis, coverage);
+            return new ConvergenceDocument(Math.min(1, share), coverage.agents(), ageMillis, coverage, onDemand);
         }
         return new ConvergenceDocument(
                 estimate.share(),
                 estimate.samples(),
                 ageMillis,
-                CoverageDocument.ofRoster(view.roster().live(), otherGroups));
+                CoverageDocument.ofRoster(view.roster().live(), otherGroups),
+                onDemand);
+    }
+
+    /** Waits for the peers that were asked about a large value. */
+    private Convergence.@Nullable Estimate estimate(Hash key, Duration within) throws ApiException {
+        long deadlineNanos = System.nanoTime() + within.toNanos();
+        while (true) {
+            CompletableFuture<Convergence.@Nullable Estimate> asked = node.convergence(key);
+            Convergence.Estimate estimate = AgentCalls.await(asked);
+            if (estimate == null || estimate.pending() == 0 || System.nanoTime() - deadlineNanos >= 0) {
+                return estimate;
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
     }
 
     private boolean isSmall() throws ApiException {

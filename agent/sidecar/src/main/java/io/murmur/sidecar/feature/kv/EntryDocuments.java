@@ -204,14 +204,16 @@ public final class EntryDocuments {
     /**
      * How far an entry has spread.
      *
-     * @param share the estimated share of live agents that have the entry, 0 to 1
+     * @param share the estimated share of live agents that have the entry, with its value, 0 to 1
      * @param samples the number of agents sampled
      * @param ageMillis milliseconds since the entry was written
      * @param coverage whom the share is of: the swarm, or only this agent's group
+     * @param onDemand true if the value is above `gossip.contentMax`, so that only its writer and readers store it
      */
     public record ConvergenceDocument(
             double share,
             int samples,
             long ageMillis,
-            @Nullable CoverageDocument coverage) {}
+            @Nullable CoverageDocument coverage,
+            @Nullable Boolean onDemand) {}
 }

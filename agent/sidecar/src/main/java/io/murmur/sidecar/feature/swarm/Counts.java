@@ -29,20 +29,20 @@ public record Counts(Node node, Entries entries) {
         return document(AgentCalls.await(node.count()), null, null);
     }
 
-    /** Counts the swarm, and the agents that have this agent's version of a swarm-scoped key, or a later one. */
+    /** Counts the swarm, and the agents that have this agent's version of a swarm-scoped key, or a later one, with its value. */
     CountDocument count(byte[] key, GatherRequest gather) throws ApiException {
         Entry entry = entries.get(key, Scope.SWARM);
         CompletableFuture<Counted> counted = node.count();
         Covered<Integer> holders =
                 node.config().hierarchical() ? gather.run(node, new HolderQuery(entry.key(), entry.version())) : null;
-        return document(AgentCalls.await(counted), Version.text(entry.version()), holders);
+        return document(AgentCalls.await(counted), entry, holders);
     }
 
-    private CountDocument document(Counted counted, @Nullable String version, @Nullable Covered<Integer> holders)
+    private CountDocument document(Counted counted, @Nullable Entry entry, @Nullable Covered<Integer> holders)
             throws ApiException {
         return switch (counted) {
-            case Counted.Answered(Headcount headcount) -> tree(headcount, version, holders);
-            case Counted.Flat _ -> flat(version);
+            case Counted.Answered(Headcount headcount) -> tree(headcount, entry, holders);
+            case Counted.Flat _ -> flat(entry);
             case Counted.Unanswered _ ->
                 throw new ApiException(ProblemKind.UNCOUNTED, "no leader responded with a count; retry later");
             case Counted.Busy _ ->
@@ -50,7 +50,7 @@ public record Counts(Node node, Entries entries) {
         };
     }
 
-    private CountDocument tree(Headcount headcount, @Nullable String version, @Nullable Covered<Integer> holders) {
+    private CountDocument tree(Headcount headcount, @Nullable Entry entry, @Nullable Covered<Integer> holders) {
         Summary summary = headcount.summary();
         boolean omitsFlat = node.view().flatAgents() != null;
         return new CountDocument(
@@ -64,12 +64,13 @@ public record Counts(Node node, Entries entries) {
                 headcount.height(),
                 headcount.reach(),
                 summary.missing(),
-                version,
+                entry == null ? null : Version.text(entry.version()),
                 holders == null ? null : holders.answer(),
-                holders == null ? null : holders.coverage());
+                holders == null ? null : holders.coverage(),
+                entry == null ? null : Entries.onDemand(node, entry));
     }
 
-    private CountDocument flat(@Nullable String version) {
+    private CountDocument flat(@Nullable Entry entry) {
         View view = node.view();
         return new CountDocument(
                 view.roster().live(),
@@ -82,9 +83,10 @@ public record Counts(Node node, Entries entries) {
                 0,
                 0,
                 0,
-                version,
+                entry == null ? null : Version.text(entry.version()),
                 null,
-                null);
+                null,
+                entry == null ? null : Entries.onDemand(node, entry));
     }
 
     private static long root(View view) {

@@ -82,8 +82,9 @@ public final class TreeDocuments {
      * @param reach the level of the unit that was counted
      * @param missing the number of listed groups that have not reported
      * @param version this agent's version of the requested entry
-     * @param holders the number of agents that have that version or a later one; absent in a flat swarm
+     * @param holders the number of agents that have that version or a later one, with its value; absent in a flat swarm
      * @param coverage whom {@code holders} covers
+     * @param onDemand true if the value is above `gossip.contentMax`, so that only its writer and readers store it
      */
     public record CountDocument(
             int live,
@@ -98,7 +99,8 @@ public final class TreeDocuments {
             int missing,
             @Nullable String version,
             @Nullable Integer holders,
-            @Nullable CoverageDocument coverage) {}
+            @Nullable CoverageDocument coverage,
+            @Nullable Boolean onDemand) {}
 
     /**
      * The agent's own group, or a group above it.

@@ -372,7 +372,7 @@ public final class Node implements AutoCloseable {
      * Estimates how far the group has converged on the entry with a key hash. Completes with null if there is no data.
      */
     public CompletableFuture<Convergence.@Nullable Estimate> convergence(Hash keyHash) {
-        return execute((agent, now) -> agent.convergence(keyHash));
+        return execute((agent, now) -> agent.convergence(now, keyHash));
     }
 
     public OpenQueries queries() {

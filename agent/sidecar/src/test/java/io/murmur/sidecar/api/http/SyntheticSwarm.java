@@ -126,7 +126,8 @@ final class SyntheticSwarm implements AutoCloseable {
                         .parameters(Parameter.LIMIT, Parameter.PREFIX),
                 Route.get(
                                 "/v1/convergence/{key}",
-                                _ -> ApiResponse.json(200, new ConvergenceDocument(random.nextDouble(), 9, 120, null)))
+                                _ -> ApiResponse.json(
+                                        200, new ConvergenceDocument(random.nextDouble(), 9, 120, null, null)))
                         .parameters(Parameter.SCOPE, GatherParameters.GROUP),
                 Route.get(
                                 "/v1/watch",

@@ -1,12 +1,14 @@
 package io.murmur.hierarchical.query.gather.question;
 
+import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 
 /**
- * Counts the agents that have an entry, or a later one for its key.
+ * Counts the agents that have an entry, or a later one for its key, and its large value if it has one.
  *
  * @param key the entry's {@link Entry#key}
  */
@@ -30,6 +32,14 @@ public record HolderQuery(Hash key, long version) implements GatherQuery<Integer
     public Integer answer(GroupState group) {
         Entry entry = group.state().get(key);
         return entry != null && entry.version() >= version ? 1 : 0;
+    }
+
+    @Override
+    public Integer answer(GroupState group, AgentContext agent) {
+        Entry entry = group.state().get(key);
+        boolean lacksValue =
+                entry != null && entry.kind() == Kind.REFERENCE && agent.content(entry.reference()) == null;
+        return lacksValue ? 0 : answer(group);
     }
 
     @Override
