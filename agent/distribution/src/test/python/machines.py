@@ -13,6 +13,7 @@ import subprocess
 import threading
 import time
 from collections import deque
+from collections.abc import Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing
 from pathlib import Path
@@ -107,8 +108,9 @@ class Machine:
         self.cleanup.callback(self.inside.submit(forward).result)
         self.cleanup.callback(closed.set)
 
-    def start(self, *words: Word) -> None:
-        command, env = [*self.enter, str(self.launcher), *map(str, words)], {**BARE, "HOME": str(self.home)}
+    def start(self, *words: Word, env: Mapping[str, str] | None = None) -> None:
+        command = [*self.enter, str(self.launcher), *map(str, words)]
+        env = {**BARE, "HOME": str(self.home), **(env or {})}
         with open(self.log, "ab") as log:
             self.agent = self.own(subprocess.Popen(command, env=env, stdin=subprocess.DEVNULL, stdout=log, stderr=log))
 
