@@ -114,3 +114,17 @@ async def test_changes_overtake_unavailable_values(pair: Pair, name: str) -> Non
             assert time.monotonic() - written < 5
             assert {await watch.next(TIMEOUT) for _ in lost} == {Put(without_content(entry)) for entry in lost}
         assert {await watch.next(TIMEOUT) for _ in lost} == {Put(entry) for entry in lost}
+
+
+@pytest.mark.anyio
+async def test_mcp_lists_an_unavailable_value_and_says_why_it_cannot_read_it(pair: Pair, name: str) -> None:
+    pytest.importorskip("mcp", reason="the extra mcp is not installed")
+    from test_mcp import in_process
+
+    (lost,) = pair.write(name)
+    async with AsyncClient(pair.api, timeout=6) as client, in_process(client) as model:
+        with pair.writer_paused():
+            listed = await model.call("list_state", prefix=name)
+            assert listed["items"] == [{"key": name, "preview": "(a large value)"}]
+            assert "elsewhere: " in await model.error("wait_for_state", key=name, wait_seconds=1)
+        assert (await model.call("wait_for_state", key=name))["version"] == lost.version

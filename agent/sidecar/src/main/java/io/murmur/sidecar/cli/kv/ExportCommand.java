@@ -5,9 +5,18 @@ import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.feature.admin.HealthDocuments.HealthDocument;
+import io.murmur.sidecar.feature.admin.HealthDocuments.TroubleDocument;
 import io.murmur.sidecar.feature.kv.EntryDocuments.EntryDocument;
+import io.murmur.sidecar.host.node.MemoryTrouble;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -16,6 +25,12 @@ import picocli.CommandLine.Option;
 public final class ExportCommand extends TransferCommand {
     @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys and names with this prefix. Repeatable.")
     private List<String> prefixes = List.of();
+
+    /** The agent waits seconds for an unavailable value, so several are read at once. */
+    private static final int READS_MAX = 8;
+
+    /** A longer value is read in its turn, which bounds the memory. */
+    private static final int READ_AHEAD_BYTES_MAX = 1 << 20;
 
     private long records;
     private long skipped;
@@ -34,7 +49,7 @@ public final class ExportCommand extends TransferCommand {
     @Override
     public Integer call() {
         HealthDocument health = Json.read(send(Client::health), HealthDocument.class);
-        boolean mayLack = health.troubles().stream().anyMatch(t -> t.trouble().matches("memory|isolated|lost"));
+        boolean mayLack = health.troubles().stream().anyMatch(ExportCommand::mayHideEntries);
         partial = mayLack || !health.ready() ? "the agent is unready, nearly full or cut off" : null;
         out().println(ExportFile.HEADER);
         // Counters come first, so that an import's additions do not queue behind its other writes.
@@ -42,13 +57,18 @@ public final class ExportCommand extends TransferCommand {
             list(ExportLine.route(kind), "", page -> page.names.forEach(name -> export(kind, name)));
         }
         String query = Client.repeated("prefix", prefixes);
-        list("/v1/entries", query, page -> page.entries.forEach(this::export));
-        list("/v1/entries", query + "&scope=group", page -> page.entries.forEach(this::export));
+        list("/v1/entries", query, page -> export(page.entries));
+        list("/v1/entries", query + "&scope=group", page -> export(page.entries));
         out().println(Json.text(new ExportFile.End(records, partial)));
         warn("not exported: the ledger, aggregates, owned and ephemeral keys, keys of scope agent or of other groups");
         String summary = "records exported: " + records + "; owned or ephemeral keys skipped: " + skipped;
         warn(partial == null ? summary : summary + "; the export is partial: " + partial);
         return partial == null ? 0 : Failure.NEGATIVE;
+    }
+
+    private static boolean mayHideEntries(TroubleDocument trouble) {
+        return trouble.trouble().matches("memory|isolated|lost")
+                && !trouble.reason().startsWith(MemoryTrouble.LARGE_VALUES);
     }
 
     private void list(String path, String query, Consumer<Page> visitor) {
@@ -71,19 +91,49 @@ public final class ExportCommand extends TransferCommand {
         }
     }
 
-    private void export(EntryDocument entry) {
-        try {
-            if (entry.writers() != null || entry.lifetime() != null) {
-                skipped++;
-            } else if (entry.reference() == null) {
-                print(line(entry, entry.value(), entry.valueBase64()));
-            } else {
-                String path = line(entry, null, null).path();
-                byte[] value = send(api -> api.bytes(path));
-                String text = Encodings.utf8OrNull(value);
-                // The key may have been written since it was listed, with another expiry.
-                print(line(read(path, EntryDocument.class), text, text == null ? Encodings.base64(value) : null));
+    private void export(List<EntryDocument> page) {
+        List<EntryDocument> entries = page.stream()
+                .filter(entry -> entry.writers() == null && entry.lifetime() == null)
+                .toList();
+        skipped += page.size() - entries.size();
+        Iterator<EntryDocument> ahead =
+                entries.stream().filter(ExportCommand::isReadAhead).iterator();
+        Deque<CompletableFuture<ExportLine>> reads = new ArrayDeque<>();
+        for (EntryDocument entry : entries) {
+            while (reads.size() < READS_MAX && ahead.hasNext()) {
+                EntryDocument next = ahead.next();
+                reads.add(CompletableFuture.supplyAsync(() -> withValue(next), Thread::startVirtualThread));
             }
+            export(entry, () -> isReadAhead(entry) ? join(reads.remove()) : withValue(entry));
+        }
+    }
+
+    private static boolean isReadAhead(EntryDocument entry) {
+        return Objects.requireNonNullElse(entry.referenceBytes(), Long.MAX_VALUE) <= READ_AHEAD_BYTES_MAX;
+    }
+
+    private static ExportLine join(CompletableFuture<ExportLine> read) {
+        try {
+            return read.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof Failure failure ? failure : e;
+        }
+    }
+
+    private ExportLine withValue(EntryDocument entry) {
+        if (entry.reference() == null) {
+            return line(entry, entry.value(), entry.valueBase64());
+        }
+        String path = line(entry, null, null).path();
+        byte[] value = send(api -> api.bytes(path));
+        String text = Encodings.utf8OrNull(value);
+        // The key may have been written since it was listed, with another expiry.
+        return line(read(path, EntryDocument.class), text, text == null ? Encodings.base64(value) : null);
+    }
+
+    private void export(EntryDocument entry, Supplier<ExportLine> line) {
+        try {
+            print(line.get());
         } catch (Failure e) {
             if (e.is("elsewhere")) {
                 partial = "some large values could not be fetched";

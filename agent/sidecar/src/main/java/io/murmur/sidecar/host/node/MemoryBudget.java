@@ -68,6 +68,12 @@ public final class MemoryBudget {
         return store.contents().bytes();
     }
 
+    /** Returns the total size of large values at which the agent rejects writes of them. */
+    public long contentBytesMax() {
+        Capacity now = swarm;
+        return now == null ? heap.contentBytes() : Math.min(heap.contentBytes(), now.contentBytes());
+    }
+
     /** Returns whether the swarm's writers may store more than this agent is sized for. */
     public boolean isSmall() {
         Capacity now = swarm;
@@ -116,7 +122,6 @@ public final class MemoryBudget {
         long own = heap.contentBytes();
         // Halved, because the collector may need twice the size of a large array.
         long margin = Math.clamp((spare - store.discarded().bytes()) / 2, 0, own + own / 16);
-        Capacity now = swarm;
-        store.contents().limit(now == null ? own : Math.min(own, now.contentBytes()), margin);
+        store.contents().limit(contentBytesMax(), margin);
     }
 }

@@ -13,6 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Raises {@link Trouble#MEMORY} while an agent rejects writes for lack of capacity, or soon will. */
 public final class MemoryTrouble implements Observer {
+    /** How the reason begins if only large values lack room. */
+    public static final String LARGE_VALUES = "the store of large values is ";
+
+    /** A sweep reads all entries, so a store that stays full is swept only at every few checks. */
+    private static final int SWEEP_CHECKS = 5;
+
     private final Troubles troubles;
     private volatile boolean rejected;
 
@@ -21,6 +27,11 @@ public final class MemoryTrouble implements Observer {
 
     /** Null until the first check, because observers exist before their node. */
     private volatile @Nullable DoubleSupplier currentFill;
+
+    /** The size of the large values after the last check's sweep. */
+    private long sweptBytes;
+
+    private int checksSinceSweep;
 
     public MemoryTrouble(Troubles troubles) {
         this.troubles = troubles;
@@ -51,14 +62,40 @@ public final class MemoryTrouble implements Observer {
             rejectedFill = Double.NaN;
         }
         rejected = false;
-        if (refuses || fill > (troubles.reason(Trouble.MEMORY).isEmpty() ? 15 : 14) / 16.0) {
+        String reason = troubles.reason(Trouble.MEMORY);
+        boolean ofValues = reason.startsWith(LARGE_VALUES);
+        if (refuses || fill > (reason.isEmpty() || ofValues ? 15 : 14) / 16.0) {
             boolean full = refuses || fill >= rejectedFill || fill > 1;
             String state = full ? "the agent is full: it rejects writes; " : "the agent is nearly full; ";
             troubles.raise(Trouble.MEMORY, state + budget.advice() + ", or raise " + reachedLimit(view, budget));
         } else {
             rejectedFill = Double.NaN;
-            troubles.clear(Trouble.MEMORY, "the agent is no longer full");
+            checkLargeValues(node, ofValues ? 14 : 15);
         }
+    }
+
+    private void checkLargeValues(Node node, int sixteenths) {
+        MemoryBudget budget = node.budget();
+        long limit = budget.contentBytesMax();
+        long threshold = limit / 16 * sixteenths;
+        if (budget.contentBytes() > threshold
+                && (budget.contentBytes() != sweptBytes || ++checksSinceSweep >= SWEEP_CHECKS)) {
+            checksSinceSweep = 0;
+            node.sweep(); // replaced values take no room that a write could not have
+            sweptBytes = budget.contentBytes();
+        }
+        long bytes = budget.contentBytes();
+        if (bytes <= threshold) {
+            troubles.clear(Trouble.MEMORY, "the agent is no longer full");
+            return;
+        }
+        troubles.raise(
+                Trouble.MEMORY,
+                LARGE_VALUES + (bytes < limit ? "nearly full" : "full") + ", at a limit of " + Capacity.size(limit)
+                        + "; delete large values, or raise "
+                        + (limit < budget.heap().contentBytes()
+                                ? "the swarm's capacity for them: see `murmur capacity`"
+                                : "this agent's heap (-Xmx) and limits.contents"));
     }
 
     private static String reachedLimit(View view, MemoryBudget budget) {

@@ -193,6 +193,28 @@ class TransferIT {
     }
 
     @Test
+    void anExportHasEveryAvailableValueInOrderAndNamesTheOthers() throws IOException {
+        start("{}", "gossip: {contentMax: 0B}");
+        List<String> records = IntStream.range(10, 40)
+                .mapToObj(i -> key("k" + i, String.valueOf(i).repeat(i % 3 == 0 ? 1 : 10_000)))
+                .toList();
+        importAt(0, export(records)).expect(0);
+        swarm.awaitConvergence();
+        IntStream.range(10, 40)
+                .filter(i -> i % 3 == 1)
+                .forEach(i -> swarm.at(1, "get", "k" + i).expect(0));
+        swarm.stop(swarm.agent(0));
+        CommandRun run = swarm.at(1, "export");
+        IntStream.range(10, 40).filter(i -> i % 3 == 2).forEach(i -> assertSays(1, "left out k" + i + ": ", run));
+        assertEquals(
+                IntStream.range(10, 40)
+                        .filter(i -> i % 3 != 2)
+                        .mapToObj(i -> records.get(i - 10))
+                        .toList(),
+                run.out().lines().filter(line -> line.contains("\"kind\"")).toList());
+    }
+
+    @Test
     @Tag("thorough")
     void aBadLastLineOnStandardInputWritesNothing() throws Exception {
         start("{}");
