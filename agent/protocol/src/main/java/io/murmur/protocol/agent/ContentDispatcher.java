@@ -48,7 +48,7 @@ final class ContentDispatcher {
             case CALL -> agent.calls().receive(datagram.sender(), reply.to(), fetch);
             case HISTORY -> agent.gossip().onHistoryRequest(reply);
             case RESERVE -> ReserveRepair.serve(agent.local(), fetch, reply);
-            case QUERY_RESPONSE -> agent.gossip().contents().serveResponse(fetch, reply);
+            case QUERY_RESPONSE -> agent.gossip().responses().serve(fetch, reply);
             case STORED -> agent.gossip().contents().serve(fetch, reply);
         }
     }
@@ -58,7 +58,7 @@ final class ContentDispatcher {
             case CALL -> agent.calls().receive(datagram.sender(), reply.to(), chunk);
             case HISTORY -> agent.gossip().onHistory(chunk, reply, datagram);
             case RESERVE -> ReserveRepair.onList(agent.gossip(), chunk, reply);
-            case QUERY_RESPONSE -> agent.gossip().contents().responses().onResponse(chunk, datagram.sender(), reply);
+            case QUERY_RESPONSE -> agent.gossip().responses().onResponse(chunk, datagram.sender(), reply);
             case STORED -> agent.gossip().onChunk(chunk, datagram.sender(), reply);
         }
     }

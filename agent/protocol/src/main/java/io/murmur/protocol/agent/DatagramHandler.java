@@ -1,21 +1,24 @@
 package io.murmur.protocol.agent;
 
 import io.murmur.protocol.gossip.FullRepair;
+import io.murmur.protocol.handover.Handover;
+import io.murmur.protocol.handover.HandoverResponder;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.Reply;
-import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Family;
+import io.murmur.protocol.wire.HandoverMessage;
 import io.murmur.protocol.wire.Malformed;
 import io.murmur.protocol.wire.Message;
 import io.murmur.protocol.wire.RecordReader;
+import org.jspecify.annotations.Nullable;
 
 /** Dispatches each message of a datagram to the component that handles it, and sends the responses. */
 final class DatagramHandler {
@@ -90,10 +93,12 @@ final class DatagramHandler {
         switch (datagram.kind(index)) {
             case DatagramLayout.SAME -> {
                 agent.gossip().onSame(datagram.number(index), reply, datagram);
+                onCompared(agent, datagram.number(index), true, datagram);
                 compareRosters(agent, datagram, reply);
             }
             case DatagramLayout.DIFFERS -> {
                 agent.gossip().onDiffers(datagram.number(index), reply, datagram);
+                onCompared(agent, datagram.number(index), false, datagram);
                 compareRosters(agent, datagram, reply);
             }
             case DatagramLayout.OFFER -> agent.gossip().onOffer(index, datagram, reply);
@@ -108,7 +113,7 @@ final class DatagramHandler {
             }
             case DatagramLayout.EXTENSION -> {
                 switch (datagram.family(index)) {
-                    case Family.CALL, Family.ROOM -> onKernelMessage(agent, index, datagram, reply.to());
+                    case Family.CALL, Family.ROOM, Family.HANDOVER -> onKernelMessage(agent, index, datagram, reply);
                     default -> agent.extension().receive(index, datagram, reply);
                 }
             }
@@ -147,13 +152,33 @@ final class DatagramHandler {
         }
     }
 
-    private static void onKernelMessage(Agent agent, int index, DatagramReader datagram, Address from) {
+    private static void onKernelMessage(Agent agent, int index, DatagramReader datagram, Reply reply) {
         RecordReader body = new RecordReader(datagram.bytes(), datagram.bodyOffset(index), datagram.bodyLength(index));
-        boolean valid = datagram.family(index) == Family.CALL
-                ? agent.calls().receive(datagram.sender(), from, body)
-                : agent.deletions().onRoom(FullRepair.room(body));
+        boolean valid = switch (datagram.family(index)) {
+            case Family.CALL -> agent.calls().receive(datagram.sender(), reply.to(), body);
+            case Family.HANDOVER -> onHandover(agent, HandoverMessage.read(body), datagram, reply);
+            default -> agent.deletions().onRoom(FullRepair.room(body));
+        };
         if (!valid) {
-            agent.local().observe(new Event.DatagramRejected(from, Malformed.RANGE));
+            agent.local().observe(new Event.DatagramRejected(reply.to(), Malformed.RANGE));
+        }
+    }
+
+    private static boolean onHandover(
+            Agent agent, @Nullable HandoverMessage message, DatagramReader datagram, Reply reply) {
+        Handover handover = agent.handover();
+        if (message instanceof HandoverMessage.Request request) {
+            HandoverResponder.respond(agent.gossip(), request, reply);
+        } else if (message instanceof HandoverMessage.Response response && handover != null) {
+            handover.onResponse(response, datagram);
+        }
+        return message != null;
+    }
+
+    private static void onCompared(Agent agent, int exchange, boolean same, DatagramReader datagram) {
+        Handover handover = agent.handover();
+        if (handover != null) {
+            handover.onCompared(exchange, same, datagram);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.murmur.protocol.gossip;
 
+import io.murmur.protocol.host.TreeLinks;
 import io.murmur.protocol.host.WorkSpan;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
@@ -14,7 +15,7 @@ final class ContentFetch {
         RELAY,
         /** A member below this one in the group's distribution tree has requested it. */
         SHARE,
-        /** It is small enough to be fetched as soon as its entry arrives. */
+        /** It is small enough to be fetched as soon as its entry arrives, or another agent hands it over. */
         EAGER,
         /** The application is waiting for it. */
         READ
@@ -35,7 +36,7 @@ final class ContentFetch {
 
     Purpose purpose;
     Reassembly assembly;
-    /** Null while the owner is being located. */
+    /** Null while one is being located. */
     @Nullable
     Source source;
 
@@ -47,8 +48,15 @@ final class ContentFetch {
     int timeouts;
     /** Whether the source is the agent that passed the entry on. */
     boolean upstream;
-    /** Whether the source is the located owner, which is the last resort. */
-    boolean lastResort;
+    /** Whether the value is too large for eager fetches, so that few agents have it. */
+    boolean onDemand;
+    /** The last source that sent new parts. */
+    @Nullable
+    Source supplier;
+    /** The search that located the source, or is locating it. It is the last resort. */
+    TreeLinks.@Nullable Search search;
+    /** The id of the last member that was asked in order of {@link Holders#distance}, or 0. */
+    long lastAsked;
     /** Whether a request is to be sent at the end of this input. */
     boolean due;
     /** Whether a request is to be sent at the next tick. */
@@ -81,14 +89,17 @@ final class ContentFetch {
         assembly.restartTimeout(nowNanos);
     }
 
-    /** Resets the failover count if the fetch got further than ever before. Data received again does not count. */
-    void recordProgress(long nowNanos) {
-        if (assembly.received() > furthest) {
-            furthest = assembly.received();
-            failovers = 0;
-            activeNanos = nowNanos;
-            progressNanos = nowNanos;
+    /** Returns whether the fetch got further than ever before, which resets the failover count. */
+    boolean recordProgress(long nowNanos) {
+        if (assembly.received() <= furthest) {
+            return false;
         }
+        furthest = assembly.received();
+        failovers = 0;
+        supplier = source;
+        activeNanos = nowNanos;
+        progressNanos = nowNanos;
+        return true;
     }
 
     /** Ends the span, if there is one. */

@@ -2,18 +2,16 @@ package io.murmur.protocol.gossip;
 
 import io.murmur.protocol.gossip.ContentFetch.Purpose;
 import io.murmur.protocol.gossip.ContentFetch.Source;
-import io.murmur.protocol.gossip.ContentRoutes.Trail;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
-import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
-import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
@@ -27,18 +25,16 @@ import org.jspecify.annotations.Nullable;
  * Fetches large values, whose entries carry only a hash and a length. The bytes are verified against the hash, and
  * stored by the host. Concurrent fetches are bounded.
  *
- * <p>Within a group, a value is requested from its owner or a random member. In a tree, a swarm-scoped value follows
- * {@link ContentRoutes}: an agent that lacks it fetches it on request, and passes each part on as it arrives.
+ * <p>{@link ContentIndex} decides what to fetch, and {@link ContentRoutes} from where. In a tree, an agent that lacks a
+ * swarm-scoped value fetches it on request, and passes each part on as it arrives.
  */
 public final class ContentFetcher {
-    /** The maximum number of fetches for this agent itself. */
-    private static final int OPEN_MAX = 16;
-    /** In a tree, eager fetches leave capacity for reads. The others wait for their turn. */
+    /** The maximum number of fetches that applications wait for. */
+    private static final int READS_MAX = 16;
+    /** The maximum number of eager fetches. Retries leave half of them to new values. */
     private static final int EAGER_MAX = 8;
     /** The maximum number of fetches, including those for other agents. */
     private static final int ALL_MAX = 64;
-    /** The maximum number of failovers without progress. */
-    private static final int FAILOVERS_MAX = 12;
     /** In a tree, a failover crosses groups, so a source may leave this many requests unanswered. */
     private static final int TIMEOUTS_MAX = 3;
     /** How long a source may itself be waiting for the next part, in intervals. */
@@ -56,58 +52,36 @@ public final class ContentFetcher {
     private final AgentContext local;
     private final GossipSettings settings;
     private final Extension extension;
+    private final ContentIndex index;
+    private final ContentRoutes routes;
     private List<ContentFetch> fetches = List.of();
-    private @Nullable QueryResponses responses;
-    /** Null until an agent in a tree lacks a value. */
-    private @Nullable ContentRoutes routes;
-
     private boolean ticking;
 
-    ContentFetcher(AgentContext local, GossipSettings settings, Extension extension) {
-        this.local = local;
-        this.settings = settings;
-        this.extension = extension;
+    ContentFetcher(Gossip gossip) {
+        this.local = gossip.local();
+        this.settings = gossip.settings();
+        this.extension = gossip.extension();
+        this.index = new ContentIndex(gossip);
+        this.routes = new ContentRoutes(local, extension.links(), index);
     }
 
-    /**
-     * Starts fetching the large value of a new {@link Kind#REFERENCE}, if it is within the size limit for eager fetches.
-     *
-     * @param from the agent that passed the entry on
-     */
-    void applied(Entry entry, Address from) {
-        if (local.content(entry.reference()) != null) {
-            return;
-        }
-        boolean eager = entry.referenceBytes() <= settings.contentBytesMax();
-        if (isRouted(entry)) {
-            routes().add(entry, from);
-            if (eager) {
-                routes().enqueue(entry.reference());
-                startBacklog();
-            }
-        } else if (eager) {
-            start(entry, Purpose.EAGER);
-        }
-    }
-
-    /** Handles a reference in the initial state, so that other agents can get its value through this one. */
-    void restored(Entry entry) {
-        if (isRouted(entry) && local.content(entry.reference()) == null) {
-            routes().add(entry, null);
-        }
+    public ContentIndex index() {
+        return index;
     }
 
     private boolean isRouted(Entry entry) {
         return entry.scope() == Scope.SWARM && extension.formsGroups();
     }
 
-    private void startBacklog() {
-        while (routes != null && countOwn() < EAGER_MAX) {
-            Entry next = routes.dequeue();
+    private void startEagerFetches() {
+        while (index.hasWork() && local.lifecycle() == Lifecycle.READY && admits(Purpose.EAGER, EAGER_MAX)) {
+            Entry next = index.next(admits(Purpose.EAGER, EAGER_MAX / 2));
             if (next == null) {
                 return;
             }
-            start(next, Purpose.EAGER);
+            if (!start(next, Purpose.EAGER)) {
+                index.onFailed(next.reference());
+            }
         }
     }
 
@@ -118,7 +92,7 @@ public final class ContentFetcher {
      * @return false if too many fetches are in flight, the value is too large, or there is no peer
      */
     public boolean fetch(Entry entry) {
-        return start(entry, Purpose.READ);
+        return (find(entry.reference()) != null || admits(Purpose.READ, READS_MAX)) && start(entry, Purpose.READ);
     }
 
     /** Fetches an agent's public key, like {@link #fetch(Entry)}. See {@link PublicKeyContent}. */
@@ -126,7 +100,9 @@ public final class ContentFetcher {
         Member member = local.roster().find(agent);
         boolean elsewhere =
                 extension.formsGroups() && (member == null || !member.status().live());
-        return start(PublicKeyContent.of(agent), PublicKeyContent.BYTES, agent, elsewhere, Purpose.READ);
+        Hash key = PublicKeyContent.of(agent);
+        return (find(key) != null || admits(Purpose.READ, READS_MAX))
+                && start(key, PublicKeyContent.BYTES, agent, elsewhere, Purpose.READ);
     }
 
     private boolean start(Entry entry, Purpose purpose) {
@@ -147,13 +123,13 @@ public final class ContentFetcher {
             upgrade(known, purpose);
             return true;
         }
-        boolean own = purpose.compareTo(Purpose.EAGER) >= 0;
-        if (bytes > DatagramLayout.TOTAL_MAX || !(own ? countOwn() < OPEN_MAX : hasRoomToRelay(bytes))) {
+        if (bytes > DatagramLayout.TOTAL_MAX || (purpose.compareTo(Purpose.EAGER) < 0 && !hasRoomToRelay(bytes))) {
             return false;
         }
         Reassembly assembly = new Reassembly((int) bytes, Reassembly.WINDOW, local.nowNanos());
         ContentFetch fetch = new ContentFetch(content, owner, routed, purpose, assembly);
-        if (!chooseFirstSource(fetch)) {
+        fetch.onDemand = bytes > settings.contentBytesMax();
+        if (!routes.useFirst(fetch)) {
             return false;
         }
         if (fetches.isEmpty()) {
@@ -169,106 +145,53 @@ public final class ContentFetcher {
             fetch.purpose = purpose;
         }
         if (fetch.assembly.isComplete() && purpose.compareTo(Purpose.EAGER) >= 0) {
-            local.observe(new Event.ContentFetched(fetch.content, fetch.assembly.bytes()));
+            deliver(fetch);
         }
     }
 
-    private int countOwn() {
-        int own = 0;
+    /** Returns whether another fetch may start. Their number and their memory are bounded for each purpose. */
+    private boolean admits(Purpose purpose, int max) {
+        int open = 0;
+        long bytes = 0;
         for (ContentFetch fetch : fetches) {
-            own += fetch.isOwn() && !fetch.assembly.isComplete() ? 1 : 0;
+            if (fetch.purpose == purpose && !fetch.assembly.isComplete()) {
+                open++;
+                bytes += fetch.assembly.total();
+            }
         }
-        return own;
+        return open < max && bytes <= bytesMax() / 2;
     }
 
-    /** Bounds the memory that other agents' requests can take, to half of what the state may take. */
+    /** Bounds the memory that other agents' requests can take. */
     private boolean hasRoomToRelay(long bytes) {
         long total = bytes;
         for (ContentFetch fetch : fetches) {
-            total += fetch.isOwn() ? 0 : fetch.assembly.total();
+            total += fetch.isOwn() && !fetch.assembly.isComplete() ? 0 : fetch.assembly.total();
         }
+        return fetches.size() < ALL_MAX && total <= bytesMax();
+    }
+
+    /** Returns half of the memory that the state may take. */
+    private long bytesMax() {
         Limits limits = local.state().limits();
-        return fetches.size() < ALL_MAX && total <= Math.min(limits.stateBytesMax(), limits.memoryBytesMax()) / 2;
-    }
-
-    private boolean chooseFirstSource(ContentFetch fetch) {
-        if (!fetch.routed) {
-            return use(fetch, ownerOrRandomPeer(fetch.owner));
-        }
-        if (fetch.purpose == Purpose.RELAY) {
-            return useUpstream(fetch);
-        }
-        return fetch.content.equals(PublicKeyContent.of(fetch.owner)) ? useOwner(fetch) : useNextOnRoute(fetch);
-    }
-
-    private boolean use(ContentFetch fetch, @Nullable Source source) {
-        if (source != null) {
-            fetch.use(source, local.nowNanos());
-        }
-        return source != null;
-    }
-
-    private boolean useUpstream(ContentFetch fetch) {
-        fetch.upstream = use(fetch, routes().upstream(fetch.content));
-        return fetch.upstream;
-    }
-
-    private boolean useNextOnRoute(ContentFetch fetch) {
-        while (fetch.failovers++ <= FAILOVERS_MAX) {
-            if (use(fetch, routes().next(fetch))) {
-                return true;
-            }
-        }
-        // Locating the owner involves every group, so only a reader does it.
-        return fetch.purpose == Purpose.READ && fetch.owner != local.id() && !fetch.lastResort && useOwner(fetch);
-    }
-
-    private boolean useOwner(ContentFetch fetch) {
-        fetch.lastResort = true;
-        fetch.upstream = false;
-        fetch.failovers = FAILOVERS_MAX + 1;
-        fetch.use(routes().owner(fetch), local.nowNanos());
-        return fetch.source != null || routes().isLocating(fetch);
-    }
-
-    private ContentRoutes routes() {
-        ContentRoutes known = routes;
-        if (known == null) {
-            known = new ContentRoutes(local, extension.links());
-            routes = known;
-        }
-        return known;
-    }
-
-    public QueryResponses responses() {
-        QueryResponses known = responses;
-        if (known == null) {
-            known = new QueryResponses(local);
-            responses = known;
-        }
-        return known;
-    }
-
-    /** Resends a query response. The response to any other id, such as a challenge, is an empty chunk. */
-    public void serveResponse(Message.Fetch request, Reply reply) {
-        serve(request, responses == null ? null : responses.find(request.content()), reply);
+        return Math.min(limits.stateBytesMax(), limits.memoryBytesMax()) / 2;
     }
 
     /** Responds with one window of chunks, or as many as the send budget allows. The peer requests the rest. */
     public void serve(Message.Fetch request, Reply reply) {
-        serve(request, local.content(request.content()), reply);
-    }
-
-    private void serve(Message.Fetch request, @Nullable Bytes content, Reply reply) {
+        Bytes content = local.content(request.content());
         if (content != null && request.offset() < content.length()) {
-            sendWindow(request, content, content.length(), reply);
+            int next = sendWindow(request, content, content.length(), reply);
+            if (next == content.length() && request.offset() % Reassembly.PART_BYTES == 0) {
+                index.onSent(request.content());
+            }
         } else if (content != null || !relay(request, reply)) {
             reply.add(new Message.Chunk(request.content(), 0, 0, Bytes.NONE));
         }
     }
 
     /** Sends the parts of a window that are within the first {@code available} bytes. Returns the next offset. */
-    private static int sendWindow(Message.Fetch request, Bytes content, int available, Reply reply) {
+    static int sendWindow(Message.Fetch request, Bytes content, int available, Reply reply) {
         int at = request.offset();
         for (int sent = 0; at < available && sent < Reassembly.WINDOW && reply.acceptsEntries(); sent++) {
             Bytes part = content.part(at, Math.min(Reassembly.PART_BYTES, available - at));
@@ -283,15 +206,19 @@ public final class ContentFetcher {
      * Returns false if the peer must ask another agent.
      */
     private boolean relay(Message.Fetch request, Reply reply) {
-        Trail trail = routes == null ? null : routes.find(request.content());
-        long length = trail == null ? 0 : trail.entry.referenceBytes();
+        Reference reference = index.find(request.content());
+        Entry entry = reference == null ? null : index.entry(reference);
+        if (reference == null || entry == null || !isRouted(entry)) {
+            return false;
+        }
+        long length = entry.referenceBytes();
         // A request for the last byte comes from a writer that counts replicas, which a relay is not.
-        if (trail == null || request.offset() % Reassembly.PART_BYTES != 0 || request.offset() >= length - 1) {
+        if (request.offset() % Reassembly.PART_BYTES != 0 || request.offset() >= length - 1) {
             return false;
         }
         Purpose purpose = reply.reach() == Scope.GROUP ? Purpose.SHARE : Purpose.RELAY;
-        boolean started = (find(request.content()) != null || hasElapsed(trail.failedNanos, HOLD_INTERVALS))
-                && start(trail.entry, purpose);
+        boolean started = (find(request.content()) != null || hasElapsed(reference.failedNanos, HOLD_INTERVALS))
+                && start(entry, purpose);
         ContentFetch fetch = started ? find(request.content()) : null;
         if (fetch == null || fetch.assembly.total() != length) {
             return false;
@@ -316,7 +243,9 @@ public final class ContentFetcher {
      */
     private boolean mayKeepWaiting(ContentFetch fetch) {
         boolean inGroup = fetch.source != null && fetch.source.reach() == Scope.GROUP;
-        return fetch.upstream || !hasElapsed(fetch.progressNanos, TIMEOUTS_MAX) || (inGroup && useUpstream(fetch));
+        return fetch.upstream
+                || !hasElapsed(fetch.progressNanos, TIMEOUTS_MAX)
+                || (inGroup && routes.useUpstream(fetch));
     }
 
     private boolean hasElapsed(long sinceNanos, int intervals) {
@@ -340,7 +269,9 @@ public final class ContentFetcher {
         } else if (fetch.routed && message.part().length() == PLACEHOLDER.length()) {
             fetch.polling = true;
         }
-        fetch.recordProgress(local.nowNanos());
+        if (fetch.recordProgress(local.nowNanos())) {
+            index.onProgress(fetch.content);
+        }
         if (fetch.assembly.isComplete()) {
             finish(fetch);
         }
@@ -354,48 +285,58 @@ public final class ContentFetcher {
         if (!hasher.value(array, 0, array.length).equals(fetch.content)
                 && !PublicKeyContent.is(fetch.content, array, hasher)) {
             fetch.assembly = new Reassembly(array.length, Reassembly.WINDOW, local.nowNanos());
+            fetch.supplier = null;
             failOver(fetch);
             return;
         }
         // A value above the eager limit stays only at its readers, and at the root of their groups.
-        if (fetch.isOwn()
-                || array.length <= settings.contentBytesMax()
-                || (fetch.purpose == Purpose.SHARE && routes().isRoot(fetch))) {
-            local.observe(new Event.ContentFetched(fetch.content, bytes, fetch.endSpan(local.nowNanos())));
+        if (fetch.isOwn() || !fetch.onDemand || (fetch.purpose == Purpose.SHARE && routes.isRoot(fetch))) {
+            deliver(fetch);
         }
-        if (!fetch.routed || local.content(fetch.content) != null || fetches.size() >= ALL_MAX) {
+        if (!fetch.routed || local.content(fetch.content) != null || !hasRoomToRelay(0)) {
             fetches.remove(fetch);
         }
-        startBacklog();
     }
 
-    /** Handles the timer: polls the sources that are waiting themselves, and fails over the fetches that stalled. */
-    public void fire() {
+    private void deliver(ContentFetch fetch) {
+        index.makeRoom(fetch.assembly.total());
+        local.observe(new Event.ContentFetched(fetch.content, fetch.assembly.bytes(), fetch.endSpan(local.nowNanos())));
+        index.onFetched(fetch.content);
+    }
+
+    /** Handles a timer. A tick polls the sources that are waiting themselves, and fails over the fetches that stalled. */
+    public void fire(long turn) {
+        if (turn == ContentIndex.REVIEW) {
+            index.review();
+            return;
+        }
         ticking = false;
         for (ContentFetch fetch : List.copyOf(fetches)) {
             if (fetch.assembly.isComplete()) {
                 if (hasElapsed(fetch.activeNanos, HOLD_INTERVALS)) {
                     fetches.remove(fetch);
                 }
+            } else if (fetch.purpose == Purpose.EAGER && index.resolveIfNeedless(fetch.content)) {
+                fetches.remove(fetch);
             } else if (!retry(fetch)) {
                 failOver(fetch);
             }
         }
-        startBacklog();
         scheduleTick();
     }
 
     /** Repeats a request if that is due. Returns false if the source has failed. */
     private boolean retry(ContentFetch fetch) {
         if (fetch.source == null) {
-            return useOwner(fetch);
+            return routes.useLocated(fetch);
         }
         if (fetch.polling) {
             fetch.polling = false;
             fetch.assembly.restartTimeout(local.nowNanos());
         } else if (!fetch.assembly.timeoutElapsed(local.nowNanos(), local.timeoutNanos(settings.intervalNanos()))) {
             return true;
-        } else if (!fetch.routed || ++fetch.timeouts >= (fetch.lastResort ? FAILOVERS_MAX : TIMEOUTS_MAX)) {
+        } else if (!fetch.routed
+                || ++fetch.timeouts >= (fetch.search == null ? TIMEOUTS_MAX : ContentRoutes.FAILOVERS_MAX)) {
             return false;
         }
         fetch.due = true;
@@ -409,8 +350,9 @@ public final class ContentFetcher {
         }
     }
 
-    /** Sends the requests that were queued during the current input. */
-    public void sendRequests() {
+    /** Starts the eager fetches that may start, and sends the requests that were queued during the current input. */
+    void sendRequests() {
+        startEagerFetches();
         for (int i = 0; i < fetches.size(); i++) {
             ContentFetch fetch = fetches.get(i);
             Source source = fetch.source;
@@ -422,36 +364,19 @@ public final class ContentFetcher {
         }
     }
 
-    /** Continues a fetch with another source, or ends it. Within a group, every second failover goes to the owner. */
+    /** Continues a fetch with another source, or ends it. */
     private void failOver(ContentFetch fetch) {
-        boolean continues = fetch.routed
-                ? fetch.purpose != Purpose.RELAY && useNextOnRoute(fetch)
-                : fetch.failovers < FAILOVERS_MAX
-                        && use(fetch, fetch.failovers++ % 2 == 0 ? randomPeer() : ownerOrRandomPeer(fetch.owner));
-        if (continues) {
+        if (routes.useNext(fetch)) {
             // The next source gets time to fetch the value itself, before the failovers are used up.
             fetch.polling = fetch.routed;
             fetch.due = !fetch.routed;
             return;
         }
         fetches.remove(fetch);
-        Trail trail = fetch.routed ? routes().find(fetch.content) : null;
-        if (trail != null) {
-            trail.failedNanos = local.nowNanos();
-        }
+        index.onFailed(fetch.content);
         if (fetch.isOwn()) {
             local.observe(new Event.ContentMissing(fetch.content, fetch.endSpan(local.nowNanos())));
         }
-    }
-
-    private @Nullable Source ownerOrRandomPeer(long id) {
-        Member owner = id == local.id() ? null : local.roster().find(id);
-        return owner != null && owner.status().live() ? new Source(owner.address(), Scope.GROUP) : randomPeer();
-    }
-
-    private @Nullable Source randomPeer() {
-        Member peer = local.randomPeer();
-        return peer == null ? null : new Source(peer.address(), Scope.GROUP);
     }
 
     private @Nullable ContentFetch find(Hash content) {

@@ -1,106 +1,148 @@
 package io.murmur.protocol.gossip;
 
+import io.murmur.protocol.gossip.ContentFetch.Purpose;
 import io.murmur.protocol.gossip.ContentFetch.Source;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.TreeLinks;
+import io.murmur.protocol.host.TreeLinks.Search;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
-import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
-import java.util.SequencedSet;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides where an agent in a tree gets a swarm-scoped large value.
+ * Decides where an agent gets a large value. Within a group, it asks the owner and other members in turn.
  *
- * <p>The members of a group form a distribution tree per value. Its root is the owner, or else the group's gateway,
+ * <p>For a swarm-scoped value in a tree, the members of a group form a distribution tree. Its root is the owner, or else the group's gateway,
  * which asks its <i>upstream</i> agent: the one that passed the entry on. That agent asks its own upstream agent, and
  * so on to the owner. Every request goes towards a root, or to an agent that had the entry earlier, so agents do not
  * wait for each other in a cycle. No agent serves more than it passed the entry to, plus {@value #CHILDREN} members.
  */
 final class ContentRoutes {
+    /** The maximum number of failovers without progress. */
+    static final int FAILOVERS_MAX = 12;
+
     private static final int CHILDREN = 4;
     /** The steps of a route within the distribution tree: the parent, then the root. */
     private static final int STEPS_IN_GROUP = 2;
     /** The steps of the search that follows, which repeats. */
     private static final int STEPS_OF_SEARCH = 4;
 
-    private static final int PURGE_MIN = 64;
-
     private final AgentContext local;
     private final TreeLinks links;
-    /** The values that this agent lacks. There are at most about twice as many as entries that refer to them. */
-    private final Map<Hash, Trail> trails = new LinkedHashMap<>();
-    /** The values that wait for an eager fetch. */
-    private final SequencedSet<Hash> backlog = new LinkedHashSet<>();
+    private final ContentIndex index;
 
-    private int purgeAt = PURGE_MIN;
-
-    /** How the entry of a missing value arrived. */
-    static final class Trail {
-        final Entry entry;
-        /** Null if the entry was restored from disk. */
-        final @Nullable Address upstream;
-        /** When a fetch last failed. */
-        long failedNanos = Long.MIN_VALUE / 2;
-
-        Trail(Entry entry, @Nullable Address upstream) {
-            this.entry = entry;
-            this.upstream = upstream;
-        }
-    }
-
-    ContentRoutes(AgentContext local, TreeLinks links) {
+    ContentRoutes(AgentContext local, TreeLinks links, ContentIndex index) {
         this.local = local;
         this.links = links;
+        this.index = index;
     }
 
-    /** Records an entry whose value this agent lacks. */
-    void add(Entry entry, @Nullable Address upstream) {
-        if (trails.size() >= purgeAt) {
-            trails.values().removeIf(trail -> !isCurrent(trail));
-            backlog.retainAll(trails.keySet());
-            purgeAt = Math.max(PURGE_MIN, 2 * trails.size());
+    /** Gives a new fetch its source. Returns false if there is none. */
+    boolean useFirst(ContentFetch fetch) {
+        if (use(fetch, holder(fetch))) {
+            return true;
         }
-        trails.put(entry.reference(), new Trail(entry, upstream));
+        if (!fetch.routed) {
+            return use(fetch, likelyMember(fetch));
+        }
+        if (fetch.purpose == Purpose.RELAY) {
+            return useUpstream(fetch);
+        }
+        return fetch.content.equals(PublicKeyContent.of(fetch.owner))
+                ? useSearch(fetch, new Search.Agent(fetch.owner))
+                : useNextInTree(fetch);
     }
 
-    /** Returns the trail of a value that this agent lacks and that a stored entry refers to, or null. */
-    @Nullable
-    Trail find(Hash content) {
-        Trail trail = trails.get(content);
-        return trail != null && isCurrent(trail) ? trail : null;
+    /** Gives a fetch whose source has failed another one. Returns false if it must give up. */
+    boolean useNext(ContentFetch fetch) {
+        Source holder = holder(fetch);
+        if (holder != null) { // it may be the only one with the value, and no longer a member
+            fetch.upstream = false;
+            return fetch.failovers++ < FAILOVERS_MAX && use(fetch, holder);
+        }
+        if (fetch.routed) {
+            return fetch.purpose != Purpose.RELAY && useNextInTree(fetch);
+        }
+        // A single member may have a value that is fetched on demand, so its reader asks them all.
+        int max = FAILOVERS_MAX + (fetch.onDemand && fetch.purpose == Purpose.READ ? 2 * local.peers() : 0);
+        return fetch.failovers < max
+                && ((fetch.failovers++ % 2 == 0 && use(fetch, otherMember(fetch))) || use(fetch, likelyMember(fetch)));
     }
 
-    private boolean isCurrent(Trail trail) {
-        return trail.entry.equals(local.state().get(trail.entry.key()))
-                && local.content(trail.entry.reference()) == null;
+    private boolean use(ContentFetch fetch, @Nullable Source source) {
+        if (source != null) {
+            fetch.use(source, local.nowNanos());
+        }
+        return source != null;
     }
 
-    void enqueue(Hash content) {
-        backlog.add(content);
+    /** Returns the agent that is handing a value over to this one, or null. */
+    private @Nullable Source holder(ContentFetch fetch) {
+        Reference reference = index.find(fetch.content);
+        return reference == null ? null : reference.holder;
     }
 
-    /** Removes and returns the next entry whose value waits for an eager fetch, or null. */
-    @Nullable
-    Entry dequeue() {
-        while (!backlog.isEmpty()) {
-            Trail trail = find(backlog.removeFirst());
-            if (trail != null) {
-                return trail.entry;
+    private @Nullable Source likelyMember(ContentFetch fetch) {
+        if (fetch.supplier != null) {
+            return fetch.supplier;
+        }
+        Member owner = fetch.owner == local.id() ? null : live(fetch.owner);
+        return owner == null ? otherMember(fetch) : new Source(owner.address(), Scope.GROUP);
+    }
+
+    /** Returns a random member or, for a value that few have, the next of those that it would be handed over to. */
+    private @Nullable Source otherMember(ContentFetch fetch) {
+        Member member = fetch.onDemand ? Holders.next(local, fetch.content, fetch.lastAsked) : local.randomPeer();
+        fetch.lastAsked = member == null ? 0 : member.id();
+        return member == null ? null : new Source(member.address(), Scope.GROUP);
+    }
+
+    // --- in a tree -------------------------------------------------------------------------------------------------
+
+    boolean useUpstream(ContentFetch fetch) {
+        fetch.upstream = use(fetch, upstream(fetch.content));
+        return fetch.upstream;
+    }
+
+    private boolean useNextInTree(ContentFetch fetch) {
+        while (fetch.failovers++ <= FAILOVERS_MAX) {
+            if (use(fetch, nextOnRoute(fetch))) {
+                return true;
             }
         }
-        return null;
+        // A search involves every group, so only a reader starts one.
+        if (fetch.purpose != Purpose.READ) {
+            return false;
+        }
+        if (fetch.search == null && fetch.owner != local.id() && useSearch(fetch, new Search.Agent(fetch.owner))) {
+            return true;
+        }
+        return fetch.onDemand
+                && !(fetch.search instanceof Search.Holder)
+                && useSearch(fetch, new Search.Holder(fetch.content));
+    }
+
+    private boolean useSearch(ContentFetch fetch, Search search) {
+        fetch.search = search;
+        fetch.upstream = false;
+        fetch.failovers = FAILOVERS_MAX + 1;
+        return useLocated(fetch);
+    }
+
+    /** Uses the agent that the fetch's search has found. Returns false if the search has ended without one. */
+    boolean useLocated(ContentFetch fetch) {
+        Search search = Objects.requireNonNull(fetch.search);
+        Member member = search instanceof Search.Agent(long id) ? live(id) : null;
+        fetch.use(source(member == null ? links.locate(search) : member.address()), local.nowNanos());
+        return fetch.source != null || links.isLocating(search);
     }
 
     /** Advances a fetch by one step. Returns its source, or null if there is no agent for this step. */
-    @Nullable
-    Source next(ContentFetch fetch) {
+    private @Nullable Source nextOnRoute(ContentFetch fetch) {
         int step = fetch.step++;
         int search = step - STEPS_IN_GROUP;
         fetch.upstream = search >= 0 && search % STEPS_OF_SEARCH == 0;
@@ -119,21 +161,9 @@ final class ContentRoutes {
     }
 
     /** Returns the agent that passed a value's entry on, or null if it is unknown. */
-    @Nullable
-    Source upstream(Hash content) {
-        Trail trail = trails.get(content);
-        return source(trail == null ? null : trail.upstream);
-    }
-
-    /** Returns the owner's address, or null while it is being located and if it cannot be. */
-    @Nullable
-    Source owner(ContentFetch fetch) {
-        Member member = live(fetch.owner);
-        return source(member == null ? links.locate(fetch.owner) : member.address());
-    }
-
-    boolean isLocating(ContentFetch fetch) {
-        return links.isLocating(fetch.owner);
+    private @Nullable Source upstream(Hash content) {
+        Reference reference = index.find(content);
+        return source(reference == null ? null : reference.upstream);
     }
 
     private static @Nullable Source source(@Nullable Address address) {

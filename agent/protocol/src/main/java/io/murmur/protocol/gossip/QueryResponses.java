@@ -76,15 +76,15 @@ public final class QueryResponses {
         return member != null && member.address().equals(query.requester());
     }
 
-    /** Returns one of this agent's recent responses, or null. */
-    @Nullable
-    Bytes find(Hash name) {
+    /** Resends a recent response. The response to any other id, such as a challenge, is an empty chunk. */
+    public void serve(Message.Fetch request, Reply reply) {
         for (Message.Chunk chunk : recent) {
-            if (chunk.content().equals(name)) {
-                return chunk.part();
+            if (chunk.content().equals(request.content()) && request.offset() < chunk.total()) {
+                ContentFetcher.sendWindow(request, chunk.part(), chunk.total(), reply);
+                return;
             }
         }
-        return null;
+        reply.add(new Message.Chunk(request.content(), 0, 0, Bytes.NONE));
     }
 
     /** Asks a member to resend its response. */

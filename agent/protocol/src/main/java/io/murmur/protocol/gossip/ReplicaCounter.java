@@ -10,6 +10,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.HandoverMessage;
 import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -38,6 +39,7 @@ public final class ReplicaCounter {
 
     private final AgentContext local;
     private final TreeLinks links;
+    private final long eagerBytesMax;
     private final List<Tally> open = new ArrayList<>();
 
     /**
@@ -57,7 +59,8 @@ public final class ReplicaCounter {
         }
     }
 
-    ReplicaCounter(AgentContext local, TreeLinks links) {
+    ReplicaCounter(AgentContext local, TreeLinks links, long eagerBytesMax) {
+        this.eagerBytesMax = eagerBytesMax;
         this.local = local;
         this.links = links;
     }
@@ -75,11 +78,29 @@ public final class ReplicaCounter {
                     || (member != null && member.status().live());
             known += live && tally.isConfirmedBy(peer) ? 1 : 0;
         }
+        if (tally.hasLargeValue() && entry.referenceBytes() > eagerBytesMax) {
+            requestCopies(tally, Math.min(wanted - known, QUERIES_MAX));
+        }
         query(tally, Math.min(wanted - known, QUERIES_MAX));
         if (known < wanted && wanted > local.roster().live() && entry.scope() == Scope.SWARM) {
             queryOutsiders(tally, wanted - local.roster().live());
         }
         return known;
+    }
+
+    /** Asks members to store a value that none would fetch by itself. */
+    private void requestCopies(Tally tally, int peers) {
+        Entry entry = tally.entry;
+        Message request = new HandoverMessage.Request(0, List.of(HandoverMessage.Single.of(entry, true))).wrap();
+        Member peer = null;
+        for (int visited = 0, asked = 0; asked < peers && visited < local.peers(); visited++) {
+            peer = Holders.next(local, entry.reference(), peer == null ? 0 : peer.id());
+            if (peer != null && !tally.isConfirmedBy(peer.id())) {
+                asked++;
+                local.send(peer.address(), request);
+                query(tally, peer.id(), peer.address(), Scope.GROUP);
+            }
+        }
     }
 
     /** Queries random agents of other groups. Some may have failed, so the choice is wider than what is needed. */

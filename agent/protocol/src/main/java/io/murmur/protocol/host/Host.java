@@ -5,6 +5,7 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramWriter;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The services that an agent needs from the program that runs it. Called only while the agent handles an input. */
@@ -37,6 +38,14 @@ public interface Host {
     default @Nullable Bytes content(Hash content) {
         return null;
     }
+
+    /** Returns whether the host would store a fetched value of this length. */
+    default boolean hasRoom(long bytes) {
+        return true;
+    }
+
+    /** Drops the stored values that neither a replicated entry nor the host itself needs. */
+    default void evict(Predicate<Hash> referenced) {}
 
     /** Returns whether the sender in the header of every datagram is authentic. */
     default boolean provesSenders() {

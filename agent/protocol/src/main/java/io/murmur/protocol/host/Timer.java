@@ -23,6 +23,7 @@ public final class Timer {
     public static final int ADDRESS = 18;
     public static final int RELAY = 19;
     public static final int DETOURS = 20;
+    public static final int HANDOVER = 21;
     /** The first kind that belongs to the agent's {@link Extension}. */
     public static final int EXTENSION = 64;
 

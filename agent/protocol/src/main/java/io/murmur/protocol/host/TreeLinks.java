@@ -13,6 +13,15 @@ public interface TreeLinks {
     /** An agent and its address. */
     record Peer(long id, Address address) {}
 
+    /** What to locate in other groups. */
+    sealed interface Search {
+        /** The agent with an id. Each group is asked. */
+        record Agent(long id) implements Search {}
+
+        /** Any agent that stores a large value. Each agent is asked. */
+        record Holder(Hash content) implements Search {}
+    }
+
     /** Returns the ids of this agent's group and of its units below the top, lowest first. Empty without a group. */
     default List<Long> ancestry() {
         return List.of();
@@ -37,13 +46,13 @@ public interface TreeLinks {
         return List.of();
     }
 
-    /** Returns the address of a live agent in another group. If it is unknown, starts a search and returns null. */
-    default @Nullable Address locate(long agent) {
+    /** Returns the address of the live agent that a search finds. If it is unknown, starts the search and returns null. */
+    default @Nullable Address locate(Search search) {
         return null;
     }
 
     /** Returns whether the search that {@link #locate} started is still running. */
-    default boolean isLocating(long agent) {
+    default boolean isLocating(Search search) {
         return false;
     }
 }

@@ -49,7 +49,7 @@ public enum Scope {
     }
 
     /** Returns the one-bit path of the trie half that contains this scope. */
-    long half() {
+    public long half() {
         return this == SWARM ? 0 : Long.MIN_VALUE;
     }
 }

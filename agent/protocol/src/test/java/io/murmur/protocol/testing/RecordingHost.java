@@ -33,6 +33,7 @@ public final class RecordingHost implements Host {
     private final List<Alarm> alarms = new ArrayList<>();
     private final List<Event> events = new ArrayList<>();
     private final Map<Hash, Bytes> contents = new HashMap<>();
+    private long contentBytesMax = Long.MAX_VALUE;
     private Tracer tracer = Tracer.NONE;
     private Predicate<Address> unpaired = _ -> false;
     private boolean lent;
@@ -161,10 +162,25 @@ public final class RecordingHost implements Host {
         if (event instanceof Event.Throttled) {
             lent = false;
         }
-        if (event instanceof Event.ContentFetched(Hash content, Bytes bytes, var _)) {
+        if (event instanceof Event.ContentFetched(Hash content, Bytes bytes, var _) && hasRoom(bytes.length())) {
             store(content, bytes);
         }
         events.add(event);
+    }
+
+    @Override
+    public boolean hasRoom(long bytes) {
+        return contents.values().stream().mapToLong(Bytes::length).sum() + bytes <= contentBytesMax;
+    }
+
+    @Override
+    public void evict(Predicate<Hash> referenced) {
+        contents.keySet().removeIf(referenced.negate());
+    }
+
+    /** Limits the total size of the large values from other agents. */
+    public void limitContents(long bytes) {
+        contentBytesMax = bytes;
     }
 
     /** Stores a large value. */

@@ -1,6 +1,7 @@
 package io.murmur.protocol.testing;
 
 import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Identity;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
@@ -10,10 +11,13 @@ import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.SeededRandom;
 import io.murmur.protocol.host.Toolkit;
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
@@ -24,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -403,6 +408,24 @@ public final class Swarm {
 
     public Outcome put(int index, String key, String value) {
         return put(index, key, bytes(value));
+    }
+
+    /** Writes a large value of random bytes, and returns its entry. */
+    public Entry putLarge(int index, String key, int length) {
+        byte[] value = new byte[length];
+        new Random(31 * nowNanos() + key.hashCode()).nextBytes(value);
+        Hash hash = tools().hasher().value(value, 0, length);
+        host(index).store(hash, Bytes.of(value));
+        EntryDraft draft = new EntryDraft(Bytes.of(bytes(key)), new EntryDraft.LargeValue(hash, length), Scope.SWARM);
+        Outcome[] outcome = new Outcome[1];
+        act(index, agent -> outcome[0] = agent.write(nowNanos(), draft));
+        return ((Outcome.Written) outcome[0]).entry();
+    }
+
+    /** Returns whether an agent has an entry, and its large value if there is one. */
+    public boolean stores(int index, Entry entry) {
+        return entry.equals(agent(index).state().get(entry.key()))
+                && (entry.kind() != Kind.REFERENCE || host(index).content(entry.reference()) != null);
     }
 
     public Outcome delete(int index, String key) {

@@ -54,6 +54,11 @@ public final class Sidecar implements AutoCloseable {
     /** How often token and certificate files are checked for changes. */
     private static final int ACCESS_FILES_SECONDS = 5;
 
+    /** The handover gets this long even if calls have used up {@code api.drain}. Supervisors allow for it. */
+    private static final long HANDOVER_NANOS_MIN = TimeUnit.SECONDS.toNanos(5);
+    /** How long after its deadline a stalled agent is closed. */
+    private static final long STOP_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private final Node node;
     private final Features features;
     private final Features.Handles handles;
@@ -279,20 +284,30 @@ public final class Sidecar implements AutoCloseable {
         return handles.ledger();
     }
 
-    /** Leaves the swarm, then stops. */
-    public void leave() {
-        long timeoutNanos =
-                (Agent.LEAVE_ATTEMPTS + 1) * node.config().agent().leave().nanos() + TimeUnit.SECONDS.toNanos(1);
+    /**
+     * Finishes the running calls, leaves the swarm, hands over what only this agent has, and stops.
+     *
+     * @return false if writes are lost that a peer should have taken
+     */
+    public boolean leave() {
+        long drainNanos = node.config().api().drain().nanos();
+        long startNanos = node.nowNanos();
         features.all().forEach(Feature::drain);
         features.all().forEach(Feature::leave);
         if (resources.telemetry != null) {
             guarded(resources.telemetry::leave, "the last metrics were not sent");
         }
-        node.leave()
-                .orTimeout(timeoutNanos, TimeUnit.NANOSECONDS)
-                .exceptionally(late -> null)
+        long remainingNanos = drainNanos - (node.nowNanos() - startNanos);
+        long handoverNanos = Math.max(remainingNanos, Math.min(drainNanos, HANDOVER_NANOS_MIN));
+        long leaveNanos =
+                (Agent.LEAVE_ATTEMPTS + 1) * node.config().agent().leave().nanos();
+        boolean lost = node.leave(handoverNanos)
+                .orTimeout(Math.max(handoverNanos, leaveNanos) + STOP_NANOS, TimeUnit.NANOSECONDS)
+                .thenApply(handover -> UnconfirmedWrites.report(handover, node.config()))
+                .exceptionally(_ -> UnconfirmedWrites.reportUnknown(node))
                 .join();
         close();
+        return !lost;
     }
 
     /** Stops without notifying the other members. */

@@ -155,6 +155,7 @@ public final class Gauges implements AutoCloseable {
                 case QUORUM -> hasVoters.getAsBoolean();
                 case KEYRING,
                         INCOMPLETE,
+                        VALUES,
                         CENSUS,
                         ENROLMENT,
                         RENEWAL,

@@ -2,15 +2,21 @@ package io.murmur.hierarchical.query.values;
 
 import io.murmur.hierarchical.query.gather.Gather;
 import io.murmur.hierarchical.query.gather.Gathered;
+import io.murmur.hierarchical.query.gather.question.GatherQuery;
 import io.murmur.hierarchical.query.gather.question.MemberFilter;
 import io.murmur.hierarchical.query.gather.question.MemberQuery;
 import io.murmur.hierarchical.query.gather.question.Page;
+import io.murmur.hierarchical.query.gather.question.SourceQuery;
+import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.TreeLinks.Search;
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Zone;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the addresses of agents in other groups, each with a gather. A result is reused for a few seconds. */
@@ -22,19 +28,19 @@ final class Locator {
     private static final long NUMBER = 0;
 
     private final AgentContext local;
-    private final Map<Long, Search> searches = new LinkedHashMap<>();
+    private final Map<Search, Lookup> lookups = new LinkedHashMap<>();
 
-    private static final class Search {
+    private static final class Lookup {
         final long startNanos;
         /** Null until the gather has started. */
-        Gather.@Nullable Pending<Page<MemberQuery.Row>> pending;
+        Gather.@Nullable Pending<?> pending;
 
-        Search(long startNanos) {
+        Lookup(long startNanos) {
             this.startNanos = startNanos;
         }
 
         @Nullable
-        Gathered<Page<MemberQuery.Row>> result() {
+        Gathered<?> result() {
             return pending == null ? null : pending.result();
         }
     }
@@ -44,37 +50,51 @@ final class Locator {
     }
 
     /** Queues a search, unless there is one. Returns whether it did, so that {@link #start} must be called. */
-    boolean request(long agent) {
-        return searches.size() < SEARCHES_MAX && searches.putIfAbsent(agent, new Search(local.nowNanos())) == null;
+    boolean request(Search search) {
+        return lookups.size() < SEARCHES_MAX && lookups.putIfAbsent(search, new Lookup(local.nowNanos())) == null;
     }
 
     /** Starts the queued searches. */
     void start(Gather gather) {
-        searches.forEach((agent, search) -> {
-            if (search.pending == null) {
-                MemberFilter filter = new MemberFilter(Zone.NONE, List.of(), "", List.of(agent), true);
-                search.pending = gather.start(NUMBER, new MemberQuery(filter, 0, 1), WITHIN_NANOS);
+        lookups.forEach((search, lookup) -> {
+            if (lookup.pending == null) {
+                lookup.pending = gather.start(NUMBER, query(search), WITHIN_NANOS);
             }
         });
     }
 
-    boolean isSearching(long agent) {
-        Search search = searches.get(agent);
-        return search != null && search.result() == null;
+    private static GatherQuery<?> query(Search search) {
+        return switch (search) {
+            case Search.Agent(long id) ->
+                new MemberQuery(new MemberFilter(Zone.NONE, List.of(), "", List.of(id), true), 0, 1);
+            case Search.Holder(Hash content) -> new SourceQuery(content);
+        };
+    }
+
+    boolean isSearching(Search search) {
+        Lookup lookup = lookups.get(search);
+        return lookup != null && lookup.result() == null;
     }
 
     @Nullable
-    Address address(long agent) {
-        Search search = searches.get(agent);
-        Gathered<Page<MemberQuery.Row>> result = search == null ? null : search.result();
-        return result == null || result.answer().rows().isEmpty()
-                ? null
-                : result.answer().rows().getFirst().member().address();
+    Address address(Search search) {
+        Lookup lookup = lookups.get(search);
+        Gathered<?> result = lookup == null ? null : lookup.result();
+        Object found = switch (result == null ? null : result.answer()) {
+            case Page<?> page when !page.rows().isEmpty() -> page.rows().getFirst();
+            case Optional<?> source -> source.orElse(null);
+            case null, default -> null;
+        };
+        return switch (found) {
+            case MemberQuery.Row row -> row.member().address();
+            case Contact source -> source.address();
+            case null, default -> null;
+        };
     }
 
     /** Drops old searches. Returns whether none is left. */
     boolean expire() {
-        searches.values().removeIf(search -> local.nowNanos() - search.startNanos > RETAINED_NANOS);
-        return searches.isEmpty();
+        lookups.values().removeIf(lookup -> local.nowNanos() - lookup.startNanos > RETAINED_NANOS);
+        return lookups.isEmpty();
     }
 }

@@ -180,18 +180,18 @@ public final class Values implements TreeLinks, OwnerLiveness.Monitor {
     }
 
     @Override
-    public @Nullable Address locate(long agent) {
+    public @Nullable Address locate(Search search) {
         if (locator == null) {
             locator = new Locator(local);
         }
-        if (locator.request(agent)) {
+        if (locator.request(search)) {
             local.schedule(0, Timer.token(TimerKinds.VALUES, SEARCH));
         }
-        return locator.address(agent);
+        return locator.address(search);
     }
 
     @Override
-    public boolean isLocating(long agent) {
-        return locator != null && locator.isSearching(agent);
+    public boolean isLocating(Search search) {
+        return locator != null && locator.isSearching(search);
     }
 }

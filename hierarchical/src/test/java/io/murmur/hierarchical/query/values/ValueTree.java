@@ -7,13 +7,11 @@ import io.murmur.hierarchical.testing.GrownTree;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.expiry.Lifetime;
-import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Bytes;
 import java.util.List;
-import java.util.Random;
 import java.util.function.BooleanSupplier;
 
 /** A tree in which agents write values, as their applications see it. */
@@ -35,11 +33,7 @@ record ValueTree(GrownTree tree, Swarm swarm) {
     }
 
     Entry writeLarge(int writer, String key, int length) {
-        byte[] value = new byte[length];
-        new Random(key.hashCode()).nextBytes(value);
-        Hash hash = swarm.tools().hasher().value(value, 0, length);
-        swarm.host(writer).store(hash, Bytes.of(value));
-        return write(writer, key, new EntryDraft.LargeValue(hash, length), Scope.SWARM, Lifetime.FOREVER);
+        return swarm.putLarge(writer, key, length);
     }
 
     List<Integer> all() {

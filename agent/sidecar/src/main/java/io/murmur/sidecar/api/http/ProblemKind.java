@@ -129,7 +129,10 @@ public enum ProblemKind {
     HEADER_SIZE(431, "The request headers are too large", "The headers exceed 8 KiB in total."),
     INTERNAL(500, "Internal error in the agent", "This is a bug in Murmur. The agent's log has details."),
     CLOCK(503, "The agent's clock is wrong", "This agent's clock differs too much from those of the other agents."),
-    ELSEWHERE(503, "The value is unavailable", "No agent that has this large value responded."),
+    ELSEWHERE(
+            503,
+            "The value is unavailable",
+            "This agent lacks the large value, and could not fetch it. The detail says why."),
     IDENTITY(503, "Another agent has this agent's identity", "This agent is silent until the other one stops."),
     INCOMPLETE(
             503,

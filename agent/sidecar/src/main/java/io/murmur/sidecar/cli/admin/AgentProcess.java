@@ -116,7 +116,7 @@ final class AgentProcess {
     }
 
     /**
-     * Leaves the swarm and exits with code 0. The JVM's own code after a signal would look like a failure to a
+     * Leaves the swarm and exits with code 0, or 1 if writes are lost. The JVM's own code after a signal would look like a failure to a
      * supervisor.
      */
     private void shutDown() {
@@ -124,7 +124,7 @@ final class AgentProcess {
         try {
             Sidecar sidecar = started.get(START_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             supervisor.stopping();
-            sidecar.leave();
+            code = sidecar.leave() ? 0 : 1;
         } catch (CancellationException | TimeoutException e) {
             return; // the agent did not start; keep that exit code
         } catch (ExecutionException | InterruptedException | RuntimeException e) {

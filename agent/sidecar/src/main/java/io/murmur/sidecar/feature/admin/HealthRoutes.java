@@ -80,6 +80,9 @@ public final class HealthRoutes {
         if (view.isIncomplete()) {
             return held + ", and no capacity for the others";
         }
+        if (view.synchronised() && view.missing().total() > 0) {
+            return held + ", and " + view.missing().total() + " large values to fetch";
+        }
         return view.roster().live() == 1 ? held + ", and no peer responds" : held;
     }
 }

@@ -52,7 +52,7 @@ public final class DiscardedDocuments {
      */
     public record DiscardedResultDocument(int done, int failed) {}
 
-    static String nameOf(Entry entry) {
+    public static String nameOf(Entry entry) {
         Part part = Part.readKey(entry);
         if (part != null) {
             return part.kind().isTagged() ? part.name() + "/" + part.text() : part.name();

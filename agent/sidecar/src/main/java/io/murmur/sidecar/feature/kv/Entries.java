@@ -132,10 +132,22 @@ public final class Entries {
                 fetching.copy().completeOnTimeout(null, AgentCalls.TIMEOUT_SECONDS, TimeUnit.SECONDS),
                 2 * AgentCalls.TIMEOUT_SECONDS);
         if (bytes == null) {
-            String why = fetching.isDone() ? "no agent that has it responded" : "it is still being fetched";
-            throw new ApiException(ProblemKind.ELSEWHERE, why + "; retry later");
+            throw new ApiException(ProblemKind.ELSEWHERE, whyUnavailable(entry, fetching.isDone()));
         }
         return bytes.toArray();
+    }
+
+    private String whyUnavailable(Entry entry, boolean failed) {
+        if (entry.referenceBytes() > node.budget().readableBytes()) {
+            return "its " + entry.referenceBytes()
+                    + " bytes are too many for this agent's heap; raise it (-Xmx), or use" + " another agent";
+        }
+        if (!failed) {
+            return "it is still being fetched; retry later";
+        }
+        return node.view().hasPeers()
+                ? "no agent that has it responded; retry later, or write it again if its holders are gone"
+                : "this agent does not store it, and has no live peer; retry later";
     }
 
     /** Throws a 503 problem for a condition on an entry that may be stale or missing. */

@@ -227,6 +227,7 @@ public final class AgentTelemetry implements AgentSignals, AutoCloseable {
             case IDENTITY -> AgentTrouble.IDENTITY;
             case MEMORY, RETENTION -> AgentTrouble.MEMORY;
             case INCOMPLETE -> AgentTrouble.INCOMPLETE;
+            case VALUES -> AgentTrouble.VALUES;
             case HORIZON -> AgentTrouble.HORIZON;
             case DISCARDED -> AgentTrouble.DISCARDED;
             case BUFFERS -> AgentTrouble.BUFFERS;

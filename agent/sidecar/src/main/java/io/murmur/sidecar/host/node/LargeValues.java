@@ -9,6 +9,8 @@ import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.host.store.ContentStore;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -17,9 +19,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes and reads large values, which are not gossiped with their keys. A value is stored before the entry that refers
- * to it is written, and fetched on first read. When space runs out, unreferenced values are swept.
+ * to it is written, and fetched on a read if the agent lacks it. When space runs out, unreferenced values are swept.
  */
 final class LargeValues {
+    private static final Executor RETRIES = CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, Runnable::run);
+
     private final ContentStore contents;
     private final ContentRequests requests;
     private final Supplier<View> view;
@@ -52,29 +56,32 @@ final class LargeValues {
     }
 
     /**
-     * Completes with a value, or with null if no agent has it.
+     * Completes with a value, or with null if no agent supplies it. The value need not fit in the store.
      *
-     * @param content the value's hash
-     * @param length the value's length in bytes
-     * @param startFetch starts a fetch from other agents; completes with false if there is none to fetch from
+     * @param startFetch starts a fetch from other agents; completes with false if it cannot
      */
-    CompletableFuture<@Nullable Bytes> read(
-            Hash content, long length, Supplier<CompletableFuture<Boolean>> startFetch) {
+    CompletableFuture<@Nullable Bytes> read(Hash content, Supplier<CompletableFuture<Boolean>> startFetch) {
         Bytes stored = contents.get(content);
         if (stored != null) {
             return CompletableFuture.completedFuture(stored);
         }
-        if (!contents.hasRoom(length)) {
-            sweep();
-        }
-        contents.claim(content);
-        CompletableFuture<Boolean> delivered = requests.await(content);
-        return startFetch
-                .get()
-                .thenCompose(started ->
-                        started && contents.get(content) == null ? delivered : CompletableFuture.completedFuture(false))
-                .<@Nullable Bytes>thenApply(arrived -> contents.get(content))
-                .whenComplete((bytes, failure) -> contents.release(content));
+        CompletableFuture<@Nullable Bytes> delivered = requests.await(content);
+        fetch(content, startFetch, delivered);
+        return delivered.copy();
+    }
+
+    /** Starts a fetch, and waits for its turn if too many are in flight. */
+    private void fetch(Hash content, Supplier<CompletableFuture<Boolean>> start, CompletableFuture<?> delivered) {
+        var _ = start.get().whenComplete((started, failure) -> {
+            Bytes stored = contents.get(content);
+            if (failure != null) {
+                delivered.completeExceptionally(failure);
+            } else if (stored != null || (!started && !view.get().hasPeers())) {
+                requests.complete(content, stored);
+            } else if (!started && !delivered.isDone()) {
+                RETRIES.execute(() -> fetch(content, start, delivered));
+            }
+        });
     }
 
     /** Removes the values that no visible entry refers to. An owner that returns serves its own again. */

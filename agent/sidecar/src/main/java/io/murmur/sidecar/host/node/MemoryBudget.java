@@ -74,6 +74,11 @@ public final class MemoryBudget {
         return now == null ? heap.contentBytes() : Math.min(heap.contentBytes(), now.contentBytes());
     }
 
+    /** Returns the length of the longest value that the agent can fetch. A read needs memory for several copies. */
+    public long readableBytes() {
+        return Math.max(heap.contentBytes(), Runtime.getRuntime().maxMemory() / 8);
+    }
+
     /** Returns whether the swarm's writers may store more than this agent is sized for. */
     public boolean isSmall() {
         Capacity now = swarm;

@@ -19,6 +19,7 @@ import io.murmur.protocol.path.Paths;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Endpoint;
 import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramWriter;
@@ -43,12 +44,15 @@ import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -493,6 +497,22 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
     @Override
     public @Nullable Bytes content(Hash content) {
         return content.equals(PublicKeyContent.of(owner.id())) ? owner.publicKey() : contents.get(content);
+    }
+
+    @Override
+    public boolean hasRoom(long bytes) {
+        return contents.hasRoom(bytes);
+    }
+
+    @Override
+    public void evict(Predicate<Hash> referenced) {
+        Set<Hash> own = new HashSet<>();
+        running().home().trie().forEach(entry -> {
+            if (entry.kind() == Kind.REFERENCE) {
+                own.add(entry.reference());
+            }
+        });
+        contents.evict(referenced.or(own::contains));
     }
 
     @Override

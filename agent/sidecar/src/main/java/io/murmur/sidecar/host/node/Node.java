@@ -10,6 +10,7 @@ import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.gossip.Convergence;
 import io.murmur.protocol.gossip.PublicKeyContent;
+import io.murmur.protocol.handover.HandedOver;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Refused;
@@ -23,6 +24,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Writer;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.sidecar.host.store.RestoredState;
 import io.murmur.sidecar.host.store.Store;
 import io.murmur.sidecar.host.write.Condition;
@@ -64,6 +66,7 @@ public final class Node implements AutoCloseable {
     private final Durability durability;
     private final MemoryBudget budget;
     private final CompletableFuture<Void> left;
+    private final CompletableFuture<HandedOver> handedOver;
     private volatile Member self;
     private volatile AdvertisedAddress offered;
     private volatile boolean stopped;
@@ -99,6 +102,7 @@ public final class Node implements AutoCloseable {
         this.durability = new Durability(config.store(), store, troubles);
         this.budget = new MemoryBudget(this, store, HeapShares.of(config));
         this.left = observers.left();
+        this.handedOver = observers.handedOver();
     }
 
     /** Starts an agent that runs only the basic protocols. */
@@ -336,10 +340,10 @@ public final class Node implements AutoCloseable {
 
     /** Completes with a reference's value, fetched from another agent if necessary, or with null if no agent has it. */
     public CompletableFuture<@Nullable Bytes> content(Entry reference) {
-        return values.read(
-                reference.reference(),
-                reference.referenceBytes(),
-                () -> execute((agent, now) -> agent.fetch(now, reference)));
+        if (reference.referenceBytes() > Math.min(budget.readableBytes(), DatagramLayout.TOTAL_MAX)) {
+            return CompletableFuture.completedFuture(store.contents().get(reference.reference()));
+        }
+        return values.read(reference.reference(), () -> execute((agent, now) -> agent.fetch(now, reference)));
     }
 
     /** Fetches a member's public key and completes with its writer identity, or with null if it does not respond. */
@@ -349,10 +353,7 @@ public final class Node implements AutoCloseable {
 
     /** Fetches a member's public key. Completes with null if it does not respond. */
     public CompletableFuture<@Nullable Bytes> publicKey(long member) {
-        return values.read(
-                PublicKeyContent.of(member),
-                PublicKeyContent.BYTES,
-                () -> execute((agent, now) -> agent.fetchKey(now, member)));
+        return values.read(PublicKeyContent.of(member), () -> execute((agent, now) -> agent.fetchKey(now, member)));
     }
 
     /** Removes the large values that no entry refers to. */
@@ -432,17 +433,27 @@ public final class Node implements AutoCloseable {
         return execute((agent, now) -> agent.extension() instanceof Hierarchy tree && tree.forgetGroup(now, group));
     }
 
-    /** Leaves the swarm. Completes when the other members have been notified. */
-    public CompletableFuture<Void> leave() {
+    /** Leaves the swarm, and hands over only during the leave period. */
+    public CompletableFuture<HandedOver> leave() {
+        return leave(0);
+    }
+
+    /**
+     * Leaves the swarm. Completes when the other members have been notified, and the handover has ended.
+     *
+     * @param drainNanos the longest wait for a peer to confirm the agent's entries and values
+     */
+    public CompletableFuture<HandedOver> leave(long drainNanos) {
         CompletableFuture<Boolean> leaving = execute((agent, now) -> {
             if (config.store().dataDir().isEmpty()) {
-                agent.leave(now);
+                agent.leave(now, drainNanos);
             } else {
-                agent.leaveWithState(now);
+                agent.leaveWithState(now, drainNanos);
             }
             return true;
         });
-        return leaving.thenCompose(requested -> left);
+        // An agent that is silent for a duplicate identity cannot hand over.
+        return leaving.thenCompose(_ -> left).thenApply(_ -> handedOver.getNow(new HandedOver(List.of(), false)));
     }
 
     /** Runs a command of a program on the event loop. Unlike a {@link #write}, it does not wait for agent or disk. */

@@ -1,6 +1,8 @@
 package io.murmur.sidecar.host.node;
 
 import io.murmur.config.Config;
+import io.murmur.protocol.handover.HandedOver;
+import io.murmur.protocol.host.Event;
 import io.murmur.sidecar.host.store.Store;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.trust.security.PassportAdvice;
@@ -12,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 /** The parts of a node that observe its agent. They exist before it starts, so that they miss no event. */
 record NodeObservers(
         CompletableFuture<Void> left,
+        CompletableFuture<HandedOver> handedOver,
         BackgroundTasks tasks,
         OpenRequests requests,
         NetworkWatch network,
@@ -22,6 +25,7 @@ record NodeObservers(
 
     static NodeObservers of(Config config, Store store, Troubles troubles) {
         return new NodeObservers(
+                new CompletableFuture<>(),
                 new CompletableFuture<>(),
                 new BackgroundTasks(store),
                 OpenRequests.none(),
@@ -37,6 +41,14 @@ record NodeObservers(
     Observer after(List<Observer> first, Config config, Troubles troubles) {
         List<Observer> all = new ArrayList<>(first);
         all.add(Observer.onLeft(() -> left.complete(null)));
+        all.add(new Observer() {
+            @Override
+            public void event(Event event) {
+                if (event instanceof HandedOver result) {
+                    handedOver.complete(result);
+                }
+            }
+        });
         all.add(tasks);
         all.addAll(requests.observers());
         all.add(network);

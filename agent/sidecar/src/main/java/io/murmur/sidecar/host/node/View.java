@@ -10,6 +10,7 @@ import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.SavedTree;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.expiry.ExpiryIndex;
+import io.murmur.protocol.gossip.MissingValues;
 import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.membership.Departure;
@@ -44,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  * @param indexed null if the agent has never had a part of a value that merges
  * @param synchronised whether the agent has had its peers' state at least once since it started
  * @param complete whether it has its peers' entries now, as far as it can know
+ * @param awaitsValues whether it is still fetching the large values of the entries that it synchronised with
+ * @param missing the large values that it should store, and lacks
  */
 public record View(
         State state,
@@ -60,6 +63,8 @@ public record View(
         @Nullable Parts indexed,
         boolean synchronised,
         boolean complete,
+        boolean awaitsValues,
+        MissingValues missing,
         History history) {
     private static final int CONTACTS_MAX = 3;
 
@@ -79,6 +84,8 @@ public record View(
                 agent.extension() instanceof MergingExtension merging ? merging.parts() : null,
                 agent.sync().isSynchronised(),
                 agent.sync().isComplete(),
+                agent.awaitsValues(),
+                agent.missingValues(),
                 agent.sync().history());
     }
 
@@ -108,9 +115,15 @@ public record View(
                 state, home, roster, contacts(), keepsPeers, dead, awaited, savedTree, lastVersion, history);
     }
 
-    /** Returns the lifecycle, except that the agent counts as joining until it has the swarm's entries. */
+    /** Returns the lifecycle, except that the agent counts as joining until it has the swarm's entries and values. */
     public Lifecycle stage() {
-        return lifecycle == Lifecycle.READY && !synchronised ? Lifecycle.JOINING : lifecycle;
+        return lifecycle == Lifecycle.READY && (!synchronised || awaitsValues) ? Lifecycle.JOINING : lifecycle;
+    }
+
+    /** Returns whether the agent knows of another live agent. */
+    public boolean hasPeers() {
+        return roster.live() > (lifecycle.leaving() ? 0 : 1)
+                || (tree != null && tree.tree().top() > 0);
     }
 
     /** Returns whether the agent has refused a peer's entry, so that any of its entries may be stale or missing. */
@@ -209,6 +222,8 @@ public record View(
                 && lifecycle == agent.lifecycle()
                 && synchronised == agent.sync().isSynchronised()
                 && complete == agent.sync().isComplete()
+                && awaitsValues == agent.awaitsValues()
+                && missing == agent.missingValues()
                 && history.heardVersion() == agent.sync().heardVersion()
                 && history.refused() == agent.sync().isIncomplete()
                 && history.endMillis() == agent.sync().sharedMillis()

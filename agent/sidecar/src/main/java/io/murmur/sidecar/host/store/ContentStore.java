@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -108,6 +109,15 @@ public final class ContentStore {
     /** Returns whether a value from another agent fits. */
     public synchronized boolean hasRoom(long length) {
         return bytes + length <= bytesMax + marginBytes;
+    }
+
+    /** Removes at once the values that are neither claimed nor referenced. */
+    public synchronized void evict(Predicate<Hash> referenced) {
+        for (Hash content : hashes()) {
+            if (!claims.containsKey(content) && !referenced.test(content)) {
+                remove(content);
+            }
+        }
     }
 
     /** Stores a value from the previous run, even if it exceeds the size limit. */

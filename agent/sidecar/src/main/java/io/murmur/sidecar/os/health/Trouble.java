@@ -14,6 +14,8 @@ public enum Trouble {
     MEMORY(true),
     /** The agent has refused entries of its peers for lack of room, and has yet to catch up. */
     INCOMPLETE(false),
+    /** The agent lacks large values that no peer supplies, or that do not fit. */
+    VALUES(true),
     /** The swarm is short of capacity, and has collected tombstones that an absent member or group may lack. */
     RETENTION(true),
     /** The agent collects tombstones for lack of room, and so keeps the swarm's horizon short. */

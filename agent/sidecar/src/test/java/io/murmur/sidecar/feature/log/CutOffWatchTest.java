@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.tree.model.SavedTree;
 import io.murmur.protocol.expiry.ExpiryIndex;
+import io.murmur.protocol.gossip.MissingValues;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
@@ -43,6 +44,8 @@ class CutOffWatchTest {
                 null,
                 true,
                 true,
+                false,
+                MissingValues.NONE,
                 History.NONE);
     }
 

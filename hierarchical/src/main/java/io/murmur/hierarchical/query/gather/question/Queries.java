@@ -16,6 +16,7 @@ public final class Queries {
     static final int UNIT = 9;
     static final int AGENT_SERVICES = 10;
     static final int TRACE = 11;
+    static final int SOURCE = 20;
 
     private Queries() {}
 
@@ -38,6 +39,7 @@ public final class Queries {
             case UNIT -> new UnitQuery(from.u64());
             case AGENT_SERVICES -> new ServiceQuery(Fields.text(from), from.u16(), from.u64());
             case TRACE -> new TraceQuery(from.u64(), from.u64(), from.u16());
+            case SOURCE -> new SourceQuery(from.hash());
             default -> throw new IllegalArgumentException("unknown kind of query: " + code);
         };
     }

@@ -1,0 +1,404 @@
+package io.murmur.protocol.gossip;
+
+import io.murmur.protocol.gossip.ContentFetch.Source;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.host.Timer;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.state.Entry;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Indexes the large values that an agent's entries refer to, and decides which to fetch next. The root covers only a
+ * value's hash, so gossip cannot notice that the bytes are missing.
+ *
+ * <p>A missing value is queued, being fetched, failed or unfit. It stays missing until the host stores it, or no visible
+ * entry refers to it.
+ */
+public final class ContentIndex {
+    /** The turn of {@link Timer#CONTENT} for {@link #review}. */
+    static final long REVIEW = 1;
+
+    private static final long SECOND = 1_000_000_000L;
+    /** How often the whole index is compared with the state and the store, either of which may have dropped something. */
+    private static final long RECHECK_NANOS = 30 * SECOND;
+
+    private static final int RECHECK_ADDED_MIN = 64;
+    /** The delay before a retry doubles this many times. */
+    private static final int DOUBLINGS_MAX = 4;
+    /** The retries per second while none succeeds. It bounds what values that nobody has can cost. */
+    private static final int RETRIES_MAX = 16;
+    /** After this many failures, a value is unavailable. */
+    private static final int FAILURES_MIN = 2;
+    /** Readiness stops waiting once no awaited value has made progress for this long. */
+    private static final long STALL_NANOS = 5 * SECOND;
+
+    private static final int EXAMPLES_MAX = 3;
+
+    private final Gossip gossip;
+    private final AgentContext local;
+    private final Map<Hash, Reference> references = new LinkedHashMap<>();
+
+    private final SequencedSet<Reference> queued = new LinkedHashSet<>();
+    private final SequencedSet<Reference> fetching = new LinkedHashSet<>();
+    private final SequencedSet<Reference> failed = new LinkedHashSet<>();
+    private final SequencedSet<Reference> unfit = new LinkedHashSet<>();
+    /** The failed values whose retry is due. */
+    private final ArrayDeque<Reference> due = new ArrayDeque<>(0);
+    /** The missing values that readiness waits for: those whose entries arrived before the agent was synchronised. */
+    private final SequencedSet<Reference> awaited = new LinkedHashSet<>();
+
+    private MissingValues missing = MissingValues.NONE;
+    private int retries;
+    private int addsUntilRecheck = RECHECK_ADDED_MIN;
+    private long recheckedNanos;
+    private long progressNanos;
+    private long evictedNanos = Long.MIN_VALUE;
+    private boolean reviewing;
+
+    ContentIndex(Gossip gossip) {
+        this.gossip = gossip;
+        this.local = gossip.local();
+        this.recheckedNanos = local.nowNanos();
+    }
+
+    /** Handles a reference that another agent has passed on. */
+    void onApplied(Entry entry, Address from) {
+        add(entry).upstream = from;
+    }
+
+    /** Handles a reference that this agent has written. */
+    void onWritten(Entry entry) {
+        boolean known = references.containsKey(entry.reference());
+        add(entry).unsent |= !known;
+    }
+
+    /** Handles a reference of the initial state, or one that was discarded and is restored. */
+    void onRestored(Entry entry) {
+        add(entry).unsent |= entry.owner() == local.id() && !isEager(entry);
+    }
+
+    /** Records that the last part of a value was sent to a peer. */
+    void onSent(Hash content) {
+        Reference reference = references.get(content);
+        if (reference != null) {
+            reference.unsent = false;
+        }
+    }
+
+    /** Returns whether this agent has written a value, and has sent it to nobody. */
+    public boolean isUnsent(Hash content) {
+        Reference reference = references.get(content);
+        return reference != null && reference.unsent;
+    }
+
+    /** Indexes a reference that the state has, and queues its value if that is missing. */
+    private Reference add(Entry entry) {
+        if (--addsUntilRecheck <= 0) {
+            recheck();
+        }
+        Reference reference = references.computeIfAbsent(entry.reference(), Reference::new);
+        reference.keys.addFirst(entry.key());
+        evictedNanos = Long.MIN_VALUE;
+        if (isEager(entry) && !isStored(reference)) {
+            enqueue(reference);
+            if (!gossip.sync().isSynchronised()) {
+                awaited.add(reference);
+                progressNanos = local.nowNanos();
+            }
+        }
+        return reference;
+    }
+
+    /** Queues a value that a peer asks this agent to store, whatever its size. Returns false if it does not fit. */
+    public boolean request(Entry entry, Reply peer) {
+        Reference reference = references.get(entry.reference());
+        if (reference == null || !makeRoom(entry.referenceBytes())) {
+            return false;
+        }
+        reference.holder = new Source(peer.to(), peer.reach());
+        enqueue(reference);
+        return true;
+    }
+
+    private void enqueue(Reference reference) {
+        if (!fetching.contains(reference)) {
+            failed.remove(reference);
+            unfit.remove(reference);
+            queued.add(reference);
+        }
+        scheduleReview();
+    }
+
+    public boolean isEager(Entry entry) {
+        return entry.referenceBytes() <= gossip.settings().contentBytesMax();
+    }
+
+    private boolean isStored(Reference reference) {
+        return local.content(reference.content) != null;
+    }
+
+    @Nullable
+    Reference find(Hash content) {
+        return references.get(content);
+    }
+
+    /** Returns a visible entry that refers to a value, or null. */
+    @Nullable
+    Entry entry(Reference reference) {
+        for (Hash key : reference.keys) {
+            Entry entry = reference.at(key, local.state());
+            if (entry != null && !gossip.expiries().isExpired(entry)) {
+                return entry;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the entry of a value that the agent should store and lacks, or null. */
+    private @Nullable Entry wanted(Reference reference) {
+        Entry entry = isStored(reference) ? null : entry(reference);
+        return entry != null && (isEager(entry) || reference.holder != null) ? entry : null;
+    }
+
+    /** Visits every entry whose value the host stores. */
+    void forEachStored(Consumer<Entry> action) {
+        for (Reference reference : references.values()) {
+            for (Hash key : isStored(reference) ? reference.keys : List.<Hash>of()) {
+                Entry entry = reference.at(key, local.state());
+                if (entry != null) {
+                    action.accept(entry);
+                }
+            }
+        }
+    }
+
+    /** Returns whether the host can store a value. If necessary, it first evicts those that no entry refers to. */
+    boolean makeRoom(long bytes) {
+        if (!local.host().hasRoom(bytes) && evictedNanos != local.nowNanos()) {
+            evictedNanos = local.nowNanos();
+            local.host().evict(this::isReferenced);
+        }
+        return local.host().hasRoom(bytes);
+    }
+
+    private boolean isReferenced(Hash content) {
+        Reference reference = references.get(content);
+        return reference != null && entry(reference) != null;
+    }
+
+    // --- fetches ---------------------------------------------------------------------------------------------------
+
+    /** Returns whether {@link #next} may have a value. */
+    boolean hasWork() {
+        return !queued.isEmpty() || (retries > 0 && !due.isEmpty());
+    }
+
+    /** Returns whether an eager fetch can be cancelled, because the value was overwritten or is stored. */
+    boolean resolveIfNeedless(Hash content) {
+        Reference reference = references.get(content);
+        if (reference != null && wanted(reference) != null) {
+            return false;
+        }
+        if (reference != null) {
+            resolve(reference);
+        }
+        return true;
+    }
+
+    /** Returns the entry of the next value to fetch, or null. The caller reports how the fetch ends. */
+    @Nullable
+    Entry next(boolean mayRetry) {
+        for (Reference next = poll(mayRetry); next != null; next = poll(mayRetry)) {
+            Entry entry = wanted(next);
+            if (entry == null) {
+                resolve(next);
+            } else if (makeRoom(entry.referenceBytes())) {
+                fetching.add(next);
+                return entry;
+            } else {
+                onUnfit(next);
+            }
+        }
+        return null;
+    }
+
+    private @Nullable Reference poll(boolean mayRetry) {
+        if (!queued.isEmpty()) {
+            return queued.removeFirst();
+        }
+        while (mayRetry && retries > 0 && !due.isEmpty()) {
+            Reference next = due.remove();
+            if (failed.remove(next)) {
+                retries--;
+                return next;
+            }
+        }
+        return null;
+    }
+
+    void onProgress(Hash content) {
+        if (!awaited.isEmpty() && awaited.contains(references.get(content))) {
+            progressNanos = local.nowNanos();
+        }
+    }
+
+    /** Handles the bytes of a value, after the host has had the chance to store them. */
+    void onFetched(Hash content) {
+        Reference reference = references.get(content);
+        if (reference != null && wanted(reference) != null) {
+            onUnfit(reference);
+        } else if (reference != null) {
+            retries += reference.failures > 0 ? 2 : 0; // others that failed are probably available again too
+            resolve(reference);
+        }
+    }
+
+    void onFailed(Hash content) {
+        Reference reference = references.get(content);
+        if (reference == null) {
+            return;
+        }
+        reference.failedNanos = local.nowNanos();
+        reference.holder = null;
+        if (fetching.remove(reference)) {
+            // A value that has failed for long must not delay the retry of one that was merely unlucky.
+            if (++reference.failures <= FAILURES_MIN) {
+                failed.addFirst(reference);
+            } else {
+                failed.addLast(reference);
+            }
+            if (!reference.keys.isEmpty()) {
+                reference.keys.addLast(reference.keys.getFirst()); // that entry may state a false length
+            }
+        }
+    }
+
+    private void onUnfit(Reference reference) {
+        resolve(reference);
+        unfit.add(reference);
+        scheduleReview();
+    }
+
+    private void resolve(Reference reference) {
+        queued.remove(reference);
+        fetching.remove(reference);
+        failed.remove(reference);
+        unfit.remove(reference);
+        awaited.remove(reference);
+        reference.failures = 0;
+        reference.holder = null;
+    }
+
+    // --- reviews ---------------------------------------------------------------------------------------------------
+
+    /** Returns whether readiness waits for a value. Once the agent is synchronised, this can only turn false. */
+    boolean isAwaiting() {
+        return !awaited.isEmpty();
+    }
+
+    MissingValues missing() {
+        return missing;
+    }
+
+    private void scheduleReview() {
+        if (!reviewing) {
+            reviewing = true;
+            local.schedule(SECOND, Timer.token(Timer.CONTENT, REVIEW));
+        }
+    }
+
+    /** Runs every second while a value is missing: schedules retries, ends the wait for readiness, and counts. */
+    void review() {
+        reviewing = false;
+        List<Reference> all = new ArrayList<>(fetching);
+        all.addAll(queued);
+        all.addAll(failed);
+        all.addAll(unfit);
+        int pending = 0;
+        int unavailable = 0;
+        long smallestUnfit = Long.MAX_VALUE;
+        List<Entry> examples = new ArrayList<>();
+        for (Reference reference : all) {
+            Entry entry = wanted(reference);
+            if (entry == null) {
+                resolve(reference);
+                continue;
+            }
+            if (unfit.contains(reference)) {
+                smallestUnfit = Math.min(smallestUnfit, entry.referenceBytes());
+            } else if (reference.failures >= FAILURES_MIN) {
+                unavailable++;
+            } else {
+                pending++;
+                continue;
+            }
+            if (examples.size() < EXAMPLES_MAX) {
+                examples.add(entry);
+            }
+        }
+        MissingValues counted = new MissingValues(pending, unavailable, unfit.size(), examples);
+        missing = counted.equals(missing) ? missing : counted;
+        if (!unfit.isEmpty() && makeRoom(smallestUnfit)) {
+            List.copyOf(unfit).forEach(this::enqueue);
+        }
+        scheduleRetries();
+        reviewReadiness();
+        if (missing.total() > 0) {
+            scheduleReview();
+        }
+    }
+
+    private void scheduleRetries() {
+        retries = RETRIES_MAX;
+        due.clear();
+        for (Reference reference : failed) {
+            long delayNanos = (SECOND << Math.min(reference.failures - 1, DOUBLINGS_MAX)) - SECOND / 2;
+            if (local.nowNanos() - reference.failedNanos >= delayNanos) {
+                due.add(reference);
+            }
+        }
+    }
+
+    private void reviewReadiness() {
+        boolean alone = local.peers() == 0 && !gossip.extension().hasOtherGroups();
+        if (!gossip.sync().isSynchronised()) {
+            progressNanos = local.nowNanos();
+        } else if (alone || local.nowNanos() - progressNanos >= STALL_NANOS + local.patienceNanos()) {
+            awaited.clear();
+        }
+    }
+
+    /** Called in every gossip round, so that an idle agent needs no timer. */
+    void onRound() {
+        if (local.nowNanos() - recheckedNanos >= RECHECK_NANOS) {
+            recheck();
+        }
+    }
+
+    /** Drops the references that were overwritten, and queues the values that were evicted or have become visible. */
+    private void recheck() {
+        recheckedNanos = local.nowNanos();
+        int keys = 0;
+        for (Reference reference : List.copyOf(references.values())) {
+            reference.keys.removeIf(key -> reference.at(key, local.state()) == null);
+            keys += reference.keys.size();
+            if (reference.keys.isEmpty()) {
+                resolve(reference);
+                references.remove(reference.content);
+            } else if (!failed.contains(reference) && !unfit.contains(reference) && wanted(reference) != null) {
+                enqueue(reference);
+            }
+        }
+        addsUntilRecheck = Math.max(RECHECK_ADDED_MIN, keys);
+    }
+}

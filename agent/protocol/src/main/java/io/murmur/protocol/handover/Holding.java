@@ -1,0 +1,112 @@
+package io.murmur.protocol.handover;
+
+import io.murmur.protocol.deletion.LeaveMarker;
+import io.murmur.protocol.expiry.ExpiryRecord;
+import io.murmur.protocol.gossip.Gossip;
+import io.murmur.protocol.handover.Recipients.Recipient;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.merkle.Trie;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.OwnedName;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Children;
+import io.murmur.protocol.wire.HandoverMessage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** A part of what an agent had when it began to leave, which a peer has yet to confirm. */
+sealed interface Holding {
+    Scope scope();
+
+    HandoverMessage.Item item(Hasher hasher);
+
+    void forEach(Consumer<Entry> action);
+
+    /** The peers that have refused it. */
+    List<Recipient> refusers();
+
+    /** The entries below a node of the trie. */
+    record Subtree(Trie<Entry> trie, Scope scope, int depth, long path, List<Recipient> refusers) implements Holding {
+        Subtree(Trie<Entry> trie, Scope scope, int depth, long path) {
+            this(trie, scope, depth, path, new ArrayList<>(0));
+        }
+
+        @Override
+        public HandoverMessage.Item item(Hasher hasher) {
+            return new HandoverMessage.Subtree(
+                    depth, path, trie.hashAt(depth, path, hasher).prefix());
+        }
+
+        @Override
+        public void forEach(Consumer<Entry> action) {
+            trie.forEachAt(depth, path, action);
+        }
+
+        /** Returns its children or, if it is small, its entries. */
+        List<Holding> split() {
+            List<Holding> parts = new ArrayList<>();
+            int below = depth + Children.BITS;
+            if (trie.sizeAt(depth, path) <= HandoverMessage.ITEMS_MAX || below > Trie.DEPTH_MAX) {
+                forEach(entry -> parts.add(new Single(entry, false)));
+                return parts;
+            }
+            for (long child = 0; child < Children.COUNT; child++) {
+                long childPath = path | child << (Long.SIZE - below);
+                if (trie.sizeAt(below, childPath) > 0) {
+                    parts.add(new Subtree(trie, scope, below, childPath));
+                }
+            }
+            return parts;
+        }
+    }
+
+    /** One entry, with or without its large value. */
+    record Single(Entry entry, boolean withValue, List<Recipient> refusers) implements Holding {
+        Single(Entry entry, boolean withValue) {
+            this(entry, withValue, new ArrayList<>(0));
+        }
+
+        @Override
+        public Scope scope() {
+            return entry.scope();
+        }
+
+        @Override
+        public HandoverMessage.Item item(Hasher hasher) {
+            return HandoverMessage.Single.of(entry, withValue);
+        }
+
+        @Override
+        public void forEach(Consumer<Entry> action) {
+            action.accept(entry);
+        }
+    }
+
+    /**
+     * Returns whether an entry is still current and must outlast this agent. Peers may have dropped the others for
+     * good, and would never confirm them.
+     */
+    static boolean outlasts(Entry entry, Gossip gossip) {
+        if (!entry.equals(gossip.local().state().get(entry.key()))
+                || gossip.expiries().isExpired(entry)
+                || gossip.expiries().expiresWithOwner(entry)
+                || gossip.extension().isObsolete(entry)) {
+            return false;
+        }
+        if (ExpiryRecord.is(entry)) {
+            return !entry.isTombstone()
+                    && !ExpiryRecord.isSpent(entry, gossip.local().wallMillis());
+        }
+        if (isInternal(entry)) {
+            return entry.scope() == Scope.SWARM
+                    && entry.owner() == gossip.local().id();
+        }
+        return !entry.equals(LeaveMarker.find(gossip.local().state()));
+    }
+
+    static boolean isInternal(Entry entry) {
+        OwnedName name = entry.isOwned() ? OwnedName.read(entry.keyBytes()) : null;
+        return name != null && name.isReserved();
+    }
+}

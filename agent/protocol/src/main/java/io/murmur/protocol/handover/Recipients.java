@@ -1,0 +1,106 @@
+package io.murmur.protocol.handover;
+
+import io.murmur.protocol.gossip.Holders;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.TreeLinks;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the peers that a leaving agent hands over to: responsive members first, then other groups, then the dead. */
+final class Recipients {
+    /** These count as so many timeouts. */
+    private static final int REMOTE_PENALTY = 2;
+
+    private static final int DEAD_PENALTY = 4;
+    /** A transfer to another peer would start over, so one that has responded may time out this often. */
+    private static final int TIMEOUTS_FORGIVEN = 10;
+
+    private static final int REMOTE_WANTED = 16;
+
+    private final AgentContext local;
+    private final TreeLinks links;
+    private final Map<Long, Recipient> known = new HashMap<>();
+
+    static final class Recipient {
+        final long id;
+        Address address;
+        boolean leaving;
+        /** Whether it has responded as a release that hands over. */
+        boolean handsOver;
+
+        private int penalty;
+        private int timeouts;
+
+        private Recipient(long id, Address address) {
+            this.id = id;
+            this.address = address;
+        }
+
+        void onResponse() {
+            timeouts = -TIMEOUTS_FORGIVEN;
+        }
+
+        void onTimeout() {
+            timeouts++;
+        }
+
+        private int rank() {
+            return timeouts < 0 ? 0 : timeouts + penalty;
+        }
+    }
+
+    Recipients(AgentContext local, TreeLinks links) {
+        this.local = local;
+        this.links = links;
+    }
+
+    /** Returns the peers that share a scope and are not known to leave. */
+    List<Recipient> all(Scope scope, List<Recipient> except) {
+        List<Recipient> all = new ArrayList<>();
+        local.roster().forEach(member -> {
+            if (member.status() != Status.LEFT) {
+                add(all, member.id(), member.address(), member.status().live() ? 0 : DEAD_PENALTY);
+            }
+        });
+        all.removeAll(except);
+        if (scope == Scope.SWARM && all.stream().allMatch(member -> member.rank() >= REMOTE_PENALTY)) {
+            links.remotePeers(REMOTE_WANTED).forEach(peer -> add(all, peer.id(), peer.address(), REMOTE_PENALTY));
+            all.removeAll(except);
+        }
+        return all;
+    }
+
+    private void add(List<Recipient> all, long id, Address address, int penalty) {
+        Recipient peer = known.computeIfAbsent(id, _ -> new Recipient(id, address));
+        peer.address = address;
+        peer.penalty = penalty;
+        if (id != local.id() && !peer.leaving) {
+            all.add(peer);
+        }
+    }
+
+    /**
+     * Returns the best peer for a scope, or null if there is none.
+     *
+     * @param onDemand an entry whose value few agents have, or null. It goes where readers look first
+     */
+    @Nullable
+    Recipient choose(Scope scope, @Nullable Entry onDemand, List<Recipient> except) {
+        Comparator<Recipient> order = Comparator.comparingInt(Recipient::rank);
+        if (onDemand == null) {
+            order = order.thenComparing(peer -> peer.timeouts >= 0).thenComparingLong(peer -> peer.id ^ local.id());
+        } else {
+            order = order.thenComparing(peer -> peer.id != onDemand.owner())
+                    .thenComparingLong(peer -> Holders.distance(peer.id, onDemand.reference()));
+        }
+        return all(scope, except).stream().min(order).orElse(null);
+    }
+}

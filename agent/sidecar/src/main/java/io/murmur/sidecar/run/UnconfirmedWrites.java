@@ -1,0 +1,64 @@
+package io.murmur.sidecar.run;
+
+import io.murmur.config.Config;
+import io.murmur.protocol.handover.HandedOver;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.OwnedName;
+import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.feature.kv.DiscardedDocuments;
+import io.murmur.sidecar.feature.kv.Entries;
+import io.murmur.sidecar.host.node.Node;
+import java.lang.System.Logger;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Reports the writes that a stopped agent could not hand over. */
+final class UnconfirmedWrites {
+    private static final Logger LOG = System.getLogger("io.murmur.sidecar.run.Handover");
+    private static final int NAMES_MAX = 10;
+    private static final String REVOCATION = OwnedName.RESERVED + "revocation/";
+
+    private UnconfirmedWrites() {}
+
+    /** Logs them, and returns whether they are lost although a peer should have them. */
+    static boolean report(HandedOver handover, Config config) {
+        List<String> names = handover.atRisk().stream()
+                .filter(entry -> Entries.isOfApplication(entry) || name(entry).startsWith(REVOCATION))
+                .map(UnconfirmedWrites::name)
+                .distinct()
+                .sorted()
+                .toList();
+        String dataDir = config.store().dataDir();
+        if (names.isEmpty() || (!handover.peersRemain() && !dataDir.isEmpty())) {
+            return false;
+        }
+        String keys = names.size()
+                + (names.size() == 1 ? " key (" : " keys (")
+                + names.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
+                + (names.size() > NAMES_MAX ? ", ...)" : ")");
+        if (!handover.peersRemain()) {
+            LOG.log(Logger.Level.INFO, "no peer remains, and there is no data directory to keep " + keys);
+            return false;
+        }
+        String unconfirmed = "no peer has confirmed " + keys + ", which may exist only at this agent";
+        if (dataDir.isEmpty()) {
+            LOG.log(Logger.Level.ERROR, unconfirmed + "; it has no data directory, so write again what is missing");
+        } else {
+            LOG.log(Logger.Level.WARNING, unconfirmed + "; keep " + dataDir + ", and start the agent again");
+        }
+        return dataDir.isEmpty();
+    }
+
+    /** Handles an agent that did not finish its handover. Returns whether writes may be lost. */
+    static boolean reportUnknown(Node node) {
+        if (!node.running() || !node.view().hasPeers()) {
+            return false;
+        }
+        LOG.log(Logger.Level.WARNING, "the agent has stalled, so its last writes may exist only here");
+        return node.config().store().dataDir().isEmpty();
+    }
+
+    private static String name(Entry entry) {
+        return Encodings.displayText(DiscardedDocuments.nameOf(entry));
+    }
+}
