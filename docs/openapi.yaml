@@ -7532,6 +7532,7 @@ components:
         - used
         - fill
         - small
+        - missingKeys
       properties:
         swarm:
           $ref: "#/components/schemas/Amount"
@@ -7549,6 +7550,11 @@ components:
         small:
           type: boolean
           description: whether this agent is sized for less than the swarm's capacity
+        missingKeys:
+          type: array
+          items:
+            type: string
+          description: a few of the keys whose large values cause the health problem `values`
     CapacityChange:
       description: A new capacity.
       type: object
@@ -8668,6 +8674,10 @@ components:
         progress:
           type: string
           description: "what the agent is waiting for, while it is `joining`"
+        missingValues:
+          type: integer
+          format: int32
+          description: "the number of large values that it should store and lacks, including those that it is fetching; older releases omit it"
     IncomingCall:
       description: A call that awaits this worker's response.
       type: object

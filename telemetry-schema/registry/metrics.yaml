@@ -223,6 +223,14 @@ metrics:
     unit: "{limit}"
     annotations: {code_generation: {metric_value_type: double}, murmur: {basic: {}}}
     entity_associations: [murmur.agent]
+  - name: murmur.content.missing
+    stability: development
+    requirement_level: recommended
+    brief: Number of large values that the agent should store and lacks, including those that it is fetching.
+    instrument: updowncounter
+    unit: "{content}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
+    entity_associations: [murmur.agent]
   - name: murmur.content.fetches
     stability: development
     requirement_level: recommended

@@ -405,6 +405,18 @@ tests:
           - {labels: 'ALERTS{alertname="MurmurAgentIncomplete", alertstate="firing", severity="critical", job="murmur", instance="a", murmur_swarm_name="prod"}', value: 1}
       - {expr: 'ALERTS{alertname="MurmurAgentIncomplete"}', eval_time: 8m, exp_samples: []}
 
+  - name: missing values fire until they arrive, and values that are being fetched do not
+    interval: 1m
+    input_series:
+      - {series: 'murmur_agent_troubles{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_trouble="values"}', values: "1x5 stale"}
+      - {series: 'murmur_content_missing{job="murmur", instance="b", murmur_swarm_name="prod"}', values: "3x10"}
+    promql_expr_test:
+      - expr: ALERTS{alertname="MurmurValuesMissing", alertstate="firing"}
+        eval_time: 3m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="MurmurValuesMissing", alertstate="firing", severity="critical", job="murmur", instance="a", murmur_swarm_name="prod"}', value: 1}
+      - {expr: 'ALERTS{alertname="MurmurValuesMissing"}', eval_time: 8m, exp_samples: []}
+
   - name: closed readers fire until the problem ends
     interval: 1m
     input_series:

@@ -285,6 +285,14 @@ groups:
         annotations:
           summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) lacks entries that did not fit, so it is unready and rejects reads."
           description: "Give it more heap or higher `limits`, or delete entries at an agent that is ready. If no agent is ready, give one more heap. It then recovers by itself."
+      - alert: MurmurValuesMissing
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"values\"}) > 0"
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) lacks large values, which have too few copies or are lost."
+          description: "Stop replacing agents. `./murmur doctor` on this agent names some keys. If the values do not fit, raise its heap and `limits.contents`. Otherwise start an agent that has them, or write or delete the keys."
       - alert: MurmurHeapFull
         expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (jvm_memory_used_after_last_gc_bytes{jvm_memory_type=\"heap\", jvm_memory_pool_name=~\".*(Old|Tenured).*|ZHeap|Shenandoah|\"} / jvm_memory_limit_bytes) > 0.9 unless on (job, instance) max_over_time(murmur_rollup_agents[5m]) > 1 or max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (instance:murmur_rollup_worst:max{murmur_rollup_measure=\"heap\"}) > 0.9"
         for: 1m

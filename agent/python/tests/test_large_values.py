@@ -70,6 +70,21 @@ def test_lists_and_watches_can_include_large_values(client: Client, name: str) -
         assert watch.next(TIMEOUT) == Delete(name)
 
 
+def test_health_counts_the_values_that_an_agent_lacks() -> None:
+    key = base64.b64encode(os.urandom(32)).decode()
+    with (
+        lone_agent(MURMUR_SECURITY_KEYS=key) as writer_api,
+        Client(writer_api, timeout=TIMEOUT) as writer,
+        lone_agent(
+            MURMUR_SECURITY_KEYS=key, MURMUR_AGENT_JOIN=writer.version().address, MURMUR_LIMITS_CONTENTS="1KiB"
+        ) as api,
+        Client(api, timeout=TIMEOUT) as small,
+    ):
+        writer.entries.put("prompt", LARGE)
+        eventually(lambda: "values" in small.health().troubles)
+        assert (small.health().missing_values, writer.health().missing_values) == (1, 0)
+
+
 def test_a_list_names_an_unavailable_value_and_has_the_others(
     pair: Pair, name: str, caplog: pytest.LogCaptureFixture
 ) -> None:

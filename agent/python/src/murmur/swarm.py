@@ -1,6 +1,6 @@
 """What the client reads about the swarm: members, leaders, services and aggregates."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Self
 
 from ._wire import Document
@@ -45,16 +45,21 @@ class Access:
 
 @dataclass(frozen=True, slots=True)
 class Health:
-    """The agent's health. `troubles` maps each health problem to its explanation."""
+    """The agent's health. `troubles` maps each health problem to its explanation.
+
+    `missing_values` counts the large values that the agent should store and lacks, including those that it is fetching.
+    """
 
     ready: bool
     lifecycle: str
     members: int
     troubles: dict[str, str]
+    missing_values: int = field(default=0, kw_only=True)
 
     @classmethod
     def _read(cls, d: Document) -> Self:
-        return cls(d["ready"], d["lifecycle"], d["members"], {t["trouble"]: t["reason"] for t in d["troubles"]})
+        troubles = {t["trouble"]: t["reason"] for t in d["troubles"]}
+        return cls(d["ready"], d["lifecycle"], d["members"], troubles, missing_values=d.get("missingValues", 0))
 
 
 @dataclass(frozen=True, slots=True)

@@ -198,8 +198,9 @@ params:
             - {title: Propagation delay, kind: timeseries, width: 8, unit: s, nothing: No updates, times: 'murmur.gossip.propagation.delay_bucket{AGENTS}'}
             - {title: Writes, kind: timeseries, width: 8, unit: ops, each: 'rate(murmur.state.writes{AGENTS}NOW)', rank: 'rate(murmur.state.writes{AGENTS}SHOWN)'}
             - {title: State size, kind: timeseries, width: 8, unit: bytes, each: 'murmur.state.usage{AGENTS}', rank: 'max_over_time(murmur.state.usage{AGENTS}SHOWN)'}
-            - {title: Capacity used, kind: timeseries, width: 12, unit: percentunit, each: 'murmur.state.utilization{AGENTS}', rank: 'max_over_time(murmur.state.utilization{AGENTS}SHOWN)'}
-            - {title: Capacity, kind: timeseries, width: 12, unit: bytes, each: 'murmur.state.limit{AGENTS}', rank: '- min_over_time(murmur.state.limit{AGENTS}SHOWN)'}
+            - {title: Capacity used, kind: timeseries, width: 8, unit: percentunit, each: 'murmur.state.utilization{AGENTS}', rank: 'max_over_time(murmur.state.utilization{AGENTS}SHOWN)'}
+            - {title: Capacity, kind: timeseries, width: 8, unit: bytes, each: 'murmur.state.limit{AGENTS}', rank: '- min_over_time(murmur.state.limit{AGENTS}SHOWN)'}
+            - {title: Large values missing, kind: timeseries, width: 8, unit: short, each: 'murmur.content.missing{AGENTS}', rank: 'max_over_time(murmur.content.missing{AGENTS}SHOWN)'}
         - title: Rounds
           panels:
             - {title: Rounds, kind: timeseries, width: 6, unit: ops, each: 'rate(murmur.gossip.rounds{AGENTS}NOW)', rank: '- rate(murmur.gossip.rounds{AGENTS}SHOWN)'}

@@ -340,7 +340,7 @@ params:
       severity: critical
       summary: "The state of agent AGENT is full: it rejects writes and lacks entries that other agents have."
       description: "Delete unneeded keys (`./murmur delete KEY`), or raise `limits` and the heap size (`MURMUR_JAVA_OPTS=-Xmx256m`) on all agents."
-      more: "A flood of writes also triggers this alert: writes that do not fit are rejected."
+      more: "A flood of writes also triggers this alert: writes that do not fit are rejected. So does a nearly full store of large values."
 
     - alert: MurmurAgentIncomplete
       expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="incomplete"}) > 0
@@ -349,6 +349,15 @@ params:
       summary: "Agent AGENT lacks entries that did not fit, so it is unready and rejects reads."
       description: "Give it more heap or higher `limits`, or delete entries at an agent that is ready. If no agent is ready, give one more heap. It then recovers by itself."
       more: "See [an agent that lacks entries](storage.md#an-agent-that-lacks-entries)."
+
+    # Not the gauge of missing values, which stays above 0 under steady writes.
+    - alert: MurmurValuesMissing
+      expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="values"}) > 0
+      for: 1m
+      severity: critical
+      summary: "Agent AGENT lacks large values, which have too few copies or are lost."
+      description: "Stop replacing agents. `./murmur doctor` on this agent names some keys. If the values do not fit, raise its heap and `limits.contents`. Otherwise start an agent that has them, or write or delete the keys."
+      more: "See [missing values](storage.md#missing-values)."
 
     # The pool for long-lived objects, or the entire heap if pools are not reported.
     - alert: MurmurHeapFull

@@ -322,6 +322,17 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of());
 
+    /** Number of large values that the agent should store and lacks, including those that it is fetching. */
+    public static final Signal.Metric CONTENT_MISSING = new Signal.Metric(
+            "murmur.content.missing",
+            Instrument.UPDOWNCOUNTER,
+            false,
+            "{content}",
+            "Number of large values that the agent should store and lacks, including those that it is fetching.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
     /** Number of equivocations detected, in which a voter signed two conflicting messages. */
     public static final Signal.Metric DECISION_CONTRADICTIONS = new Signal.Metric(
             "murmur.decision.contradictions",
@@ -1550,6 +1561,7 @@ public final class MurmurMetrics {
             CLOCK_DIFFERENCE,
             CONTENT_FETCHES,
             CONTENT_IO,
+            CONTENT_MISSING,
             DECISION_CONTRADICTIONS,
             DECISION_COUNTERSIGNATURES,
             DECISION_DURATION,
@@ -1666,6 +1678,7 @@ public final class MurmurMetrics {
             Map.entry("murmur.agent.troubles", new Basic(List.of("murmur.agent.trouble"), List.of(), List.of())),
             Map.entry("murmur.agent.voter", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.clock.difference", new Basic(List.of(), List.of(), List.of())),
+            Map.entry("murmur.content.missing", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.decision.contradictions", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.decision.countersignatures", new Basic(List.of("murmur.countersignature.step"), List.of(), List.of())),
             Map.entry("murmur.decision.failed_rounds", new Basic(List.of(), List.of(), List.of())),
@@ -1860,6 +1873,11 @@ public final class MurmurMetrics {
     /** Total size of the large values fetched. Unit: {@code By}. */
     public static LongCounterBuilder contentIo(Meter meter) {
         return meter.counterBuilder(CONTENT_IO.name()).setUnit(CONTENT_IO.unit()).setDescription(CONTENT_IO.brief());
+    }
+
+    /** Number of large values that the agent should store and lacks, including those that it is fetching. Unit: {@code {content}}. */
+    public static LongUpDownCounterBuilder contentMissing(Meter meter) {
+        return meter.upDownCounterBuilder(CONTENT_MISSING.name()).setUnit(CONTENT_MISSING.unit()).setDescription(CONTENT_MISSING.brief());
     }
 
     /** Number of equivocations detected, in which a voter signed two conflicting messages. Unit: {@code {contradiction}}. */

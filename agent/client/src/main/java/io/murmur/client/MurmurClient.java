@@ -263,6 +263,14 @@ public final class MurmurClient {
     }
 
     /**
+     * Returns the number of large values that the agent should store and lacks, including those that it is fetching. An
+     * agent of 0.7 or earlier reports 0.
+     */
+    public int missingValues() {
+        return requests.report("/v1/health/ready").path("missingValues").asInt();
+    }
+
+    /**
      * Blocks until the agent is ready. Use it in applications that may start before their agent.
      *
      * @throws MurmurException if the agent is not ready within the timeout

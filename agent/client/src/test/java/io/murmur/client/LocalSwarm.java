@@ -60,9 +60,9 @@ final class LocalSwarm implements AutoCloseable {
         agents.add(swarm.start("{api: {bind: '127.0.0.1:%d'}, swarm: {topology: %s}}".formatted(port, topology)));
     }
 
-    /** Starts another agent, which has little room for entries. */
+    /** Starts another agent, which has little room for entries, and none for large values. */
     void addSmall() {
-        agents.add(swarm.start("limits: {state: 64KiB}"));
+        agents.add(swarm.start("limits: {state: 64KiB, contents: 1KiB}"));
     }
 
     /** Stops an agent without notifying the others. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.protocol.testing.TcpRelay;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -122,6 +124,32 @@ class WatchIT {
                         MurmurException.class, () -> other.iterator().next());
                 assertEquals("interrupted", ended.kind());
                 assertTrue(Thread.interrupted());
+            }
+        }
+    }
+
+    @Test
+    void aWatchAndAListPassAnUnavailableValue() throws Exception {
+        try (LocalSwarm swarm = LocalSwarm.flat(1)) {
+            swarm.addSmall();
+            MurmurClient small = swarm.client(1);
+            small.awaitReady(Duration.ofMinutes(1));
+            try (SwarmWatch<EntryChange> watch = small.entries().watch("n/")) {
+                Iterator<EntryChange> changes = watch.iterator();
+                assertEquals(new EntryChange.Reset(), changes.next());
+                swarm.client(0).entries().put("n/1", "x".repeat(20_000));
+                Eventually.until(() -> small.missingValues() == 1);
+                swarm.stop(0);
+                small.entries().put("n/2", "later");
+
+                List<SwarmEntry> watched = Stream.generate(changes::next)
+                        .limit(2)
+                        .map(change -> ((EntryChange.Put) change).entry())
+                        .toList();
+                assertEquals(
+                        List.of(false, true),
+                        watched.stream().map(SwarmEntry::hasValue).toList());
+                assertEquals(watched, small.entries().list("n/").toList());
             }
         }
     }

@@ -24,17 +24,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Gauges implements AutoCloseable {
     /**
-     * One for each member status, trouble, reported dead member and tree level, one for the leader, and seven plain
+     * One for each member status, trouble, reported dead member and tree level, one for the leader, and eight plain
      * gauges.
      */
     public static final int SERIES =
-            Series.MEMBERS.size() + Series.TROUBLES.size() + AgentSnapshot.DEAD_MAX + 1 + Series.LEVELS.size() + 7;
+            Series.MEMBERS.size() + Series.TROUBLES.size() + AgentSnapshot.DEAD_MAX + 1 + Series.LEVELS.size() + 8;
 
     private final ObservableLongMeasurement entries;
     private final ObservableLongMeasurement bytes;
     private final ObservableLongMeasurement horizon;
     private final ObservableLongMeasurement limit;
     private final ObservableDoubleMeasurement utilization;
+    private final ObservableLongMeasurement missing;
     private final ObservableLongMeasurement members;
     private final ObservableLongMeasurement dead;
     private final ObservableLongMeasurement leaders;
@@ -51,8 +52,8 @@ public final class Gauges implements AutoCloseable {
     private volatile int awareness;
     private volatile double clockAheadSeconds;
 
-    /** The limit on an agent's writes, and the fraction of it that is used. */
-    public record Use(long limitBytes, double fill) {}
+    /** The limit on an agent's writes, the fraction of it that is used, and the large values that it lacks. */
+    public record Use(long limitBytes, double fill, int missingValues) {}
 
     public Gauges(Meter meter) {
         entries = MurmurMetrics.stateSize(meter).buildObserver();
@@ -60,6 +61,7 @@ public final class Gauges implements AutoCloseable {
         horizon = MurmurMetrics.stateHorizon(meter).buildObserver();
         limit = MurmurMetrics.stateLimit(meter).buildObserver();
         utilization = MurmurMetrics.stateUtilization(meter).buildObserver();
+        missing = MurmurMetrics.contentMissing(meter).buildObserver();
         members = MurmurMetrics.membershipSize(meter).buildObserver();
         dead = MurmurMetrics.memberDead(meter).buildObserver();
         leaders = MurmurMetrics.groupLeaders(meter).buildObserver();
@@ -74,6 +76,7 @@ public final class Gauges implements AutoCloseable {
                 horizon,
                 limit,
                 utilization,
+                missing,
                 members,
                 dead,
                 leaders,
@@ -139,6 +142,7 @@ public final class Gauges implements AutoCloseable {
             Use now = use.get();
             limit.record(now.limitBytes());
             utilization.record(now.fill());
+            missing.record(now.missingValues());
         }
         Supplier<Set<AgentTrouble>> known = troubleSource;
         if (known != null) {

@@ -1,12 +1,14 @@
 package io.murmur.sidecar.cli.admin;
 
 import io.murmur.config.Capacity;
+import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.feature.admin.CapacityDocuments.AmountDocument;
 import io.murmur.sidecar.feature.admin.CapacityDocuments.CapacityDocument;
 import io.murmur.sidecar.host.node.MemoryBudget;
+import java.util.List;
 import java.util.Optional;
 
 /** Describes the swarm's capacity and its use. */
@@ -38,6 +40,13 @@ public record CapacityCheck(CapacityDocument capacity) {
                 + (capacity.swarm() == null
                         ? ". These are this agent's limits; `murmur capacity SIZE` sets one for all"
                         : "");
+    }
+
+    /** Returns a sentence with some keys whose large values the agent lacks, or the empty string. */
+    String missingKeys() {
+        List<String> keys =
+                capacity.missingKeys().stream().map(Encodings::displayText).toList();
+        return keys.isEmpty() ? "" : ". Their keys include " + String.join(", ", keys);
     }
 
     /** Present if the agent is too small for its swarm. */

@@ -7,6 +7,7 @@ import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.feature.admin.HealthDocuments.HealthDocument;
+import io.murmur.sidecar.feature.admin.HealthDocuments.TroubleDocument;
 import io.murmur.sidecar.feature.admin.HealthDocuments.VersionDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.SwarmDocument;
 import java.nio.file.Path;
@@ -130,7 +131,7 @@ public final class DoctorCommand extends ApiCommand {
         if (health.troubles() != null) {
             health.troubles().stream()
                     .filter(trouble -> !swarm.covers(trouble.trouble(), problem.isEmpty()))
-                    .forEach(trouble -> findings.add(trouble.trouble() + ": " + trouble.reason()));
+                    .forEach(trouble -> findings.add(describe(trouble, client)));
         }
         if (!problem.isEmpty() && !(swarm.isShutOut() && problem.startsWith("joining"))) {
             findings.add(problem);
@@ -138,6 +139,14 @@ public final class DoctorCommand extends ApiCommand {
         findings.addAll(swarm.troubledMembers(client));
         findings.addAll(swarm.findings(problem.isEmpty()));
         return swarm;
+    }
+
+    /** Anybody may read an agent's health, so it names no keys. */
+    private static String describe(TroubleDocument trouble, Client client) {
+        String keys = trouble.trouble().equals("values")
+                ? CapacityCheck.of(client).map(CapacityCheck::missingKeys).orElse("")
+                : "";
+        return trouble.trouble() + ": " + trouble.reason() + keys;
     }
 
     /** Describes a lifecycle state that is a problem; empty if the agent is ready. */

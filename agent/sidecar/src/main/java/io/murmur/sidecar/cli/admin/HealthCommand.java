@@ -22,6 +22,10 @@ public final class HealthCommand extends ApiCommand {
     private static void print(HealthDocument health, PrintWriter out) {
         String state = health.lifecycle().equals("ready") && !health.ready() ? "not ready" : health.lifecycle();
         out.println(state + ", " + health.members() + " members, " + health.entries() + " entries");
+        Integer missing = health.missingValues();
+        if (missing != null && missing > 0) {
+            out.println("large values missing: " + missing);
+        }
         if (health.progress() != null) {
             out.println(health.progress());
         }

@@ -97,6 +97,9 @@ record SwarmCheck(
             case MEMORY ->
                 "memory: " + member + " is full or nearly full, so it may reject writes and miss those of others."
                         + " `murmur health` there says whether to wait, delete entries or raise a limit";
+            case VALUES ->
+                "values: " + member + " lacks large values, which have too few copies or are lost."
+                        + " `murmur doctor` there names their keys and the remedy";
             case CAPACITY ->
                 "warning: " + member + " is sized for less than the swarm's capacity, and stops serving if the state"
                         + " outgrows it. Raise its heap and any limits that you have set, or lower the capacity to"

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.feature.admin;
 
 import io.murmur.config.Capacity;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON documents about the swarm's capacity. */
@@ -31,9 +32,15 @@ public final class CapacityDocuments {
      * @param used what this agent stores
      * @param fill the fraction that entries take of the tightest limit on this agent's writes, including `limits`
      * @param small whether this agent is sized for less than the swarm's capacity
+     * @param missingKeys a few of the keys whose large values cause the health problem `values`
      */
     public record CapacityDocument(
-            @Nullable AmountDocument swarm, AmountDocument agent, AmountDocument used, double fill, boolean small) {}
+            @Nullable AmountDocument swarm,
+            AmountDocument agent,
+            AmountDocument used,
+            double fill,
+            boolean small,
+            List<String> missingKeys) {}
 
     /**
      * A new capacity.

@@ -3,7 +3,9 @@ package io.murmur.sidecar.feature.admin;
 import io.murmur.config.Capacity;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.host.WriteRejection;
+import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Limits;
+import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.State;
 import io.murmur.sidecar.api.AgentCalls;
 import io.murmur.sidecar.api.Feature;
@@ -19,6 +21,7 @@ import io.murmur.sidecar.feature.admin.CapacityDocuments.CapacityDocument;
 import io.murmur.sidecar.host.node.MemoryBudget;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.trust.access.AccessRole;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** The routes that show and change the swarm's capacity. */
@@ -51,7 +54,15 @@ public record CapacityRoutes(Node node, SwarmCapacity capacity) implements Featu
                         AmountDocument.of(budget.heap().surelyHolds()),
                         new AmountDocument(Limits.memoryBytes(state.size(), state.bytes()), budget.contentBytes()),
                         budget.fill(),
-                        budget.isSmall()));
+                        budget.isSmall(),
+                        node.view().missing().examples().stream()
+                                .map(CapacityRoutes::name)
+                                .toList()));
+    }
+
+    private static String name(Entry entry) {
+        OwnedName owned = OwnedName.read(entry.keyBytes());
+        return new String(owned == null ? entry.keyBytes() : owned.name(), StandardCharsets.UTF_8);
     }
 
     private ApiResponse change(ApiRequest request) throws ApiException {

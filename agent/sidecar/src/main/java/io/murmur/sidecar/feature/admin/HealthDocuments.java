@@ -24,6 +24,8 @@ public final class HealthDocuments {
      * @param troubles the agent's current health problems
      * @param provenSenders whether it accepts only datagrams that prove their sender: {@code security.envelopeMin} is 3
      * @param progress what the agent is waiting for, while it is {@code joining}
+     * @param missingValues the number of large values that it should store and lacks, including those that it is
+     *     fetching; older releases omit it
      */
     public record HealthDocument(
             boolean live,
@@ -36,7 +38,8 @@ public final class HealthDocuments {
             String status,
             List<TroubleDocument> troubles,
             @Nullable Boolean provenSenders,
-            @Nullable String progress) {
+            @Nullable String progress,
+            @Nullable Integer missingValues) {
         /** How {@code progress} begins once the agent has found its swarm. */
         public static final String SYNCHRONISING = "synchronising with its peers";
 

@@ -68,7 +68,8 @@ public final class HealthRoutes {
                 troubles.isEmpty() ? "ok" : "degraded",
                 troubles,
                 node.config().security().envelopeMin() == Envelope.PAIRED,
-                stage == Lifecycle.JOINING ? progress(view) : null);
+                stage == Lifecycle.JOINING ? progress(view) : null,
+                view.missing().total());
         return ApiResponse.json((liveness ? live : ready) ? 200 : 503, document);
     }
 

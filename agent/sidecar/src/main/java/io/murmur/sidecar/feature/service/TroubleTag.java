@@ -8,6 +8,7 @@ public enum TroubleTag {
     STORE(Trouble.STORE, "murmur.store", "failing"),
     MEMORY(Trouble.MEMORY, "murmur.memory", "full"),
     HORIZON(Trouble.HORIZON, "murmur.horizon", "short"),
+    VALUES(Trouble.VALUES, "murmur.values", "missing"),
     /** Only a warning, and so no {@link Trouble}: the agent is healthy while the state fits. */
     CAPACITY(null, "murmur.capacity", "small");
 

@@ -174,7 +174,9 @@ public final class AgentTelemetry implements AgentSignals, AutoCloseable {
             return AgentSnapshot.of(agent, view.state(), view.roster(), view.tree(), node.nowNanos());
         });
         telemetry.observeCapacity(() -> new Gauges.Use(
-                node.budget().writable().memoryBytesMax(), node.budget().fill()));
+                node.budget().writable().memoryBytesMax(),
+                node.budget().fill(),
+                node.view().missing().total()));
         telemetry.observeHorizon(() -> node.horizon().toSeconds());
         telemetry.observeSwarm(() -> {
             View view = node.view();

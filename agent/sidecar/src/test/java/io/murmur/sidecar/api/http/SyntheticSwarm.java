@@ -162,7 +162,7 @@ final class SyntheticSwarm implements AutoCloseable {
     }
 
     private HealthDocument health() {
-        return new HealthDocument(true, true, "ready", members.size(), KEYS, "", "", "ok", List.of(), true, null);
+        return new HealthDocument(true, true, "ready", members.size(), KEYS, "", "", "ok", List.of(), true, null, 0);
     }
 
     /** Starts generating changes at this rate. */
