@@ -19,7 +19,7 @@ kind: DaemonSet
 metadata:
   name: murmur
 spec:
-  minReadySeconds: 10   # an update replaces the next pod only after this one has passed its copy on
+  minReadySeconds: 10   # an update stops at a pod that fails soon after it is ready
   selector:
     matchLabels: {app: murmur}
   template:
@@ -27,7 +27,7 @@ spec:
       labels: {app: murmur}
     spec:
       automountServiceAccountToken: false
-      terminationGracePeriodSeconds: 75   # time for the agent to finish its calls (api.drain), and to leave
+      terminationGracePeriodSeconds: 75   # api.drain (1m) to finish calls and hand over data, and 15 s to leave
       securityContext:
         runAsNonRoot: true
         fsGroup: 65532

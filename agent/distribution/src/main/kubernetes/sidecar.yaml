@@ -15,7 +15,7 @@ spec:
     metadata:
       labels: {app: shop, murmur: member}
     spec:
-      terminationGracePeriodSeconds: 75
+      terminationGracePeriodSeconds: 75   # api.drain (1m) and 15 s; add the time that the application needs to stop
       securityContext:
         runAsNonRoot: true
         fsGroup: 65532
@@ -35,7 +35,7 @@ spec:
           ports:
             - {name: gossip, containerPort: 7946, protocol: UDP}
             - {name: health, containerPort: 7948}
-          # The application starts once the agent has the swarm's entries.
+          # The application starts once the agent has the swarm's entries and large values.
           startupProbe: {httpGet: {path: /v1/health/ready, port: health}, periodSeconds: 1, failureThreshold: 300}
           livenessProbe: {httpGet: {path: /v1/health/live, port: health}, timeoutSeconds: 5}
           resources:

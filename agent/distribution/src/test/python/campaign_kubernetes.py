@@ -2,6 +2,8 @@
 
 With MURMUR_NATIVE=1, the agents run the image of `.ci/native`.
 
+`.ci/run replacements` runs only ReplacementsTest, which fits two cores.
+
 Limits of time are ratios to a control in the same run, unless a CPU limit sets the pace.
 PATIENCE only ends a run that hangs.
 """
@@ -112,6 +114,65 @@ def age_when_ready(process: Path) -> float:
     with network_of(process.name):
         until(lambda: request("http://127.0.0.1:7949/v1/health/ready")[0] == 200, PATIENCE, 0.1)
     return time.clock_gettime(time.CLOCK_BOOTTIME) - started
+
+
+class ReplacementsTest(ClusterTest):
+    """Sidecars have no volumes, so each rollout replaces every copy that they hold."""
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.acknowledged: dict[str, str] = {}
+        self.names = (f"write{number}" for number in itertools.count())
+        self.sidecars: list[Pod] = []
+
+    def discover(self) -> None:
+        """Includes stopping pods, whose applications still write."""
+        self.sidecars = [pod for pod in self.pods() if "initContainers" in pod.spec and pod.agent.get("started")]
+
+    def put(self, size: int) -> None:
+        name, value = next(self.names), os.urandom(size // 2).hex()
+        if random.choice(self.sidecars).http(f"entries/{name}", "PUT", value)[0] == 200:
+            self.acknowledged[name] = value
+
+    def lost(self, pod: Pod) -> list[str]:
+        def has(name: str) -> bool:
+            return pod.http(f"entries/{name}", accept="application/octet-stream") == (200, self.acknowledged[name])
+
+        until(lambda: keys(pod) >= self.acknowledged.keys())
+        with ThreadPoolExecutor(8) as pool:
+            found = list(pool.map(has, self.acknowledged))
+        return [name for name, kept in zip(self.acknowledged, found, strict=True) if not kept]
+
+    def assert_two_rollouts_lose_nothing(self, agents: int) -> None:
+        self.discover()
+        # Together they stay below the 3 MiB of large values that a native sidecar accepts.
+        for size in [20_000] * 40 + [400_000]:
+            self.put(size)
+        self.assertEqual(41, len(self.acknowledged))
+        small, large = repeating(lambda: self.put(20), 0.2), repeating(lambda: self.put(17_000), 1.5)
+        with repeating(self.discover, 2), small, large:
+            for _ in range(2):
+                before = {pod.uid for pod in self.sidecars}
+                with timed("rolling update"):
+                    self.kubectl("rollout", "restart", "deployment")
+                    self.await_removal(before)
+        pods = self.swarm(agents)
+        sizes = [len(value) for value in self.acknowledged.values()]
+        print(f"{len(sizes)} writes, {sum(size > 16 << 10 for size in sizes)} large; ", end="")
+        self.assertGreater(len(sizes), 41)
+        for pod in pods:
+            self.assertEqual([], self.lost(pod), pod.name)
+        self.assert_never_restarted()
+
+    def test_the_manifests_sidecars_are_the_whole_swarm(self) -> None:
+        self.create_secret_with_a_key()
+        self.apply_manifest("sidecar.yaml")
+        self.swarm(3)
+        self.assert_two_rollouts_lose_nothing(3)
+
+    def test_the_charts_sidecars_run_beside_issuers(self) -> None:
+        self.install_sidecars(2)
+        self.assert_two_rollouts_lose_nothing(6)
 
 
 class RolloutsTest(ClusterTest):

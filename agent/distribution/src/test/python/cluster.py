@@ -74,11 +74,11 @@ class Pod:
     def file(self, path: str) -> Path:
         return Path(f"/proc/{self.pid()}/root{path}")
 
-    def http(self, path: str, method: str = "GET", body: str | None = None) -> tuple[int, str]:
+    def http(self, path: str, method: str = "GET", body: str | None = None, accept: str = "*/*") -> tuple[int, str]:
         """Sends a request on the pod's loopback, as an application does. A sidecar needs no token."""
         with network_of(self.pid()):
-            token = None if "initContainers" in self.spec else bearer("ops")
-            return request(f"http://127.0.0.1:7947/v1/{path}", method, body, token)
+            token = {} if "initContainers" in self.spec else bearer("ops")
+            return request(f"http://127.0.0.1:7947/v1/{path}", method, body, {**token, "Accept": accept})
 
     def get(self, path: str) -> Any:
         status, text = self.http(path)
@@ -172,7 +172,10 @@ class ClusterTest(WorkspaceTest):
         """kubectl's own wait never ends if a StatefulSet has already replaced one of the pods."""
         deleted = {pod.uid for pod in self.pods(*selector)}
         self.kubectl("delete", "pods", *(selector or ["--all"]), "--wait=false")
-        until(lambda: deleted.isdisjoint(pod.uid for pod in self.pods()), PATIENCE, 1)
+        self.await_removal(deleted)
+
+    def await_removal(self, uids: set[str]) -> None:
+        until(lambda: uids.isdisjoint(pod.uid for pod in self.pods()), PATIENCE, 1)
 
     def murmur(self, pod: Pod, *words: str) -> str:
         return self.kubectl("exec", pod.name, "-c", pod.agent["name"], "--", *COMMAND, *words)
@@ -202,6 +205,11 @@ class ClusterTest(WorkspaceTest):
     def add_volumes(self, component: str, count: int, storage_class: str = "") -> None:
         for ordinal in range(count):
             self.add_volume(f"data-murmur-{component}-{ordinal}", storage_class)
+
+    def apply_manifest(self, name: str) -> None:
+        text = (SOURCES / "kubernetes" / name).read_text()
+        text = re.sub(r"localhost/murmur:\S+", r"\g<0>-native", text) if NATIVE else text
+        self.kubectl("apply", "-f", write(Path(name), text))
 
     def create_secret_with_a_key(self) -> None:
         write(Path("swarm.key"), swarm_key())

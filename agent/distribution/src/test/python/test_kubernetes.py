@@ -15,7 +15,7 @@ import yaml
 from cluster import CHART, PATIENCE, ROOT, ClusterTest, Json, Pod, application, bearer, network_of
 from container import COMMAND
 from measure.system import Word, request, swarm_key, write
-from support import NATIVE, SOURCES, WorkspaceTest, program, run, until
+from support import NATIVE, WorkspaceTest, program, run, until
 
 # A program of the image, and what its --version prints.
 PROGRAM, VERSION = ("murmur", r"murmur \d") if NATIVE else ("java", "Runtime")
@@ -140,11 +140,6 @@ class KubernetesTest(ClusterTest):
 
         until(read, PATIENCE, 2)
         self.assert_never_restarted()
-
-    def apply_manifest(self, name: str) -> None:
-        text = (SOURCES / "kubernetes" / name).read_text()
-        text = re.sub(r"localhost/murmur:\S+", r"\g<0>-native", text) if NATIVE else text
-        self.kubectl("apply", "-f", write(Path(name), text))
 
     def test_the_manifests_run_without_helm(self) -> None:
         self.create_secret_with_a_key()
@@ -327,6 +322,18 @@ class ChartTest(WorkspaceTest):
         for version, delay in ("1.26.0", 30), ("1.33.5-gke.1", 30), ("1.34.1", None):
             spec = self.ledger_object("StatefulSet", "--kube-version", version)["spec"]["template"]["spec"]
             self.assertEqual(delay, spec["containers"][0]["readinessProbe"].get("initialDelaySeconds"))
+
+    def test_the_grace_period_follows_api_drain(self) -> None:
+        for values, seconds in {
+            "metrics=false": 75,
+            "config.api.drain=0s": 15,
+            "config.api.drain=1500ms": 17,
+            "config.api.drain=1h,ledger.config.api.drain=5m": 315,
+            "config.api.drain=1h,env[0].name=MURMUR_API_DRAIN,env[0].value=90s": 105,
+        }.items():
+            spec = self.ledger_object("StatefulSet", "--set", values)["spec"]["template"]["spec"]
+            self.assertEqual(seconds, spec["terminationGracePeriodSeconds"], values)
+        self.assertIn("api.drain", self.helm("template", CHART, "--set=config.api.drain=90", code=1))
 
     def test_ledger_agents_store_no_more_than_fits_in_the_heap_of_a_nodes_agent(self) -> None:
         for value, heap in {

@@ -13,6 +13,7 @@ secret: murmur
 secretFiles: []
 
 # Settings of all agents, as in murmur.yaml. Write the key "on" of a handler in quotes, or Helm reads it as true.
+# The grace period of the chart's pods is 15 s longer than api.drain.
 config:
   security:
     envelopeMin: 2   # 3 lets no member send in another's name; with issuers it is always 3

@@ -2,7 +2,6 @@
 {{- define "murmur.podSettings" -}}
 automountServiceAccountToken: false
 enableServiceLinks: false
-terminationGracePeriodSeconds: 75
 securityContext:
   runAsNonRoot: true
   fsGroup: 65532
@@ -45,6 +44,22 @@ securityContext:
 {{- end }}
 {{- end }}
 
+{{/* The seconds that a stopping agent may need: its api.drain, and 15 more. Takes `root` and `component`. */}}
+{{- define "murmur.gracePeriod" -}}
+{{- $drain := ((include "murmur.config" . | fromYaml).api).drain | default "1m" }}
+{{- range .root.Values.env }}
+{{- if eq .name "MURMUR_API_DRAIN" }}
+{{- $drain = required "MURMUR_API_DRAIN needs a `value`, from which the chart derives the pods' grace period" .value }}
+{{- end }}
+{{- end }}
+{{- $drain = toString $drain | nospace }}
+{{- if not (regexMatch "^[0-9]+(ns|us|ms|s|m|h|d)$" $drain) }}
+{{- fail (printf "api.drain must be a duration such as 90s, not %s" $drain) }}
+{{- end }}
+{{- $units := dict "ns" 1e-9 "us" 1e-6 "ms" 1e-3 "s" 1 "m" 60 "h" 3600 "d" 86400 }}
+{{- mulf (regexFind "[0-9]+" $drain) (get $units (regexFind "[a-z]+" $drain)) | ceil | add 15 }}
+{{- end }}
+
 {{/* The pod template of a component. Takes `root` and `component`, which is "agent", "ledger" or "issuer". */}}
 {{- define "murmur.pod" -}}
 {{- $values := .root.Values }}
@@ -69,6 +84,7 @@ metadata:
     {{- end }}
 spec:
   {{- include "murmur.podSettings" (dict "image" $values.image "own" $own) | nindent 2 }}
+  terminationGracePeriodSeconds: {{ include "murmur.gracePeriod" . }}
   {{- if and $stateful (not $own.affinity) }}
   affinity:
     podAntiAffinity:

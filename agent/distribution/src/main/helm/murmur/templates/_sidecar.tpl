@@ -59,7 +59,7 @@ spec:
         {{- if .Values.metrics }}
         - {name: murmur-metrics, containerPort: 9464}
         {{- end }}
-      # The application starts once the agent has the swarm's entries. A readiness probe would take it out of service.
+      # The application starts once the agent has the swarm's data. A readiness probe would take it out of service.
       startupProbe: {httpGet: {path: /v1/health/ready, port: 7949}, periodSeconds: 1, timeoutSeconds: 5, failureThreshold: 300}
       livenessProbe: {httpGet: {path: /v1/health/live, port: 7949}, timeoutSeconds: 5}
       volumeMounts:
