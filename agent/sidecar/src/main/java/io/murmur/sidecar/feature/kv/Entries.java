@@ -259,7 +259,7 @@ public final class Entries {
     /** Returns true if agents fetch an entry's value only to read it, or else null, which a document omits. */
     public static @Nullable Boolean onDemand(Node node, Entry entry) {
         long eagerBytesMax = node.config().gossip().contentMax().bytes();
-        return entry.kind() == Kind.REFERENCE && entry.referenceBytes() > eagerBytesMax ? true : null;
+        return (entry.kind() == Kind.REFERENCE && entry.referenceBytes() > eagerBytesMax) ? true : null;
     }
 
     /** Returns whether this is an agent's internal entry. These are hidden unless a client selects them. */
