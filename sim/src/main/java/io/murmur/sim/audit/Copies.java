@@ -36,6 +36,9 @@ final class Copies {
     /** The agents that have replaced it with a newer entry, on their present disk. */
     final BitSet replacedBy = new BitSet();
 
+    /** Where the bytes of a large value are. */
+    ValueLog.@Nullable Value value;
+
     /** The newest tombstone or expiring value above this value. */
     @Nullable
     Copies deletion;

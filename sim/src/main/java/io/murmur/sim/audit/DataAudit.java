@@ -41,6 +41,10 @@ public final class DataAudit {
     private final Absences absences;
     private final Revivals revivals;
     private final CollectionCheck collection;
+    private final Processes processes;
+    private final ValueLog largeValues;
+    private final ReadyValuesCheck readiness;
+    private final HandoverCheck handovers;
     private final BitSet judged = new BitSet();
 
     /** Those of the judged agents that have readers, because they are not incomplete. */
@@ -65,6 +69,10 @@ public final class DataAudit {
         absences = new Absences(scenario, swarm);
         revivals = new Revivals(scenario, swarm, absences);
         collection = new CollectionCheck(scenario, swarm);
+        processes = new Processes(scenario, swarm);
+        largeValues = new ValueLog(swarm, processes);
+        readiness = new ReadyValuesCheck(swarm, processes, largeValues);
+        handovers = new HandoverCheck(swarm, processes);
     }
 
     /** Records a round, after which these agents are live and honest. */
@@ -80,6 +88,25 @@ public final class DataAudit {
         log.drops().forEach(drop -> checkDrop(drop.copies(), drop.agent()));
         revivals.update(log.all());
         collection.check(serving);
+        processes.update();
+        largeValues.update(log.fresh());
+        readiness.check();
+        processes.justLeft().filter(_ -> swarm.allHonest()).forEach(this::checkHandover);
+    }
+
+    private void checkHandover(int leaver) {
+        List<Copies> writes = log.all().stream()
+                .filter(each -> each.holders.get(leaver) && isWorthKeeping(each))
+                .toList();
+        handovers.check(leaver, writes, removals.takeAtRisk(leaver));
+    }
+
+    /** Returns whether an entry is a client's latest write or deletion, and is meant to outlive its author. */
+    private boolean isWorthKeeping(Copies each) {
+        boolean lasts = each.write == null
+                ? !each.entry.isTombstone()
+                : !each.write.lifetime().withOwner();
+        return lasts && !isObsolete(each) && log.versions(each).noneMatch(other -> other.skewed);
     }
 
     private void noteWitness(Copies value) {
@@ -192,9 +219,36 @@ public final class DataAudit {
                 judge(value, null, "no ready agent lacks a value", "is only at incomplete agents");
             }
         }
-        return Stream.of(violations.values(), clients.violations(), collection.violations())
+        largeValues.all().forEach(this::judgeBytes);
+        return Stream.of(
+                        violations.values(),
+                        handovers.violations(),
+                        readiness.violations(),
+                        clients.violations(),
+                        collection.violations())
                 .flatMap(Collection::stream)
                 .toList();
+    }
+
+    /** Departures are judged as they happen, so what is left to find is a running agent that has dropped the bytes. */
+    private void judgeBytes(ValueLog.Value bytes) {
+        Copies value = bytes.copies;
+        if (value.holders.intersects(judged)
+                && judged.stream().noneMatch(bytes::isAt)
+                && !hasEnded(value)
+                && !isObsolete(value)) {
+            judge(value, whyBytesAreLost(bytes), "no write is lost", "has outlasted its large value");
+        }
+    }
+
+    private @Nullable Limit whyBytesAreLost(ValueLog.Value bytes) {
+        if (!bytes.wasDropped()) {
+            return Limit.LOST_DISK;
+        }
+        if (log.versions(bytes.copies).anyMatch(each -> each.skewed)) {
+            return Limit.WRONG_CLOCK;
+        }
+        return bytes.copies.savedBy.isEmpty() ? null : Limit.SET_ASIDE;
     }
 
     /** Returns whether an entry is a tombstone, or has ended with its TTL or its owner. */

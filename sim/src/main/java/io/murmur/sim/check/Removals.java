@@ -1,5 +1,6 @@
 package io.murmur.sim.check;
 
+import io.murmur.protocol.handover.HandedOver;
 import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.merkle.Hash;
@@ -8,12 +9,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Records why agents may have removed values since the last check. States alone do not show that. */
 public final class Removals {
     // guarded by this
     private final Map<Integer, List<Entry>> tombstones = new HashMap<>();
     private final Map<Integer, List<Entry>> saved = new HashMap<>();
+
+    private final Map<Integer, List<Entry>> atRisk = new HashMap<>();
 
     /** The values that clients wrote with a lifetime, by key. */
     private final Map<Hash, List<Expiring>> expiring = new HashMap<>();
@@ -39,7 +43,13 @@ public final class Removals {
             add(tombstones, agent, List.of(written.entry()));
         } else if (event instanceof CollectionEvent.Reconciled reconciled) {
             add(saved, agent, reconciled.discarded());
+        } else if (event instanceof HandedOver report) {
+            report(agent, report);
         }
+    }
+
+    private synchronized void report(int agent, HandedOver report) {
+        atRisk.put(agent, report.atRisk());
     }
 
     private synchronized void add(Map<Integer, List<Entry>> to, int agent, List<Entry> entries) {
@@ -49,6 +59,11 @@ public final class Removals {
     /** Returns the values that a stale agent has passed to its host. */
     public synchronized List<Entry> saved(int agent) {
         return saved.getOrDefault(agent, List.of());
+    }
+
+    /** Returns the entries that an agent has reported at risk, and forgets them. It may stop some rounds later. */
+    public synchronized List<Entry> takeAtRisk(int agent) {
+        return Objects.requireNonNullElse(atRisk.remove(agent), List.of());
     }
 
     /** Returns the tombstones that an agent has applied. It may have collected them at once. */

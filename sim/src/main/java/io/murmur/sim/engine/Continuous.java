@@ -25,7 +25,7 @@ final class Continuous implements Timing {
         this.startNanos = startNanos;
         this.intervalNanos = intervalNanos;
         this.conditions = conditions;
-        long maxNanos = 2 * conditions.mostNanos();
+        long maxNanos = 2 * conditions.mostNanos() + (conditions.bandwidth() == 0 ? 0 : Uplinks.QUEUE_NANOS);
         long wanted = Math.clamp(conditions.leastNanos(), maxNanos / STEPS_MAX + 1, intervalNanos);
         // the step divides the interval, so that intervals end on step boundaries
         stepNanos = intervalNanos / ((intervalNanos + wanted - 1) / wanted);

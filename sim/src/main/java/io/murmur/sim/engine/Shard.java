@@ -23,6 +23,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,6 +76,8 @@ final class Shard implements ShardPrograms.Shard {
     private @Nullable PairKeys pairs;
     /** Null unless the network has obstacles. */
     private @Nullable ShardPaths paths;
+    /** Null unless links have a limited bandwidth. */
+    private @Nullable Uplinks uplinks;
     /** Null unless agents run a program. */
     private final @Nullable ShardPrograms programs;
 
@@ -105,6 +108,8 @@ final class Shard implements ShardPrograms.Shard {
         pairs = plan.pairKeys(first, count);
         paths = plan.conditions().obstacles().isSet() ? new ShardPaths(plan.conditions(), population, count) : null;
         machines = plan.machines().isSet() ? new Machines(plan.machines(), count) : null;
+        int bandwidth = plan.conditions().bandwidth();
+        uplinks = bandwidth == 0 ? null : new Uplinks(bandwidth, count);
         programs = plan.programs() == null ? null : plan.programs().open(this, plan.seed(), first, count);
     }
 
@@ -129,6 +134,7 @@ final class Shard implements ShardPrograms.Shard {
                 pairs,
                 paths,
                 machines,
+                uplinks,
                 contents);
     }
 
@@ -146,6 +152,7 @@ final class Shard implements ShardPrograms.Shard {
         pairs = image.pairs();
         paths = image.paths();
         machines = image.machines();
+        uplinks = image.uplinks();
         contents = image.contents();
     }
 
@@ -183,9 +190,9 @@ final class Shard implements ShardPrograms.Shard {
         return contents;
     }
 
-    /** Stores a large value at the current agent. All agents share one copy of its bytes. */
+    /** Stores a large value at the current agent, if it fits. All agents share one copy of its bytes. */
     void store(Hash content, Bytes value) {
-        contents.put(current, content, VALUES.intern(value), currentAgent().state());
+        contents.put(current(), content, VALUES.intern(value), currentAgent().state());
     }
 
     Worker worker() {
@@ -563,7 +570,10 @@ final class Shard implements ShardPrograms.Shard {
             return;
         }
         long waitNanos = machines == null ? 0 : machines.chargeSend();
-        if (exists) {
+        long queuedNanos = uplinks == null ? 0 : uplinks.enqueue(current, length, nowNanos);
+        if (exists && queuedNanos < 0) {
+            lose(receiver);
+        } else if (exists) {
             PairKeys.Handshake handshake =
                     pairs == null ? null : pairs.greet(current(), receiver, sequence(), timing.conditions());
             if (handshake == null || counters.handshake(handshake)) {
@@ -571,7 +581,7 @@ final class Shard implements ShardPrograms.Shard {
                         this,
                         receiver,
                         packet.of(bytes, offset, length, hasUpdates),
-                        waitNanos + (handshake == null ? 0 : handshake.roundTripNanos()));
+                        waitNanos + queuedNanos + (handshake == null ? 0 : handshake.roundTripNanos()));
             } else {
                 lose(receiver);
             }
@@ -614,7 +624,17 @@ final class Shard implements ShardPrograms.Shard {
 
     @Override
     public @Nullable Bytes content(Hash content) {
-        return contents.get(current, content);
+        return contents.get(current(), content);
+    }
+
+    @Override
+    public boolean hasRoom(long bytes) {
+        return contents.hasRoom(current(), bytes);
+    }
+
+    @Override
+    public void evict(Predicate<Hash> referenced) {
+        contents.drop(current(), referenced.negate());
     }
 
     @Override

@@ -18,4 +18,5 @@ record ShardSnapshot(
         @Nullable PairKeys pairs,
         @Nullable ShardPaths paths,
         @Nullable Machines machines,
+        @Nullable Uplinks uplinks,
         ContentStores contents) {}

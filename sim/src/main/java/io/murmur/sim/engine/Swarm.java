@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 public final class Swarm implements AutoCloseable {
     /** The start time of every simulation, 2026-01-01T00:00:00Z, in nanoseconds since the Unix epoch. */
     public static final long EPOCH_NANOS = 1_767_225_600_000_000_000L;
+
+    /** How long a leaving agent may take to hand over: the sidecar's default for {@code api.drain}. */
+    public static final long DRAIN_NANOS = 60_000_000_000L;
 
     private final Plan plan;
     private final Population population;
@@ -119,17 +123,49 @@ public final class Swarm implements AutoCloseable {
         return outcome[0];
     }
 
-    /** Stores a large value at a running agent, and returns the reference to write. */
-    public EntryDraft.LargeValue store(int index, Bytes value) {
+    /** Stores a large value at a running agent, and returns the reference to write, or null if it does not fit. */
+    public EntryDraft.@Nullable LargeValue store(int index, Bytes value) {
         Shard shard = shardOf(index);
         Hash content = shard.tools().hasher().value(value.toArray(), 0, value.length());
-        command(index, _ -> shard.store(content, value));
-        return new EntryDraft.LargeValue(content, value.length());
+        command(index, agent -> {
+            shard.contents().makeRoom(index, value.length(), agent.state());
+            shard.store(content, value);
+        });
+        return stores(index, content) ? new EntryDraft.LargeValue(content, value.length()) : null;
+    }
+
+    /** Limits the total size of each agent's large values in turn; 0 for no limit. */
+    public void limitStores(List<Integer> bytesByAgent) {
+        for (Shard shard : shards) {
+            shard.contents().limit(bytesByAgent);
+        }
+    }
+
+    public long storeBytesMax(int index) {
+        return shardOf(index).contents().bytesMax(index);
+    }
+
+    /** Removes some large values from an agent's store, without telling it. */
+    public void loseValues(int index, Predicate<Hash> lost) {
+        shardOf(index).contents().drop(index, lost);
+    }
+
+    /** Starts to read a large value that an agent lacks, or repeats a read that has failed. */
+    public void read(int index, Entry reference) {
+        shardOf(index).contents().startRead(index, reference.reference());
+        command(index, agent -> {
+            var _ = agent.fetch(nowNanos(), reference);
+        });
+    }
+
+    /** Returns whether a read has yet to get its value. It needs no room in the store. */
+    public boolean isReading(int index, Hash content) {
+        return shardOf(index).contents().isReading(index, content);
     }
 
     /** Returns whether an agent stores the large value with this hash. */
     public boolean stores(int index, Hash content) {
-        return shardOf(index).contents().get(localIndex(index), content) != null;
+        return shardOf(index).contents().get(index, content) != null;
     }
 
     /** Deletes a key at an agent. Returns null if the agent is stopped or paused. */
@@ -167,7 +203,7 @@ public final class Swarm implements AutoCloseable {
 
     /** Makes an agent leave gracefully. */
     public void leave(int index) {
-        command(index, agent -> agent.leave(nowNanos()));
+        command(index, agent -> agent.leave(nowNanos(), DRAIN_NANOS));
     }
 
     /** Timestamps all datagrams with their sender's wall clock from now on. */
@@ -372,7 +408,7 @@ public final class Swarm implements AutoCloseable {
         Disks.Saved disk = before == null ? null : starter.disk(index, before, kept);
         shard.install(localIndex(index), starter.next(shard, index, disk));
         if (!kept) {
-            shard.contents().clear(localIndex(index));
+            shard.contents().clear(index);
         }
         if (clocks != null) {
             clocks.set(index, 0);
@@ -487,6 +523,12 @@ public final class Swarm implements AutoCloseable {
     public void inspect(IntConsumer action) {
         workers.each(shard ->
                 IntStream.range(shard.first(), shard.first() + shard.count()).forEach(action));
+    }
+
+    /** Returns whether an agent would pass its readiness probe. */
+    public boolean isReady(int index) {
+        Agent agent = agent(index);
+        return agent != null && agent.sync().isReady() && !agent.awaitsValues();
     }
 
     public boolean running(int index) {

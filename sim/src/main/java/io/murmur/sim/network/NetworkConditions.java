@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param latency the latency within a region; applies only in continuous time
  * @param regions the agents' regions
  * @param cuts the active partitions
+ * @param bandwidth the bytes that each agent can send in a second, or 0 for no limit
  */
 public record NetworkConditions(
         long seed,
@@ -28,7 +29,8 @@ public record NetworkConditions(
         Latency latency,
         Regions regions,
         List<Cut> cuts,
-        Obstacles obstacles) {
+        Obstacles obstacles,
+        int bandwidth) {
     private static final long LOSS = 1;
     private static final long DUPLICATION = 2;
     private static final long REORDERING = 3;
@@ -51,7 +53,7 @@ public record NetworkConditions(
             Latency latency,
             Regions regions,
             List<Cut> cuts) {
-        this(seed, loss, duplication, reordering, latency, regions, cuts, Obstacles.NONE);
+        this(seed, loss, duplication, reordering, latency, regions, cuts, Obstacles.NONE, 0);
     }
 
     private static void requireShare(String name, double share) {
@@ -91,6 +93,11 @@ public record NetworkConditions(
         }
         Way way = regions.way(sender, receiver);
         return way != null && way.loss() > 0 && draw(randomBits, WAY_LOSS) < way.loss();
+    }
+
+    /** Returns whether no partition separates two agents in either direction. */
+    public boolean connects(int one, int other) {
+        return cuts.stream().noneMatch(cut -> cut.severs(one, other) || cut.severs(other, one));
     }
 
     public boolean duplicates(long randomBits) {
@@ -139,22 +146,31 @@ public record NetworkConditions(
     }
 
     public NetworkConditions withLoss(double share) {
-        return new NetworkConditions(seed, share, duplication, reordering, latency, regions, cuts, obstacles);
+        return new NetworkConditions(
+                seed, share, duplication, reordering, latency, regions, cuts, obstacles, bandwidth);
     }
 
     /** Returns a network that also drops this fraction of the datagrams to and from an area. */
     public NetworkConditions withLoss(Area area, double share) {
         return new NetworkConditions(
-                seed, loss, duplication, reordering, latency, regions.withLoss(area, share), cuts, obstacles);
+                seed,
+                loss,
+                duplication,
+                reordering,
+                latency,
+                regions.withLoss(area, share),
+                cuts,
+                obstacles,
+                bandwidth);
     }
 
     public NetworkConditions withDuplication(double share) {
-        return new NetworkConditions(seed, loss, share, reordering, latency, regions, cuts, obstacles);
+        return new NetworkConditions(seed, loss, share, reordering, latency, regions, cuts, obstacles, bandwidth);
     }
 
     public NetworkConditions with(Cut cut) {
         List<Cut> more = new ArrayList<>(cuts);
         more.add(cut);
-        return new NetworkConditions(seed, loss, duplication, reordering, latency, regions, more, obstacles);
+        return new NetworkConditions(seed, loss, duplication, reordering, latency, regions, more, obstacles, bandwidth);
     }
 }

@@ -32,6 +32,7 @@ final class FaultDescriptions {
             case Fault.Skip skip -> skip.seconds() + " s passed at once";
             case Fault.Forget _ -> plural(hit, "crashed agent") + " were forgotten";
             case Fault.Join _ -> plural(hit, "agent") + " joined";
+            case Fault.Replace _ -> plural(hit, "agent") + " left after new ones had joined";
             case Fault.Leave _ -> plural(hit, "agent") + where + " left";
             case Fault.Partition cut ->
                 Percent.of(cut.share()) + " of the agents" + where + " (" + hit + ") were "

@@ -53,6 +53,7 @@ final class ExpectationChecks {
     private final List<Expectation> followed = new ArrayList<>();
     private final @Nullable HealthCheck health;
     private final @Nullable DataAudit audit;
+    private final @Nullable LargeValueCheck largeValues;
     private final boolean single;
     private final boolean writes;
     private long crashSeen = -1;
@@ -89,6 +90,8 @@ final class ExpectationChecks {
         this.faultsOver = scenario.faultsEnd();
         follow(expectations.deletionsSurvive() ? new DeletionChecker(swarm, writers) : null);
         follow(scenario.workload().expires() ? new ExpiryChecker(scenario, swarm, writers.clients()) : null);
+        this.largeValues = scenario.workload().hasLargeValues() ? new LargeValueCheck(scenario, swarm, injector) : null;
+        follow(largeValues);
         follow(health);
         follow(audit == null ? null : new Audited(audit, swarm));
         follow(new GroupChecker(swarm, expectations.noGroupDivided(), expectations.leaderlessRoundsMax()));
@@ -174,9 +177,9 @@ final class ExpectationChecks {
         boolean overfull = health != null && health.isOverfull();
         return (overfull || tracker.settled())
                 && writers.waiting() == 0
+                && !injector.hasDepartures()
                 && followed.stream().allMatch(Expectation::isOver)
                 && (single || agreed())
-                && writers.largeValues().isOver()
                 && writers.merging().isOver(serving());
     }
 
@@ -211,6 +214,11 @@ final class ExpectationChecks {
         return audit == null ? List.of() : audit.limits();
     }
 
+    /** Returns the number of accepted writes that no live agent has, or of whose large value none has a copy. */
+    long gone() {
+        return tracker.gone(swarm) + (largeValues == null ? 0 : largeValues.lost());
+    }
+
     Recovery recovery() {
         return recovery;
     }
@@ -230,7 +238,7 @@ final class ExpectationChecks {
         if (expectations.noWriteLost()) {
             checkWritesAccepted(all);
         }
-        long gone = expectations.writesSurvive() ? writers.gone() : 0;
+        long gone = expectations.writesSurvive() ? gone() : 0;
         if (gone > 0) {
             String what = gone + " of " + tracker.written() + " writes are held by nobody any more";
             all.add(new Violation(WRITES_SURVIVE, swarm.rounds(), what));
@@ -240,7 +248,6 @@ final class ExpectationChecks {
         }
         followed.forEach(expectation -> all.addAll(expectation.violations()));
         all.addAll(writers.merging().violations(serving(), name -> audit != null && audit.isExact(name)));
-        all.addAll(writers.largeValues().violations());
         return all;
     }
 

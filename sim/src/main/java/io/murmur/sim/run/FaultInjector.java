@@ -18,6 +18,7 @@ import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Fault;
 import io.murmur.sim.scenario.Scenario;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Injects a scenario's faults. */
-final class FaultInjector {
+final class FaultInjector implements Rollouts.Actions {
     private static final long PURPOSE = 0xFA7E;
     private static final int SEEDS = 3;
     private static final int OFFERS_MAX = 32;
@@ -52,6 +53,11 @@ final class FaultInjector {
     private final Set<Integer> crashed = new LinkedHashSet<>();
     private final Set<Integer> leaving = new LinkedHashSet<>();
     private final Set<Integer> gone = new LinkedHashSet<>();
+
+    /** The agents that were replaced, and so never restart. */
+    private final Set<Integer> retired = new HashSet<>();
+
+    private final Rollouts rollouts;
     private final FalseDeaths falseDeaths;
     private final RejectedForgeries lies;
     private final Adversary adversary;
@@ -76,7 +82,9 @@ final class FaultInjector {
                 choice,
                 scenario.faults().stream()
                         .anyMatch(fault -> (fault instanceof Fault.Restart restart && restart.moved())
-                                || (fault instanceof Fault.Sleep sleep && sleep.moved())));
+                                || (fault instanceof Fault.Sleep sleep && sleep.moved())),
+                scenario.faults().stream().anyMatch(Fault.Replace.class::isInstance));
+        this.rollouts = new Rollouts(swarm);
         this.transientFaults = new TransientFaults(swarm);
         this.adversary = new Adversary(swarm);
         this.joined = scenario.agents();
@@ -116,6 +124,7 @@ final class FaultInjector {
             disturbed |= round >= fault.from() && round <= fault.to();
             conditions |= round == fault.from() || round == fault.to();
         }
+        disturbed |= rollouts.advance(this);
         if (conditions) {
             swarm.conditions(network.conditions(round));
         }
@@ -183,6 +192,7 @@ final class FaultInjector {
             case Fault.Skip skip -> skip(skip);
             case Fault.Join join -> join(join, number, randomBits);
             case Fault.Leave leave -> leave(leave, number, randomBits);
+            case Fault.Replace replace -> starts ? startRollout(replace, number) : 0;
             case Fault.Hostile hostile -> sendHostile(hostile, number, randomBits);
             case Fault.Clock clock -> starts ? skewClocks(clock, number, randomBits) : 0;
             case Fault.Sleep sleep ->
@@ -246,12 +256,16 @@ final class FaultInjector {
     }
 
     private int restart(Fault.Restart restart, int number, @Nullable Backup backup, long randomBits) {
-        Stream<Integer> stopped = Stream.concat(crashed.stream(), gone.stream()).filter(choice.area(restart)::contains);
+        Stream<Integer> stopped = Stream.of(crashed, gone, leaving)
+                .flatMap(Set::stream)
+                .filter(index -> !retired.contains(index))
+                .filter(choice.area(restart)::contains);
         List<Integer> chosen = restart.count() == 0
                 ? stopped.toList()
                 : stopped.sorted(Comparator.comparingLong(index -> mix(randomBits, index, 1)))
                         .limit(restart.count())
                         .toList();
+        chosen.stream().filter(leaving::remove).forEach(swarm::crash); // its grace period is over
         if (restart.moved()) {
             seedRefresher.move(Set.copyOf(chosen));
         }
@@ -262,6 +276,11 @@ final class FaultInjector {
         for (int index : chosen) {
             if (backup != null) {
                 swarm.restore(index, backup);
+            }
+            if (restart.valuesLost() > 0) {
+                swarm.loseValues(
+                        index,
+                        content -> SplitMix64.unit(mix(randomBits, index, content.prefix())) < restart.valuesLost());
             }
             if (restart.renewed()) {
                 swarm.renew(index);
@@ -310,25 +329,57 @@ final class FaultInjector {
     private int join(Fault.Join join, int number, long randomBits) {
         int joining = join.joining(running(), joined, scenario.places());
         for (int i = 0; i < joining; i++) {
-            List<Integer> seeds = join.first() ? first() : choice.members(mix(randomBits, i), SEEDS, joined);
-            seedRefresher.start(joined + i, seeds.isEmpty() ? first() : seeds, false);
+            start(joined + i, join.first() ? first() : choice.members(mix(randomBits, i), SEEDS, joined));
         }
         joined += joining;
         return touch(number, IntStream.range(joined - joining, joined).boxed().toList());
     }
 
+    private void start(int index, List<Integer> seeds) {
+        seedRefresher.start(index, seeds.isEmpty() ? first() : seeds, false);
+    }
+
+    private int startRollout(Fault.Replace replace, int number) {
+        rollouts.start(replace, number);
+        return 0;
+    }
+
+    @Override
+    public int add(int number) {
+        if (joined == scenario.places()) {
+            return -1;
+        }
+        start(joined, choice.members(mix(choice.randomBits(swarm.rounds(), number), joined), SEEDS, joined));
+        sample.touch(number, joined);
+        return joined++;
+    }
+
+    @Override
+    public void retire(int number, int index) {
+        retired.add(index);
+        leave(index, false);
+        hit[number] += touch(number, List.of(index));
+    }
+
+    /** Returns whether an agent is leaving, or has yet to be replaced. */
+    boolean hasDepartures() {
+        return !leaving.isEmpty() || !rollouts.isOver();
+    }
+
     private int leave(Fault.Leave leave, int number, long randomBits) {
         List<Integer> leavers = targets.leaving(leave, randomBits);
-        for (int index : leavers) {
-            falseDeaths.expect(index);
-            leaving.add(index);
-            if (leave.kept()) {
-                swarm.command(index, agent -> agent.leaveWithState(swarm.nowNanos()));
-            } else {
-                swarm.leave(index);
-            }
-        }
+        leavers.forEach(index -> leave(index, leave.kept()));
         return touch(number, leavers);
+    }
+
+    private void leave(int index, boolean kept) {
+        falseDeaths.expect(index);
+        leaving.add(index);
+        if (kept) {
+            swarm.command(index, agent -> agent.leaveWithState(swarm.nowNanos(), Swarm.DRAIN_NANOS));
+        } else {
+            swarm.leave(index);
+        }
     }
 
     private int sendHostile(Fault.Hostile hostile, int number, long randomBits) {

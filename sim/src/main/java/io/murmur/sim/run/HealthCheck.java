@@ -137,7 +137,8 @@ final class HealthCheck implements Expectation {
     private List<Symptom> symptoms() {
         List<Symptom> all = new ArrayList<>();
         all.add(Symptom.of(
-                "agents that are not ready", () -> failing(agent -> agent.sync().isReady() || isTooSmall(agent))));
+                "agents that are not ready",
+                () -> failing(agent -> (agent.sync().isReady() && !agent.awaitsValues()) || isTooSmall(agent))));
         all.addAll(memberships.accurate(injector));
         if (scenario.hierarchy() != null) {
             all.addAll(tree.oneTree());

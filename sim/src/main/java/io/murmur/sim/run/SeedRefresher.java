@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Refreshes the seeds of agents in a flat swarm. When all of an agent's seeds are gone it gets running ones, as a real
+ * Refreshes the seeds of agents in a flat swarm, or one whose agents are replaced. When all of an agent's seeds are gone it gets running ones, as a real
  * host does by resolving seed names again. Otherwise two parts of a swarm that know no live agent of each other would
  * never merge. In any swarm, the name of a seed that has moved resolves to its new address.
  */
@@ -23,15 +23,17 @@ final class SeedRefresher {
     /** The agents that have a former address of a seed. */
     private final Set<Integer> outdated = new LinkedHashSet<>();
 
-    private final boolean flat;
-    /** Whether agents may move. Only then are the seeds of all agents worth their memory. */
+    /** Whether seeds that are gone are replaced. */
+    private final boolean follows;
+
+    /** Whether agents may move or be replaced. Only then are the seeds of all agents worth their memory. */
     private final boolean moves;
 
-    SeedRefresher(Swarm swarm, SeededChoice choice, boolean moves) {
+    SeedRefresher(Swarm swarm, SeededChoice choice, boolean moves, boolean replaces) {
         this.swarm = swarm;
         this.choice = choice;
-        this.flat = swarm.plan().hierarchy() == null;
-        this.moves = moves;
+        this.follows = replaces || swarm.plan().hierarchy() == null;
+        this.moves = moves || replaces;
         track(swarm.plan().agents(), swarm.initialSeeds());
     }
 
@@ -69,7 +71,7 @@ final class SeedRefresher {
     /** Starts an agent; see {@link Swarm#start(int, List, boolean)}. */
     void start(int index, List<Integer> initialSeeds, boolean kept) {
         swarm.start(index, initialSeeds, kept);
-        if (flat || moves) {
+        if (follows || moves) {
             seeds.put(index, initialSeeds);
         }
     }
@@ -91,7 +93,7 @@ final class SeedRefresher {
             if (outdated.remove(seeded.getKey())) {
                 swarm.setSeeds(seeded.getKey(), seeded.getValue());
             }
-            if (flat && seeded.getValue().stream().noneMatch(seed -> UpdateTracker.live(swarm, seed))) {
+            if (follows && seeded.getValue().stream().noneMatch(seed -> UpdateTracker.live(swarm, seed))) {
                 List<Integer> others = choice.members(choice.randomBits(round, seeded.getKey()), SEEDS);
                 if (!others.isEmpty()) {
                     seeded.setValue(others);

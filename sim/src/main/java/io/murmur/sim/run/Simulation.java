@@ -90,6 +90,7 @@ public final class Simulation {
         this.tracker = watchers.tracker();
         this.observer = observer;
         watchers.attach(swarm);
+        swarm.limitStores(scenario.tuning().storeByAgent());
         before = swarm.counters();
         quiet = new QuietDetector(swarm);
         load = new LoadRecorder(swarm);
@@ -125,7 +126,7 @@ public final class Simulation {
                 sendRate == null ? List.of() : List.of(sendRate),
                 scenario.bootstrap() == Bootstrap.SEEDS
                         || scenario.faults().stream()
-                                .anyMatch(fault -> fault instanceof Fault.Join || fault instanceof Fault.Restart));
+                                .anyMatch(fault -> fault.addsAgents() || fault instanceof Fault.Restart));
         timed(() -> {
             watchers.sample().start(swarm);
             checkers.start(sampled);
@@ -513,7 +514,7 @@ public final class Simulation {
                 scenario.summary(),
                 checks.recovery().incidents(swarm.rounds() >= roundsMax),
                 tracker.written(),
-                writers.gone(),
+                checks.gone(),
                 swarm.counters().lies(),
                 watchers.lies().count(),
                 checks.limits(),

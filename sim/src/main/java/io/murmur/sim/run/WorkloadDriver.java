@@ -41,6 +41,7 @@ final class WorkloadDriver {
     private static final long TTL = 5;
     private static final long EPHEMERAL = 6;
     private static final long CHURN = 7;
+    private static final long SIZE = 8;
 
     private final Workload workload;
     private final Swarm swarm;
@@ -48,7 +49,6 @@ final class WorkloadDriver {
     private final SeededChoice choice;
     private final OpinionWorkload opinions;
     private final MergingWorkload merging;
-    private final LargeValueReader largeValues;
     private final Removals removals;
     private final boolean waitsForRoom;
     private final ClientLog clients = new ClientLog();
@@ -72,7 +72,6 @@ final class WorkloadDriver {
         this.choice = new SeededChoice(swarm, PURPOSE);
         this.opinions = new OpinionWorkload(workload, swarm);
         this.merging = new MergingWorkload(workload.merging(), swarm);
-        this.largeValues = new LargeValueReader(workload, swarm);
     }
 
     /** Issues the writes that are due before the next round. Returns false if there are none. */
@@ -80,9 +79,6 @@ final class WorkloadDriver {
         long round = swarm.rounds();
         boolean retried = !waiting.isEmpty();
         waiting.removeIf(write -> !swarm.running(write.writer) || (!swarm.paused(write.writer) && tryWrite(write)));
-        if (round > workload.to()) {
-            largeValues.read();
-        }
         if (!workload.writesBefore(round)) {
             return retried;
         }
@@ -153,7 +149,10 @@ final class WorkloadDriver {
     /** Returns false if the write is to be retried. */
     private boolean tryWrite(Write write) {
         Agent agent = Objects.requireNonNull(swarm.agent(write.writer));
-        switch (Objects.requireNonNull(outcome(write), "the writer is not running")) {
+        switch (outcome(write)) {
+            case null -> {
+                return !waitsForRoom;
+            }
             case Outcome.Written(Entry entry) -> {
                 clients.acknowledged(entry, write.writer, write.lifetime, agent.wallMillis());
                 if (write.lifetime.expires()) {
@@ -174,6 +173,7 @@ final class WorkloadDriver {
         }
     }
 
+    /** Returns null if a large value does not fit in its writer's store. */
     private @Nullable Outcome outcome(Write write) {
         byte[] key = write.key.toArray();
         if (write.value == null) {
@@ -184,8 +184,9 @@ final class WorkloadDriver {
             return swarm.put(write.writer, key, write.value.toArray());
         }
         EntryDraft.Content value = large ? swarm.store(write.writer, write.value) : new EntryDraft.Value(write.value);
-
-        return swarm.write(write.writer, new EntryDraft(write.key, value, Scope.SWARM, write.lifetime));
+        return value == null
+                ? null
+                : swarm.write(write.writer, new EntryDraft(write.key, value, Scope.SWARM, write.lifetime));
     }
 
     /** Returns whether an owner may have renewed a key that ends with it, since the last call. */
@@ -204,15 +205,6 @@ final class WorkloadDriver {
 
     ClientLog clients() {
         return clients;
-    }
-
-    LargeValueReader largeValues() {
-        return largeValues;
-    }
-
-    /** Returns the number of accepted writes that no live agent has, or of whose large value none has a copy. */
-    long gone() {
-        return tracker.gone(swarm) + largeValues.lost();
     }
 
     MergingWorkload merging() {
@@ -239,7 +231,8 @@ final class WorkloadDriver {
     }
 
     private byte[] value(long randomBits) {
-        byte[] value = new byte[workload.valueBytes()];
+        int spread = Math.max(0, workload.valueBytesMax() - workload.valueBytes());
+        byte[] value = new byte[workload.valueBytes() + SeededChoice.below(mix(randomBits, SIZE), spread + 1)];
         for (int i = 0; i < value.length; i++) {
             value[i] = (byte) mix(randomBits, VALUE, i);
         }

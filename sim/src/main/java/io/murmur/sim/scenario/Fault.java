@@ -23,7 +23,7 @@ public sealed interface Fault {
      */
     default int recoveryStart() {
         return switch (this) {
-            case Crash _, Restart _, Join _, Leave _, Forget _, Skip _ -> to() - 1;
+            case Crash _, Restart _, Join _, Leave _, Replace _, Forget _, Skip _ -> to() - 1;
             default -> to();
         };
     }
@@ -41,7 +41,7 @@ public sealed interface Fault {
     /** Returns whether the fault changes which agents are running. */
     default boolean changesPopulation() {
         return switch (this) {
-            case Crash _, Restart _, Join _, Leave _, Sleep _ -> true;
+            case Crash _, Restart _, Join _, Leave _, Replace _, Sleep _ -> true;
             case Partition _,
                     CutOff _,
                     Loss _,
@@ -57,11 +57,26 @@ public sealed interface Fault {
         };
     }
 
+    /** Returns whether the fault starts new agents. */
+    default boolean addsAgents() {
+        return this instanceof Join || this instanceof Replace;
+    }
+
     /** Returns whether the fault drops or delays datagrams. */
     default boolean disruptsDelivery() {
         return switch (this) {
             case Partition _, CutOff _, Loss _, Sleep _, Slow _, Pause _, Load _ -> true;
-            case Crash _, Restart _, Join _, Leave _, Hostile _, Clock _, FullDisk _, Lie _, Forget _, Skip _ -> false;
+            case Crash _,
+                    Restart _,
+                    Join _,
+                    Leave _,
+                    Replace _,
+                    Hostile _,
+                    Clock _,
+                    FullDisk _,
+                    Lie _,
+                    Forget _,
+                    Skip _ -> false;
         };
     }
 
@@ -91,6 +106,7 @@ public sealed interface Fault {
                         restart.moved,
                         restart.renewed,
                         restart.staleSeeds,
+                        restart.valuesLost,
                         restart.regions);
             case Forget _ -> new Forget(start);
             case Skip skip -> new Skip(start, skip.seconds);
@@ -98,6 +114,7 @@ public sealed interface Fault {
             case Loss loss -> new Loss(start, end, loss.share, loss.regions);
             case Join join -> new Join(start, end, join.perRound, join.share, join.first);
             case Leave leave -> new Leave(start, leave.share, leave.count, leave.inTurn, leave.kept, leave.regions);
+            case Replace replace -> new Replace(start, end, replace.count, replace.atOnce);
             case Hostile hostile -> new Hostile(start, end, hostile.perRound);
             case Clock clock -> new Clock(start, end, clock.share, clock.seconds, clock.together, clock.regions);
             case Sleep sleep -> new Sleep(start, end, sleep.share, sleep.count, sleep.moved, sleep.regions);
@@ -175,6 +192,7 @@ public sealed interface Fault {
      * @param moved whether they get new addresses
      * @param renewed whether they get new identities, as real agents do on empty disks
      * @param staleSeeds whether their seeds are the first agents, running or not
+     * @param valuesLost the fraction of their large values that their disks have lost
      */
     record Restart(
             int at,
@@ -184,6 +202,7 @@ public sealed interface Fault {
             boolean moved,
             boolean renewed,
             boolean staleSeeds,
+            double valuesLost,
             List<String> regions)
             implements Fault {
         public Restart {
@@ -193,11 +212,14 @@ public sealed interface Fault {
             if (backupAge > 0 && !kept) {
                 throw new IllegalArgumentException("backupAge needs kept");
             }
+            if (valuesLost > 0 && !kept) {
+                throw new IllegalArgumentException("valuesLost needs kept");
+            }
         }
 
         /** Restarts all stopped agents. */
         public Restart(int at, boolean kept) {
-            this(at, kept, 0, 0, false, false, false, List.of());
+            this(at, kept, 0, 0, false, false, false, 0, List.of());
         }
 
         @Override
@@ -306,6 +328,21 @@ public sealed interface Fault {
         @Override
         public int to() {
             return at + 1;
+        }
+    }
+
+    /**
+     * New agents join on empty disks. As soon as they are ready, as many of the oldest agents leave for good. The steps
+     * are spread over the rounds, but each waits for the one before, so the last may come after {@code to}.
+     *
+     * @param count the total number of agents to replace
+     * @param atOnce the number in each step
+     */
+    record Replace(int from, int to, int count, int atOnce) implements Fault {
+        public Replace {
+            if (to <= from) {
+                throw new IllegalArgumentException("a replacement needs at least one round");
+            }
         }
     }
 

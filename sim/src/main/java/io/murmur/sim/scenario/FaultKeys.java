@@ -90,6 +90,8 @@ final class FaultKeys {
                             "staleSeeds",
                             false,
                             "whether their seeds are the first three agents, instead of running ones"),
+                    Key.share(
+                            "valuesLost", "with `kept`, the fraction of their large values that their disks have lost"),
                     REGION),
             kind(
                     "skip",
@@ -158,6 +160,15 @@ final class FaultKeys {
                             false,
                             "whether they keep a data directory, so that the swarm keeps tombstones for them"),
                     REGION),
+            kind(
+                    "replace",
+                    Fault.Replace.class,
+                    "new agents join on empty disks, and as soon as they are ready, the oldest leave for good",
+                    "from: 10, to: 310, count: 3",
+                    FROM,
+                    TO,
+                    Key.integer("count", 1, 1, ScenarioKeys.AGENTS_MAX, "the total number of agents that are replaced"),
+                    Key.integer("atOnce", 1, 1, ScenarioKeys.AGENTS_MAX, "the number in each step")),
             kind(
                     "hostile",
                     Fault.Hostile.class,

@@ -17,9 +17,16 @@ import java.util.stream.Stream;
  * @param reordering the fraction delayed and delivered out of order, 0 to 1
  * @param latency the one-way latency within a region; applies only in network timing
  * @param regions the placement of agents
+ * @param bandwidth the bytes that each agent can send in a second, or 0 for no limit
  */
 public record Network(
-        double loss, double duplication, double reordering, Latency latency, Regions regions, Obstacles obstacles) {
+        double loss,
+        double duplication,
+        double reordering,
+        Latency latency,
+        Regions regions,
+        Obstacles obstacles,
+        int bandwidth) {
     private static final double P99 = 0.99;
     private static final long MILLI = 1_000_000L;
 
@@ -27,7 +34,7 @@ public record Network(
     public static final Network LAN = lan(new Latency.LogNormal(MILLI / 2, 2 * MILLI));
 
     public Network(double loss, double duplication, double reordering, Latency latency, Regions regions) {
-        this(loss, duplication, reordering, latency, regions, Obstacles.NONE);
+        this(loss, duplication, reordering, latency, regions, Obstacles.NONE, 0);
     }
 
     private static Network lan(Latency latency) {
@@ -35,7 +42,7 @@ public record Network(
     }
 
     public Network withLoss(double share) {
-        return new Network(share, duplication, reordering, latency, regions, obstacles);
+        return new Network(share, duplication, reordering, latency, regions, obstacles, bandwidth);
     }
 
     /** Returns the loss rate of the worst link. */
@@ -62,6 +69,7 @@ public record Network(
 
     /** Returns these conditions with the randomness of a seed. */
     public NetworkConditions conditions(long seed) {
-        return new NetworkConditions(seed, loss, duplication, reordering, latency, regions, List.of(), obstacles);
+        return new NetworkConditions(
+                seed, loss, duplication, reordering, latency, regions, List.of(), obstacles, bandwidth);
     }
 }

@@ -152,6 +152,10 @@ final class NetworkKeys {
             Key.share("duplication", "the fraction of datagrams delivered twice"),
             Key.share("reordering", "the fraction of datagrams delayed and delivered out of order"),
             LATENCY,
+            Key.integer(
+                    "bandwidth",
+                    0,
+                    "with `timing: network`, the bytes per second of the link on which each agent sends, at least 100000; it drops a datagram that would wait for more than 50 ms; 0 for no limit"),
             REGIONS,
             OBSTACLES);
 

@@ -67,6 +67,9 @@ public record Scenario(
     /** The rounds that a tree gets to form. */
     private static final int FORM_ROUNDS = 150;
 
+    /** The queue of a slower link would hold only a datagram or two. */
+    private static final int BANDWIDTH_MIN = 100_000;
+
     public Scenario {
         if (agents < 1 || agents > AGENTS_MAX || places < agents || places > AGENTS_MAX) {
             throw new IllegalArgumentException(agents + " agents in " + places + " places");
@@ -96,6 +99,10 @@ public record Scenario(
         }
         if (machines.isSet() && timing != TimingKind.NETWORK) {
             throw new IllegalArgumentException("machines need timing network");
+        }
+        if (network.bandwidth() > 0 && (timing != TimingKind.NETWORK || network.bandwidth() < BANDWIDTH_MIN)) {
+            throw new IllegalArgumentException(
+                    "network.bandwidth needs timing network, and at least " + BANDWIDTH_MIN + " bytes a second");
         }
         if (!machines.isSet() && faults.stream().anyMatch(Fault.Load.class::isInstance)) {
             throw new IllegalArgumentException("a load fault needs machines.agents");
@@ -247,7 +254,8 @@ public record Scenario(
                         network.reordering(),
                         links.latency(),
                         links.regions(),
-                        links.obstacles()),
+                        links.obstacles(),
+                        links.bandwidth()),
                 workload,
                 faults,
                 expectations,
@@ -376,6 +384,7 @@ public record Scenario(
         double crashes = faults.stream().mapToDouble(this::crashes).sum();
         return network.lossMax() > 0
                 || machines.isSet()
+                || network.bandwidth() > 0
                 || faults.stream().anyMatch(fault -> fault.disruptsDelivery() || fault instanceof Fault.Lie)
                 || 2 * crashes >= agents;
     }

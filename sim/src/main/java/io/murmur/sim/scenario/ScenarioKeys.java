@@ -132,7 +132,16 @@ final class ScenarioKeys {
                     0,
                     0,
                     Integer.MAX_VALUE,
-                    "the swarm's capacity, counted as in `memoryByAgent`: writes stop there instead of at each agent's own limits; 0 for none"));
+                    "the swarm's capacity, counted as in `memoryByAgent`: writes stop there instead of at each agent's own limits; 0 for none"),
+            Key.integer(
+                    "eagerBytesMax",
+                    0,
+                    "`gossip.contentMax`: the size up to which large values are fetched without a read, in bytes; 0 for the agent's default"),
+            byAgent(
+                    "storeByAgent",
+                    Integer.MAX_VALUE,
+                    "[0, 0, 500000]",
+                    "such a list as `entriesByAgent` with the total size of the large values that each agent can store, in bytes; a write that does not fit is given up; 0 for no limit"));
 
     private static final Key<Integer> WRITES_FROM =
             Key.integer("from", 0, "the first round that is preceded by writes");
@@ -192,6 +201,12 @@ final class ScenarioKeys {
                     0,
                     VALUE_BYTES_MAX,
                     "the size of a value, in bytes; above 16,384 it is a large value"),
+            Key.integer(
+                    "valueBytesMax",
+                    0,
+                    0,
+                    VALUE_BYTES_MAX,
+                    "if above `valueBytes`, each size is drawn uniformly between the two"),
             Key.integer("keys", 0, "the number of distinct keys, which are overwritten; 0 for a new key on each write"),
             Key.share("deletes", "the fraction of writes that delete an earlier key"),
             ENDING,
@@ -261,6 +276,8 @@ final class ScenarioKeys {
                             .expected("places, the maximum number of agents, because a join fault has a share");
                 }
                 places += (long) join.perRound() * (join.to() - join.from());
+            } else if (fault instanceof Fault.Replace replace) {
+                places += replace.count();
             }
         }
         return (int) Math.min(places, AGENTS_MAX);

@@ -30,6 +30,7 @@ public final class ScenarioReader {
             "crashes",
             "split-brain",
             "rolling-restart",
+            "rolling-replacement",
             "cascading-failure",
             "clock-skew",
             "sleeping-machines",

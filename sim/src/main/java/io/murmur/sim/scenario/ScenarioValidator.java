@@ -48,7 +48,7 @@ final class ScenarioValidator {
                     problems.add("faults[" + i + "] affects " + region + ", which has no agents");
                 }
             }
-            if (fault instanceof Fault.Join && scenario.places() == scenario.agents()) {
+            if (fault.addsAgents() && scenario.places() == scenario.agents()) {
                 problems.add("faults[" + i + "] has agents join, but places leaves no room for any: leave places out,"
                         + " or make it larger than agents");
             }
@@ -73,6 +73,7 @@ final class ScenarioValidator {
                     Fault.Skip _,
                     Fault.Loss _,
                     Fault.Join _,
+                    Fault.Replace _,
                     Fault.Hostile _,
                     Fault.Load _ -> false;
         };

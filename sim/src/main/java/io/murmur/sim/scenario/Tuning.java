@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param entriesByAgent the same for each agent in turn
  * @param memoryByAgent the maximum memory of each agent's entries in turn, in bytes
  * @param capacityBytes the swarm's capacity, as memory
+ * @param eagerBytesMax the size up to which large values are fetched without a read
+ * @param storeByAgent the total size of the large values that each agent in turn can store
  */
 public record Tuning(
         long tombstoneMillis,
@@ -42,7 +44,9 @@ public record Tuning(
         int entriesMax,
         List<Integer> entriesByAgent,
         List<Integer> memoryByAgent,
-        int capacityBytes) {
+        int capacityBytes,
+        int eagerBytesMax,
+        List<Integer> storeByAgent) {
     /** No overrides. */
     public static final Tuning NONE = new Tuning(0, 0, 0, 0, 0);
 
@@ -69,7 +73,9 @@ public record Tuning(
                 0,
                 List.of(0),
                 List.of(0),
-                0);
+                0,
+                0,
+                List.of(0));
     }
 
     Tuning withPairKeys(boolean used) {
@@ -86,7 +92,9 @@ public record Tuning(
                 entriesMax,
                 entriesByAgent,
                 memoryByAgent,
-                capacityBytes);
+                capacityBytes,
+                eagerBytesMax,
+                storeByAgent);
     }
 
     /** Returns the limits of each agent in turn, or none if all have those of {@link #settings}. */
@@ -208,7 +216,7 @@ public record Tuning(
                 gossip.driftNanosMax(),
                 tombstoneMillis == 0 ? gossip.tombstoneNanos() : tombstoneMillis * MILLI,
                 tombstoneMillis == 0 && forgetMillis == 0 ? gossip.horizonNanos() : 0,
-                gossip.contentBytesMax(),
+                eagerBytesMax == 0 ? gossip.contentBytesMax() : eagerBytesMax,
                 gossip.convergenceSamples());
     }
 }

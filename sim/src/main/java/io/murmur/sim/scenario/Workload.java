@@ -12,6 +12,7 @@ import java.util.stream.LongStream;
  * @param to the last such round, inclusive
  * @param perRound the number of writes before each of these rounds
  * @param valueBytes the size of a value
+ * @param valueBytesMax if above {@code valueBytes}, the largest of random sizes
  * @param keys the number of distinct keys, which are overwritten; 0 for a new key on each write
  * @param deletes the fraction of writes that delete an earlier key, 0 to 1
  * @param ending the fraction of values that expire, 0 to 1
@@ -31,6 +32,7 @@ public record Workload(
         int to,
         int perRound,
         int valueBytes,
+        int valueBytesMax,
         int keys,
         double deletes,
         double ending,
@@ -62,6 +64,7 @@ public record Workload(
                 to,
                 perRound,
                 valueBytes,
+                0,
                 keys,
                 deletes,
                 0,
@@ -95,6 +98,7 @@ public record Workload(
                 to + rounds,
                 perRound,
                 valueBytes,
+                valueBytesMax,
                 keys,
                 deletes,
                 ending,
@@ -136,14 +140,14 @@ public record Workload(
         return perRound > 0 || opinions != Opinions.NONE || merging.perRound() > 0;
     }
 
-    /** Returns whether values are replicated by reference. */
+    /** Returns whether some values are replicated by reference. */
     public boolean hasLargeValues() {
-        return valueBytes > Limits.VALUE_BYTES_CEILING;
+        return Math.max(valueBytes, valueBytesMax) > Limits.VALUE_BYTES_CEILING;
     }
 
-    /** Returns the number of datagrams that a value needs. */
+    /** Returns the number of datagrams that the largest value needs. */
     public int parts() {
-        return 1 + valueBytes / PART_BYTES;
+        return 1 + Math.max(valueBytes, valueBytesMax) / PART_BYTES;
     }
 
     /** Returns whether each update has its own key, which is never overwritten, deleted or expired. */

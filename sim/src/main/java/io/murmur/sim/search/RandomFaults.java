@@ -65,6 +65,9 @@ final class RandomFaults {
     /** Lateness outlasts the pauses and lost disks, and the elections that follow them. */
     private static final int LATE_ROUNDS = 100;
 
+    /** Replacing all agents of a large swarm would make a run slow. */
+    private static final int REPLACED_MAX = 24;
+
     private static final int NEVER = 1_000_000;
 
     private final Draws draws;
@@ -88,6 +91,7 @@ final class RandomFaults {
      * @param ages whether dead members are forgotten within the run
      * @param crowded whether agents collect tombstones for lack of room
      * @param mayLie whether pair keys may be used, without which nothing is promised against liars
+     * @param replaces whether new agents also replace old ones
      */
     record Shape(
             int agents,
@@ -98,7 +102,8 @@ final class RandomFaults {
             boolean ages,
             boolean crowded,
             boolean mayLie,
-            boolean obstacles) {}
+            boolean obstacles,
+            boolean replaces) {}
 
     record Span(int from, int to) {}
 
@@ -122,6 +127,9 @@ final class RandomFaults {
                 int from = start + draws.below(span);
                 draw(kind, from, from + rounds);
             }
+        }
+        if (shape.replaces) {
+            replace(start + draws.below(span));
         }
         // the agents behind NAT need some that are not
         if (stopsAll() || (shape.obstacles && !keepsAllRunning())) {
@@ -311,6 +319,12 @@ final class RandomFaults {
         return late ? round + ABSENCE_ROUNDS : round;
     }
 
+    private void replace(int from) {
+        kinds.addAll(List.of("replace", "join", "leave"));
+        int count = Math.min(shape.agents * draws.oneOf(1, 2), REPLACED_MAX);
+        during("replace", from, from + count * draws.oneOf(2, 10), "count", count, "atOnce", draws.oneOf(1, 2));
+    }
+
     private void roll(int from) {
         int times = 2 + draws.below(4);
         Map<String, Object> again = keys("every", 40, "times", times);
@@ -398,7 +412,11 @@ final class RandomFaults {
 
     /** Returns whether no agent can take a write with it. */
     boolean losesNothing() {
-        return allReturn() && !has("lie") && !absentForLong && faults.stream().noneMatch(this::leavesForGood);
+        return allReturn()
+                && !has("lie")
+                && !has("replace")
+                && !absentForLong
+                && faults.stream().noneMatch(this::leavesForGood);
     }
 
     /** Returns whether the swarm waits for every agent that returns. */

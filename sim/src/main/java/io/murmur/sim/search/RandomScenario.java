@@ -40,6 +40,9 @@ public final class RandomScenario {
     /** Draws obstacles, and changes nothing else of a seed that gets none. Null for such a seed. */
     private final @Nullable Draws obstacles;
 
+    /** Draws large values and replacements in the same way. */
+    private final Draws extras;
+
     private final Map<String, Object> root;
     private final Map<String, Object> settings = keys();
     private final Map<String, Object> workload = keys();
@@ -55,6 +58,7 @@ public final class RandomScenario {
 
     private RandomScenario(long seed, Space space) {
         draws = new Draws(seed);
+        extras = new Draws(seed ^ 0xE87A);
         Draws other = new Draws(~seed);
         Map<String, Object> given = space.settings();
         boolean relays = (given == null || Boolean.TRUE.equals(given.get("pairKeys")))
@@ -77,9 +81,15 @@ public final class RandomScenario {
     /** Returns the scenario of a seed. */
     public static Scenario of(long seed, Space space) {
         Map<String, Object> keys = isData(seed, space)
-                ? DataScenario.draw(seed, space)
+                ? data(seed, space)
                 : isDeep(seed, space) ? DeepScenario.draw(seed, space) : new RandomScenario(seed, space).draw(space);
         return ScenarioReader.of("seed-" + seed, keys, space.overrides());
+    }
+
+    private static Map<String, Object> data(long seed, Space space) {
+        return new Draws(seed ^ 0xB16).chance(1 / 3.0)
+                ? ReplacementScenario.draw(seed, space)
+                : DataScenario.draw(seed, space);
     }
 
     /** Options may contradict what a special kind of scenario needs. */
@@ -116,8 +126,10 @@ public final class RandomScenario {
         crowded = given == null && draws.chance(0.2);
         boolean mayLie = given == null || Boolean.TRUE.equals(given.get("pairKeys"));
         boolean ages = Objects.equals(settings.get("forgetMillis"), FORGET_MILLIS);
+        // behind NAT, only the first agents can be seeds
+        boolean replaces = extras.chance(0.1) && obstacles == null && !late;
         RandomFaults.Shape shape = new RandomFaults.Shape(
-                agents, tree, network(timed), machines, late, ages, crowded, mayLie, obstacles != null);
+                agents, tree, network(timed), machines, late, ages, crowded, mayLie, obstacles != null, replaces);
         int start = forms ? FORM_ROUNDS : 10;
         int span = draws.oneOf(20, 100, 200);
         RandomFaults faults = new RandomFaults(draws, shape, start, span);
@@ -218,15 +230,18 @@ public final class RandomScenario {
                     keys("from", first, "to", end, "perRound", 1, "keys", collects ? 100 : 112, "deletes", 0.6));
             return end;
         }
-        boolean large = draws.chance(0.15) && !faults.staysApart();
+        // in lockstep a round trip outlasts the timeout of a large value's fetch
+        boolean referenced = extras.chance(0.2) && "network".equals(root.get("timing")) && !faults.staysApart();
+        boolean large = (draws.chance(0.15) && !faults.staysApart()) || referenced;
         int last = first + (large ? 5 : agents < 140 ? draws.oneOf(5, 30, 100, 100) : draws.oneOf(5, 20));
         RandomFaults.Span divided = faults.divided();
         if (!large && agents < 140 && divided != null) {
             last = divided.to() + 30;
         }
         workload.putAll(keys("from", first, "to", last, "perRound", 1));
-        if (large) {
-            // in lockstep a round trip outlasts the timeout of a large value's fetch
+        if (referenced) {
+            largeValues();
+        } else if (large) {
             int largest = "network".equals(root.get("timing")) ? 40_000 : 16_384;
             workload.put("valueBytes", draws.oneOf(1_500, 5_000, 16_000, largest));
         }
@@ -256,6 +271,13 @@ public final class RandomScenario {
             expectations.put("writesSurvive", true);
         }
         return last;
+    }
+
+    private void largeValues() {
+        workload.putAll(
+                keys("valueBytes", 17_000, "valueBytesMax", 40_000, "perRound", agents < 40 ? extras.oneOf(1, 4) : 1));
+        settings.put("eagerBytesMax", extras.oneOf(0, ReplacementScenario.EAGER_BYTES));
+        settings.put("storeByAgent", List.of(0, extras.oneOf(0, 0, 100_000)));
     }
 
     private List<Map<String, Object>> operations(RandomFaults faults, int start, int first, int calm, int end) {

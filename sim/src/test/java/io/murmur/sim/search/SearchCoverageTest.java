@@ -39,7 +39,6 @@ class SearchCoverageTest {
             entry("GossipSettings.repairsPerInterval", TRAFFIC),
             entry("GossipSettings.newsMax", SEND_LIMIT),
             entry("GossipSettings.driftNanosMax", "clock faults vary the offsets on both sides of it"),
-            entry("GossipSettings.contentBytesMax", "values above a megabyte would make a run slow"),
             entry("GossipSettings.convergenceSamples", "the estimate decides nothing"),
             entry("MembershipSettings.probeIntervalNanos", TIMING),
             entry("MembershipSettings.probeTimeoutNanos", TIMING),

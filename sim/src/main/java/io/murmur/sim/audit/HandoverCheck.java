@@ -1,0 +1,115 @@
+package io.murmur.sim.audit;
+
+import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.State;
+import io.murmur.sim.check.Violation;
+import io.murmur.sim.engine.Swarm;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * Checks each agent that has left: it must have reported every write that only it has, and may report one only if no
+ * peer could take it in time.
+ */
+final class HandoverCheck {
+    /** The time that a handover may take besides the transfer of large values. */
+    private static final long SETUP_MILLIS = 20_000;
+
+    /** The rate that a transfer must reach, in bytes a second: a window of fragments in each round trip of 250 ms. */
+    private static final long RATE = 32_000;
+
+    private final Swarm swarm;
+    private final Processes processes;
+    private final Map<String, Violation> violations = new TreeMap<>();
+
+    HandoverCheck(Swarm swarm, Processes processes) {
+        this.swarm = swarm;
+        this.processes = processes;
+    }
+
+    /**
+     * @param writes the current writes whose entries the agent has
+     * @param atRisk the entries that it has reported
+     */
+    void check(int leaver, List<Copies> writes, List<Entry> atRisk) {
+        long bytes = writes.stream()
+                .filter(write -> write.value != null && write.value.isAt(leaver) && !hasOtherValue(write.value, leaver))
+                .mapToLong(write -> write.entry.referenceBytes())
+                .sum();
+        for (Copies write : writes) {
+            if (atRisk.stream().anyMatch(entry -> entry.key().equals(write.entry.key()))) {
+                checkReport(leaver, write, SETUP_MILLIS + 1_000 * bytes / RATE);
+            } else if (!hasOtherEntry(write, leaver)) {
+                add("a leaving agent hands over", leaver, "has left silently with the only copy of " + write.entry);
+            } else if (write.value != null && write.value.isAt(leaver) && !hasOtherValue(write.value, leaver)) {
+                add("a leaving agent hands over", leaver, "has left silently with the only value of " + write.entry);
+            }
+        }
+    }
+
+    private boolean hasOtherEntry(Copies write, int leaver) {
+        if (write.entry.isTombstone() && processes.present().noneMatch(peer -> hasOlderValue(peer, write.entry))) {
+            return true; // it has nothing left to delete
+        }
+        return processes.present().anyMatch(write.holders::get)
+                || killed(leaver).anyMatch(write.reached::get);
+    }
+
+    private boolean hasOlderValue(int index, Entry tombstone) {
+        Entry held = agent(index).state().get(tombstone.key());
+        return held != null && !held.isTombstone() && tombstone.supersedes(held);
+    }
+
+    private boolean hasOtherValue(ValueLog.Value value, int leaver) {
+        return processes.present().anyMatch(value::isAt) || killed(leaver).anyMatch(value::wasEverAt);
+    }
+
+    /** Returns the agents that may have confirmed a copy to a leaving one before they were killed. */
+    private IntStream killed(int leaver) {
+        return IntStream.range(0, swarm.capacity())
+                .filter(index -> index != leaver && processes.wasKilledSince(index, processes.leaveRound(leaver)));
+    }
+
+    private void checkReport(int leaver, Copies write, long neededMillis) {
+        long began = processes.leaveRound(leaver);
+        long deadline = began + processes.rounds(Swarm.DRAIN_NANOS / 1_000_000);
+        long calm = processes.hinderedRound() + processes.rounds(Absences.MARGIN_MILLIS);
+        if (calm > swarm.rounds() || deadline - Math.max(began, calm) < processes.rounds(neededMillis)) {
+            return;
+        }
+        processes
+                .staying()
+                .filter(peer -> processes.wasReadyBefore(peer, began) && hasRoom(peer, write))
+                .findFirst()
+                .ifPresent(peer -> add(
+                        "a handover succeeds",
+                        leaver,
+                        "has reported " + write.entry + " at risk, although agent " + peer + " has room"));
+    }
+
+    private boolean hasRoom(int peer, Copies write) {
+        State state = agent(peer).state();
+        boolean forEntry = write.holders.get(peer) || state.limits().room().fill(state.size(), state.bytes()) < 7 / 8.0;
+        return forEntry
+                && (write.value == null
+                        || write.value.isAt(peer)
+                        || write.entry.referenceBytes() <= LargeValues.freeBytes(swarm, peer));
+    }
+
+    private Agent agent(int index) {
+        return Objects.requireNonNull(swarm.agent(index));
+    }
+
+    private void add(String rule, int leaver, String what) {
+        violations.putIfAbsent(rule, new Violation(rule, swarm.rounds(), "agent " + leaver + " " + what));
+    }
+
+    Collection<Violation> violations() {
+        return violations.values();
+    }
+}

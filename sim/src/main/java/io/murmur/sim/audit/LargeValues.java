@@ -1,0 +1,27 @@
+package io.murmur.sim.audit;
+
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Kind;
+import io.murmur.sim.engine.Swarm;
+import java.util.Objects;
+
+/** Decides which large values an agent must store, from the scenario's limits alone. */
+public final class LargeValues {
+    private LargeValues() {}
+
+    public static boolean isEager(Swarm swarm, Entry entry) {
+        return entry.kind() == Kind.REFERENCE
+                && entry.referenceBytes() <= swarm.plan().settings().gossip().contentBytesMax();
+    }
+
+    /** Returns the room in an agent's store. A value that none of its entries refers to takes none. */
+    public static long freeBytes(Swarm swarm, int index) {
+        long free = swarm.storeBytesMax(index);
+        for (Entry entry : Objects.requireNonNull(swarm.agent(index)).state().trie()) {
+            if (entry.kind() == Kind.REFERENCE && swarm.stores(index, entry.reference())) {
+                free -= entry.referenceBytes();
+            }
+        }
+        return free;
+    }
+}
