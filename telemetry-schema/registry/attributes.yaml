@@ -478,6 +478,7 @@ attributes:
         - {id: subscription, value: subscription, brief: A subscription to a service changed., stability: development}
         - {id: facts, value: facts, brief: "It dropped facts of former members, or wrote its own again.", stability: development}
         - {id: owners, value: owners, brief: It declared owners of expiring keys gone., stability: development}
+        - {id: handover, value: handover, brief: It ended the handover of its entries and values as it left., stability: development}
         - {id: refusal, value: refusal, brief: It refused a message or a claim that it could not trust., stability: development}
   - key: murmur.clock.change
     stability: development
@@ -682,6 +683,11 @@ attributes:
     stability: development
     brief: The number of facts that were dropped or rewritten.
     examples: [3]
+  - key: murmur.handover.unconfirmed.count
+    type: int
+    stability: development
+    brief: The number of entries that no peer confirmed to a leaving agent.
+    examples: [0]
   - key: murmur.owner.count
     type: int
     stability: development

@@ -619,6 +619,14 @@ metrics:
     attributes:
       - ref: murmur.fact.action
         requirement_level: required
+  - name: murmur.handover.unconfirmed
+    stability: development
+    requirement_level: recommended
+    brief: Number of entries that the agent could not hand over as it left, although peers remain.
+    instrument: counter
+    unit: "{entry}"
+    annotations: {code_generation: {metric_value_type: int}}
+    entity_associations: [murmur.agent]
   - name: murmur.owner.expirations
     stability: development
     requirement_level: recommended

@@ -234,6 +234,7 @@ params:
               queries:
                 - {expr: 'sum by (murmur.fact.action) (increase(murmur.facts{AGENTS}NOW) OF_GROUP)', legend: "facts {{murmur_fact_action}}"}
                 - {expr: 'sum(increase(murmur.owner.expirations{AGENTS}NOW) OF_GROUP)', legend: owners expired}
+                - {expr: 'sum(increase(murmur.handover.unconfirmed{AGENTS}NOW) OF_GROUP)', legend: entries not handed over}
 
     - uid: murmur-membership
       file: membership

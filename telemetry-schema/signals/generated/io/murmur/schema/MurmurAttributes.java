@@ -212,6 +212,9 @@ public final class MurmurAttributes {
     /** What triggered a handler. */
     public static final AttributeKey<String> HANDLER_TRIGGER = AttributeKey.stringKey("murmur.handler.trigger");
 
+    /** The number of entries that no peer confirmed to a leaving agent. */
+    public static final AttributeKey<Long> HANDOVER_UNCONFIRMED_COUNT = AttributeKey.longKey("murmur.handover.unconfirmed.count");
+
     /** A change to the tree's structure that an agent made or observed. */
     public static final AttributeKey<String> HIERARCHY_CHANGE = AttributeKey.stringKey("murmur.hierarchy.change");
 
@@ -737,6 +740,8 @@ public final class MurmurAttributes {
         FACTS("facts"),
         /** It declared owners of expiring keys gone. */
         OWNERS("owners"),
+        /** It ended the handover of its entries and values as it left. */
+        HANDOVER("handover"),
         /** It refused a message or a claim that it could not trust. */
         REFUSAL("refusal");
 
@@ -2015,7 +2020,7 @@ public final class MurmurAttributes {
         static final Attribute CALL_SIDE = new Attribute(MurmurAttributes.CALL_SIDE, List.of("caller", "callee"), Stability.DEVELOPMENT);
         static final Attribute CENSUS_OUTCOME = new Attribute(MurmurAttributes.CENSUS_OUTCOME, List.of("decided", "split", "expired", "cancelled"), Stability.DEVELOPMENT);
         static final Attribute CENSUS_REJECTION = new Attribute(MurmurAttributes.CENSUS_REJECTION, List.of("malformed", "signature", "limit"), Stability.DEVELOPMENT);
-        static final Attribute CHANGE_TYPE = new Attribute(MurmurAttributes.CHANGE_TYPE, List.of("lifecycle", "member", "removal", "refutation", "identity", "awareness", "collection", "leadership", "regrouping", "division", "merger", "loss", "abandonment", "candidacy", "vote", "lease", "following", "configuration", "listing", "referral", "clock", "group_lost", "group_returned", "group_forgotten", "generation", "dissolution", "legacy", "subscription", "facts", "owners", "refusal"), Stability.DEVELOPMENT);
+        static final Attribute CHANGE_TYPE = new Attribute(MurmurAttributes.CHANGE_TYPE, List.of("lifecycle", "member", "removal", "refutation", "identity", "awareness", "collection", "leadership", "regrouping", "division", "merger", "loss", "abandonment", "candidacy", "vote", "lease", "following", "configuration", "listing", "referral", "clock", "group_lost", "group_returned", "group_forgotten", "generation", "dissolution", "legacy", "subscription", "facts", "owners", "handover", "refusal"), Stability.DEVELOPMENT);
         static final Attribute CHECK_KIND = new Attribute(MurmurAttributes.CHECK_KIND, List.of("http", "tcp", "command"), Stability.DEVELOPMENT);
         static final Attribute CLOCK_CHANGE = new Attribute(MurmurAttributes.CLOCK_CHANGE, List.of("slept", "set", "differs", "agrees"), Stability.DEVELOPMENT);
         static final Attribute CONTENT_FETCH_OUTCOME = new Attribute(MurmurAttributes.CONTENT_FETCH_OUTCOME, List.of("fetched", "missing"), Stability.DEVELOPMENT);
@@ -2054,6 +2059,7 @@ public final class MurmurAttributes {
         static final Attribute HANDLER_EXIT_CODE = new Attribute(MurmurAttributes.HANDLER_EXIT_CODE, List.of(), Stability.DEVELOPMENT);
         static final Attribute HANDLER_OUTCOME = new Attribute(MurmurAttributes.HANDLER_OUTCOME, List.of("succeeded", "failed", "dropped"), Stability.DEVELOPMENT);
         static final Attribute HANDLER_TRIGGER = new Attribute(MurmurAttributes.HANDLER_TRIGGER, List.of("member_joined", "member_returned", "member_dead", "member_left", "leader_changed", "group_lost", "group_resolved", "trouble", "trouble_ended", "pattern", "event", "query", "question", "call"), Stability.DEVELOPMENT);
+        static final Attribute HANDOVER_UNCONFIRMED_COUNT = new Attribute(MurmurAttributes.HANDOVER_UNCONFIRMED_COUNT, List.of(), Stability.DEVELOPMENT);
         static final Attribute HIERARCHY_CHANGE = new Attribute(MurmurAttributes.HIERARCHY_CHANGE, List.of("regrouping", "division", "merger", "listing", "update", "loss", "abandonment", "referral", "group_lost", "group_returned", "group_forgotten", "generation", "dissolution", "legacy"), Stability.DEVELOPMENT);
         static final Attribute KEYRING_STEP = new Attribute(MurmurAttributes.KEYRING_STEP, List.of("add", "share", "use", "remove"), Stability.DEVELOPMENT);
         static final Attribute LEADER_RESIGNATION_REASON = new Attribute(MurmurAttributes.LEADER_RESIGNATION_REASON, List.of("lease_ended", "higher_term", "handed_over", "left"), Stability.DEVELOPMENT);

@@ -597,6 +597,17 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.HANDLER_OUTCOME, Requirement.REQUIRED)));
 
+    /** Number of entries that the agent could not hand over as it left, although peers remain. */
+    public static final Signal.Metric HANDOVER_UNCONFIRMED = new Signal.Metric(
+            "murmur.handover.unconfirmed",
+            Instrument.COUNTER,
+            false,
+            "{entry}",
+            "Number of entries that the agent could not hand over as it left, although peers remain.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
     /** Number of changes to the tree that the agent made or observed. */
     public static final Signal.Metric HIERARCHY_CHANGES = new Signal.Metric(
             "murmur.hierarchy.changes",
@@ -1586,6 +1597,7 @@ public final class MurmurMetrics {
             GROUP_LEADERS,
             HANDLER_DURATION,
             HANDLER_RUNS,
+            HANDOVER_UNCONFIRMED,
             HIERARCHY_CHANGES,
             HIERARCHY_COUNTS,
             HIERARCHY_LOST_GROUPS,
@@ -1998,6 +2010,11 @@ public final class MurmurMetrics {
     /** Number of handler commands triggered. Reported only if the agent has handlers. Unit: {@code {run}}. */
     public static LongCounterBuilder handlerRuns(Meter meter) {
         return meter.counterBuilder(HANDLER_RUNS.name()).setUnit(HANDLER_RUNS.unit()).setDescription(HANDLER_RUNS.brief());
+    }
+
+    /** Number of entries that the agent could not hand over as it left, although peers remain. Unit: {@code {entry}}. */
+    public static LongCounterBuilder handoverUnconfirmed(Meter meter) {
+        return meter.counterBuilder(HANDOVER_UNCONFIRMED.name()).setUnit(HANDOVER_UNCONFIRMED.unit()).setDescription(HANDOVER_UNCONFIRMED.brief());
     }
 
     /** Number of changes to the tree that the agent made or observed. Unit: {@code {change}}. */

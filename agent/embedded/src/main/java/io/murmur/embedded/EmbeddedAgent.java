@@ -124,6 +124,7 @@ public final class EmbeddedAgent implements AutoCloseable {
 
     /**
      * Stops the program, waits up to {@code api.drain} for the calls of the API's clients, notifies the other members,
+     * waits within the same time until a peer has the agent's writes, logs those that none has,
      * saves the agent's state, and releases its sockets and threads.
      */
     @Override

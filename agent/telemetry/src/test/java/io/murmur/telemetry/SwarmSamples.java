@@ -28,10 +28,15 @@ import io.murmur.hierarchical.tree.group.TopEvent;
 import io.murmur.hierarchical.tree.model.MissingGroup;
 import io.murmur.hierarchical.tree.model.SwarmTerm;
 import io.murmur.protocol.choice.SelectionRequest;
+import io.murmur.protocol.handover.HandedOver;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Refused;
 import io.murmur.protocol.host.WorkSpan;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Origin;
+import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
@@ -120,6 +125,8 @@ final class SwarmSamples {
                 new FactEvent.Dropped(3),
                 new FactEvent.Rewritten(2),
                 new OwnersGone(TreeSamples.GROUP, 4),
+                new HandedOver(
+                        List.of(Entry.tombstone(new Origin(1, 1, Scope.SWARM), new byte[] {1}, new Hasher())), true),
                 new Refused(EventSamples.PEER, Refusal.IMPERSONATION),
                 new Refused(Refused.UNKNOWN, Refusal.RATE),
                 answer(false, WHOLE, Freshness.CURRENT),

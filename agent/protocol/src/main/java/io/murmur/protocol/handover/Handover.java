@@ -5,7 +5,9 @@ import io.murmur.protocol.handover.Holding.Single;
 import io.murmur.protocol.handover.Holding.Subtree;
 import io.murmur.protocol.handover.Recipients.Recipient;
 import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Timer;
+import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
@@ -37,7 +39,6 @@ public final class Handover {
     private final Gossip gossip;
     private final AgentContext local;
     private final Recipients recipients;
-    private final long deadlineNanos;
     /** Whether no peer was alive at the start. */
     private final boolean allDead;
 
@@ -48,6 +49,7 @@ public final class Handover {
     /** What no peer can take. */
     private final List<Holding> stranded = new ArrayList<>();
 
+    private long deadlineNanos;
     /** When a peer that stays last responded. */
     private long heardNanos;
     /** Whether the agent is known to have something that its peers lack, and so waits for them until the deadline. */
@@ -57,20 +59,27 @@ public final class Handover {
 
     private record Request(int number, Recipient peer, Scope scope, List<Holding> holdings, long sentNanos) {}
 
-    /** Starts a handover, after the agent's last write. */
-    public Handover(Gossip gossip, long withinNanos) {
+    /** Prepares a handover, before the agent announces its departure. */
+    public Handover(Gossip gossip, List<Address> seeds) {
         this.gossip = gossip;
         this.local = gossip.local();
-        this.recipients = new Recipients(local, gossip.extension().links());
-        this.heardNanos = local.nowNanos();
-        this.deadlineNanos = heardNanos + Math.min(withinNanos, Long.MAX_VALUE - heardNanos);
-        this.allDead = local.peers() == 0 && !gossip.extension().hasOtherGroups();
+        boolean joining = local.lifecycle() == Lifecycle.JOINING;
+        boolean cutOff = joining || gossip.sync().isAbsenceKnown();
+        this.recipients = new Recipients(local, gossip.extension(), cutOff ? seeds : List.of());
+        this.allDead = local.peers() == 0 && !joining && !gossip.extension().hasOtherGroups();
+    }
+
+    /** Starts the handover, after the agent's last write. */
+    public void start(long withinNanos) {
+        heardNanos = local.nowNanos();
+        deadlineNanos = heardNanos + Math.min(withinNanos, Long.MAX_VALUE - heardNanos);
         addEntries(Scope.SWARM);
         addEntries(Scope.GROUP);
         gossip.forEachStoredValue(entry -> {
             waiting.add(new Single(entry, true));
             needed |= outlasts(entry) && gossip.contents().index().isUnsent(entry.reference());
         });
+        needed &= recipients.anyKnown(Scope.SWARM); // seeds may not exist
         tick();
     }
 
@@ -235,7 +244,7 @@ public final class Handover {
 
     private @Nullable Request take(int number, DatagramReader header) {
         for (Request request : open) {
-            if (request.number == number && request.peer.id == header.sender()) {
+            if (request.number == number && request.peer.is(header.sender())) {
                 open.remove(request);
                 return request;
             }
@@ -283,16 +292,11 @@ public final class Handover {
                 atRisk.add(entry);
             }
         }));
-        boolean peersRemain = atRisk.stream().map(Entry::scope).distinct().anyMatch(this::hasPeers);
+        boolean peersRemain = atRisk.stream().map(Entry::scope).distinct().anyMatch(recipients::anyKnown);
         open.clear();
         lacking.clear();
         waiting.clear();
         stranded.clear();
         local.observe(new HandedOver(List.copyOf(atRisk), peersRemain));
-    }
-
-    private boolean hasPeers(Scope scope) {
-        return !recipients.all(scope, List.of()).isEmpty()
-                || (scope == Scope.SWARM && !gossip.extension().allGroupsReachable());
     }
 }

@@ -2,7 +2,9 @@ package io.murmur.protocol.handover;
 
 import io.murmur.protocol.gossip.Holders;
 import io.murmur.protocol.host.AgentContext;
-import io.murmur.protocol.host.TreeLinks;
+import io.murmur.protocol.host.AwaitedMembers;
+import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.TreeLinks.Peer;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
@@ -26,11 +28,17 @@ final class Recipients {
     private static final int REMOTE_WANTED = 16;
 
     private final AgentContext local;
-    private final TreeLinks links;
+    private final Extension extension;
+    private final List<Recipient> seeds;
+    /** The agents that are missing from the roster and the tree, after a partition or a restart. */
+    private final List<Peer> absent;
+
     private final Map<Long, Recipient> known = new HashMap<>();
 
     static final class Recipient {
+        /** 0 for a seed. */
         final long id;
+
         Address address;
         boolean leaving;
         /** Whether it has responded as a release that hands over. */
@@ -38,13 +46,19 @@ final class Recipients {
 
         private int penalty;
         private int timeouts;
+        private boolean responded;
 
         private Recipient(long id, Address address) {
             this.id = id;
             this.address = address;
         }
 
+        boolean is(long sender) {
+            return id == sender || id == 0;
+        }
+
         void onResponse() {
+            responded = true;
             timeouts = -TIMEOUTS_FORGIVEN;
         }
 
@@ -57,22 +71,44 @@ final class Recipients {
         }
     }
 
-    Recipients(AgentContext local, TreeLinks links) {
+    Recipients(AgentContext local, Extension extension, List<Address> seeds) {
         this.local = local;
-        this.links = links;
+        this.extension = extension;
+        this.seeds = seeds.stream().map(Recipients::seed).toList();
+        this.absent = new ArrayList<>(extension.links().lostPeers());
+        AwaitedMembers.list(local).forEach(member -> absent.add(new Peer(member.id(), member.address())));
     }
 
-    /** Returns the peers that share a scope and are not known to leave. */
-    List<Recipient> all(Scope scope, List<Recipient> except) {
+    private static Recipient seed(Address address) {
+        Recipient seed = new Recipient(0, address);
+        seed.penalty = REMOTE_PENALTY;
+        return seed;
+    }
+
+    /** Returns whether a peer shares a scope, and is not known to leave. A seed counts once it has responded. */
+    boolean anyKnown(Scope scope) {
+        return all(scope, List.of()).stream().anyMatch(peer -> peer.id != 0 || peer.responded);
+    }
+
+    private List<Recipient> all(Scope scope, List<Recipient> except) {
         List<Recipient> all = new ArrayList<>();
         local.roster().forEach(member -> {
             if (member.status() != Status.LEFT) {
                 add(all, member.id(), member.address(), member.status().live() ? 0 : DEAD_PENALTY);
             }
         });
+        if (scope == Scope.SWARM || !extension.formsGroups()) {
+            seeds.stream().filter(seed -> !seed.leaving).forEach(all::add);
+        }
         all.removeAll(except);
         if (scope == Scope.SWARM && all.stream().allMatch(member -> member.rank() >= REMOTE_PENALTY)) {
-            links.remotePeers(REMOTE_WANTED).forEach(peer -> add(all, peer.id(), peer.address(), REMOTE_PENALTY));
+            absent.stream()
+                    .filter(peer -> !local.roster().isLive(peer.id()))
+                    .forEach(peer -> add(all, peer.id(), peer.address(), DEAD_PENALTY));
+            extension
+                    .links()
+                    .remotePeers(REMOTE_WANTED)
+                    .forEach(peer -> add(all, peer.id(), peer.address(), REMOTE_PENALTY));
             all.removeAll(except);
         }
         return all;

@@ -46,6 +46,11 @@ public interface TreeLinks {
         return List.of();
     }
 
+    /** Returns the last known nodes of the groups that are lost. */
+    default List<Peer> lostPeers() {
+        return List.of();
+    }
+
     /** Returns the address of the live agent that a search finds. If it is unknown, starts the search and returns null. */
     default @Nullable Address locate(Search search) {
         return null;

@@ -221,4 +221,9 @@ public final class SwarmDiscovery {
     private void sendJoin(Address address) {
         local.send(address, new Message.Join(local.self()));
     }
+
+    /** Returns the addresses of the seeds, without this agent's own. */
+    public List<Address> seeds() {
+        return seeds;
+    }
 }

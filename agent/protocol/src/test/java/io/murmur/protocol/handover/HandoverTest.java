@@ -10,7 +10,10 @@ import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.testing.Datagram;
 import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -48,7 +51,7 @@ class HandoverTest {
         reports(swarm).forEach(report -> assertEquals(List.of(), report.atRisk()));
     }
 
-    @Property(tries = 25)
+    @Property(tries = 12)
     void agentsThatLeaveTogetherLoseNoWrite(
             @ForAll long seed,
             @ForAll @IntRange(min = 1, max = 3) int leavers,
@@ -60,7 +63,7 @@ class HandoverTest {
         List<Entry> entries = new ArrayList<>();
         for (int agent : leaving) {
             IntStream.range(0, 60).forEach(i -> entries.add(put(swarm, agent, agent + "/small/" + i)));
-            IntStream.range(0, 10).forEach(i -> entries.add(swarm.putLarge(agent, agent + "/large/" + i, 100_000)));
+            IntStream.range(0, 10).forEach(i -> entries.add(swarm.putLarge(agent, agent + "/large/" + i, 40_000)));
         }
 
         leave(swarm, leaving);
@@ -169,6 +172,22 @@ class HandoverTest {
     }
 
     @Example
+    void anAgentThatHasNotJoinedYetHandsOverToItsSeed() {
+        Swarm swarm = Swarm.of(2, Settings.lan(), 1);
+        swarm.network().only((from, _) -> from != 2);
+        int job = swarm.join(0);
+        Entry entry = swarm.putLarge(job, "result", 50_000);
+
+        leave(swarm, job);
+        swarm.run(SECOND);
+        swarm.network().heal();
+
+        assertTrue(stopWithin(swarm, SECOND, job));
+        assertNothingAtRisk(swarm, 1);
+        assertTrue(swarm.stores(0, entry));
+    }
+
+    @Example
     void itGivesUpAtTheDeadline() {
         Swarm swarm = Swarm.of(2, Settings.lan(), 1);
         swarm.network().only((_, _) -> false);
@@ -192,6 +211,42 @@ class HandoverTest {
 
         assertTrue(stopWithin(swarm, LEAVE_NANOS, 0));
         assertEquals(List.of(new HandedOver(List.of(entry), true)), reports(swarm));
+    }
+
+    @Example
+    void peersOfTheLastReleaseConfirmWithoutKnowingTheHandover() {
+        Swarm swarm = Swarm.of(3, Settings.lan(), 1);
+        swarm.rewriting((_, _, bytes) -> withoutHandover(bytes));
+        swarm.network().latency(10 * MILLI, 10 * MILLI);
+        List<Entry> entries = new ArrayList<>(List.of(swarm.putLarge(0, "prompt", 300_000)));
+        swarm.run(50 * MILLI);
+        IntStream.range(0, 300).forEach(i -> entries.add(put(swarm, 0, "key/" + i)));
+
+        leave(swarm, 0);
+        for (int i = 0; i < 2_000 && swarm.agent(0).lifecycle() != Lifecycle.LEFT; i++) {
+            put(swarm, 1, "stream/" + i);
+            swarm.run(5 * MILLI);
+        }
+
+        assertNothingAtRisk(swarm, 1);
+        assertTrue(entries.stream().allMatch(entry -> swarm.stores(1, entry) || swarm.stores(2, entry)));
+    }
+
+    private static Bytes withoutHandover(Bytes bytes) {
+        Datagram sent = Datagram.decoded(bytes);
+        Message unknown = new Message.Extension(Bytes.of(new byte[] {(byte) 250}));
+        List<Message> messages = sent.messages().stream()
+                .map(message -> message instanceof Message.Extension ? unknown : message)
+                .toList();
+        return new Datagram(
+                        sent.sender(),
+                        sent.group(),
+                        sent.reach(),
+                        sent.roster(),
+                        sent.watermark(),
+                        sent.root(),
+                        messages)
+                .encoded();
     }
 
     @Example

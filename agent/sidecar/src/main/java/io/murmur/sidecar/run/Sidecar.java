@@ -4,6 +4,7 @@ import io.murmur.config.Config;
 import io.murmur.config.HeapShares;
 import io.murmur.config.Sockets;
 import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.handover.HandedOver;
 import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.api.http.ApiServer;
 import io.murmur.sidecar.api.http.Route;
@@ -41,6 +42,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -301,8 +303,9 @@ public final class Sidecar implements AutoCloseable {
         long handoverNanos = Math.max(remainingNanos, Math.min(drainNanos, HANDOVER_NANOS_MIN));
         long leaveNanos =
                 (Agent.LEAVE_ATTEMPTS + 1) * node.config().agent().leave().nanos();
-        boolean lost = node.leave(handoverNanos)
-                .orTimeout(Math.max(handoverNanos, leaveNanos) + STOP_NANOS, TimeUnit.NANOSECONDS)
+        CompletableFuture<HandedOver> leaving = node.leave(handoverNanos);
+        UnconfirmedWrites.announceWait(node, leaving);
+        boolean lost = leaving.orTimeout(Math.max(handoverNanos, leaveNanos) + STOP_NANOS, TimeUnit.NANOSECONDS)
                 .thenApply(handover -> UnconfirmedWrites.report(handover, node.config()))
                 .exceptionally(_ -> UnconfirmedWrites.reportUnknown(node))
                 .join();

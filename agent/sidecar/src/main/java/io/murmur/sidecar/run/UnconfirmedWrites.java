@@ -10,6 +10,8 @@ import io.murmur.sidecar.feature.kv.Entries;
 import io.murmur.sidecar.host.node.Node;
 import java.lang.System.Logger;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Reports the writes that a stopped agent could not hand over. */
@@ -19,6 +21,20 @@ final class UnconfirmedWrites {
     private static final String REVOCATION = OwnedName.RESERVED + "revocation/";
 
     private UnconfirmedWrites() {}
+
+    /** Says why a stop takes long, if it does. Blocks until it knows. */
+    static void announceWait(Node node, CompletableFuture<?> leaving) {
+        long quietNanos = node.config().agent().leave().nanos() + TimeUnit.SECONDS.toNanos(1);
+        leaving.handle((_, _) -> true)
+                .completeOnTimeout(false, quietNanos, TimeUnit.NANOSECONDS)
+                .join();
+        if (!leaving.isDone() && !node.hasHandedOver()) {
+            LOG.log(
+                    Logger.Level.INFO,
+                    "waiting up to " + node.config().api().drain()
+                            + " (api.drain) until a peer has this agent's writes");
+        }
+    }
 
     /** Logs them, and returns whether they are lost although a peer should have them. */
     static boolean report(HandedOver handover, Config config) {

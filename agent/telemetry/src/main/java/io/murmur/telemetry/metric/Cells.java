@@ -60,6 +60,7 @@ public final class Cells {
     static final int LOOKUPS = allocate(MurmurMetrics.LOOKUPS, Series.LOOKUPS);
     static final int SUBSCRIPTIONS = allocate(MurmurMetrics.SUBSCRIPTION_CHANGES, Series.SUBSCRIPTIONS);
     static final int FACTS = allocate(MurmurMetrics.FACTS, Series.FACTS);
+    static final int UNCONFIRMED = allocate(MurmurMetrics.HANDOVER_UNCONFIRMED, Series.PLAIN);
     static final int OWNERS_GONE = allocate(MurmurMetrics.OWNER_EXPIRATIONS, Series.PLAIN);
     static final int JOBS = allocate(MurmurMetrics.MULTICAST_JOBS, Series.PLAIN);
     static final int JOB_ENTRIES = allocate(MurmurMetrics.MULTICAST_ENTRIES, Series.PLAIN);

@@ -10,6 +10,7 @@ import io.murmur.hierarchical.tree.election.ElectionRejection;
 import io.murmur.hierarchical.tree.group.TopEvent;
 import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.hierarchical.tree.spread.SpreadEvent;
+import io.murmur.protocol.handover.HandedOver;
 import io.murmur.protocol.host.CollectionEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.schema.MurmurAttributes.CountOutcome;
@@ -54,6 +55,8 @@ final class TreeCounts {
                 counts.add(Cells.RESCUED, reconciled.rescued());
                 counts.add(Cells.DISCARDED, reconciled.discarded().size());
             }
+            case HandedOver e
+            when e.peersRemain() -> counts.add(Cells.UNCONFIRMED, e.atRisk().size());
             case OwnersGone gone -> counts.add(Cells.OWNERS_GONE, gone.owners());
             default -> {}
         }

@@ -13,6 +13,7 @@ import io.murmur.hierarchical.tree.group.RequestServed;
 import io.murmur.hierarchical.tree.group.TopEvent;
 import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.hierarchical.tree.spread.SpreadEvent;
+import io.murmur.protocol.handover.HandedOver;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Refused;
 import io.murmur.protocol.host.Spread;
@@ -112,7 +113,8 @@ final class Recording {
             case GatherEvent.Called e -> called(e);
             case RequestServed e -> served(e);
             case IndexEvent.Answered e when e.first() -> lookup(e);
-            case TreeEvent _, TopEvent _, IndexEvent _, FlatAgentsEvent _, FactEvent _, OwnersGone _ -> change(event);
+            case TreeEvent _, TopEvent _, IndexEvent _, FlatAgentsEvent _, FactEvent _, OwnersGone _, HandedOver _ ->
+                change(event);
             case Refused e -> {
                 change(e);
                 fail(Vocabulary.error(e.reason()));

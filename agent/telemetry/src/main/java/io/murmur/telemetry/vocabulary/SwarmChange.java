@@ -6,6 +6,7 @@ import io.murmur.hierarchical.query.index.IndexEvent;
 import io.murmur.hierarchical.query.values.OwnersGone;
 import io.murmur.hierarchical.tree.bridge.FlatAgentsEvent;
 import io.murmur.hierarchical.tree.group.TopEvent;
+import io.murmur.protocol.handover.HandedOver;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Refused;
 import io.murmur.schema.MurmurAttributes;
@@ -20,7 +21,7 @@ import io.opentelemetry.api.common.AttributesBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps refusals and the events of the top, the index, facts and legacy agents to a {@link Change}. Those that every agent of a swarm
+ * Maps refusals, handovers and the events of the top, the index, facts and legacy agents to a {@link Change}. Those that every agent of a swarm
  * observes have no log event, because a large swarm would emit a million at once.
  */
 final class SwarmChange {
@@ -37,6 +38,9 @@ final class SwarmChange {
             case FactEvent.Rewritten e -> facts(FactAction.REWRITTEN, e.entries());
             case OwnersGone e ->
                 new Change(ChangeType.OWNERS, null, Attributes.of(MurmurAttributes.OWNER_COUNT, (long) e.owners()));
+            case HandedOver e ->
+                new Change(ChangeType.HANDOVER, null, Attributes.of(MurmurAttributes.HANDOVER_UNCONFIRMED_COUNT, (long)
+                        e.atRisk().size()));
             default -> null;
         };
     }
@@ -57,6 +61,7 @@ final class SwarmChange {
             case FactEvent.Rewritten _ -> 42;
             case OwnersGone e -> e.id() + 43;
             case Refused e -> ((e.member() * 31 + e.reason().name().hashCode()) << 8) + 44;
+            case HandedOver _ -> 45;
             default -> 0;
         };
     }

@@ -2,6 +2,7 @@ package io.murmur.hierarchical.query.values;
 
 import io.murmur.hierarchical.query.gather.Gather;
 import io.murmur.hierarchical.tree.group.LocalGroups;
+import io.murmur.hierarchical.tree.group.LostGroups;
 import io.murmur.hierarchical.tree.group.TreeEvent;
 import io.murmur.hierarchical.tree.model.Contact;
 import io.murmur.hierarchical.tree.model.Descriptor;
@@ -177,6 +178,17 @@ public final class Values implements TreeLinks, OwnerLiveness.Monitor {
             remotePeers = new RemotePeers(local, groups);
         }
         return remotePeers.get(wanted);
+    }
+
+    @Override
+    public List<Peer> lostPeers() {
+        LostGroups losses = groups.losses();
+        Stream<Contact> leaders = losses == null
+                ? Stream.empty()
+                : losses.lost().stream().flatMap(group -> Stream.ofNullable(group.last()));
+        return Stream.concat(groups.absences().separatedNodes(), leaders)
+                .map(node -> new Peer(node.id(), node.address()))
+                .toList();
     }
 
     @Override

@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
         name = "agent",
         description = {
             "Run an agent.",
-            "The agent runs in the foreground. On SIGINT or SIGTERM it leaves the swarm and exits, and on SIGHUP it reloads its configuration. Most options override a configuration key, shown in parentheses."
+            "The agent runs in the foreground. On SIGINT or SIGTERM it hands its writes over to a peer, leaves the swarm and exits, with 1 if writes may be lost. On SIGHUP it reloads its configuration. Most options override a configuration key, shown in parentheses."
         },
         footerHeading = "%nExamples:%n",
         footer = {

@@ -456,6 +456,11 @@ public final class Node implements AutoCloseable {
         return leaving.thenCompose(_ -> left).thenApply(_ -> handedOver.getNow(new HandedOver(List.of(), false)));
     }
 
+    /** Returns whether the handover of a leaving agent has ended. */
+    public boolean hasHandedOver() {
+        return handedOver.isDone();
+    }
+
     /** Runs a command of a program on the event loop. Unlike a {@link #write}, it does not wait for agent or disk. */
     public <T extends @Nullable Object> CompletableFuture<T> run(BiFunction<Agent, Long, T> command) {
         CompletableFuture<T> result = execute(command);

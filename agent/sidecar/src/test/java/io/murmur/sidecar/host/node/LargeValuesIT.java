@@ -18,6 +18,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Large values at an agent that has space for only a few. */
@@ -48,6 +50,25 @@ class LargeValuesIT {
             agent.writes().delete(new byte[] {1}, Scope.SWARM, Condition.NONE).join();
             written(write(agent, 2, 2));
             assertEquals(value(0), agent.content(stored(agent, 0)).join());
+        }
+    }
+
+    @Test
+    void anAgentWithoutRoomServesManyReadsAtOnce() throws InterruptedException {
+        try (NodeSwarm swarm = new NodeSwarm(Sockets.AUTO)) {
+            Node writer = swarm.join(new EphemeralStore(100L * LENGTH));
+            Node reader = swarm.join(new EphemeralStore(0));
+            swarm.awaitComplete();
+
+            List<Entry> entries = IntStream.range(0, 100)
+                    .mapToObj(key -> written(write(writer, key, key)))
+                    .toList();
+            List<CompletableFuture<@Nullable Bytes>> reads =
+                    entries.stream().map(reader::content).toList();
+
+            for (int key = 0; key < reads.size(); key++) {
+                assertEquals(value(key), reads.get(key).join());
+            }
         }
     }
 

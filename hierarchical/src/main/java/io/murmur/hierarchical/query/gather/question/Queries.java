@@ -16,7 +16,7 @@ public final class Queries {
     static final int UNIT = 9;
     static final int AGENT_SERVICES = 10;
     static final int TRACE = 11;
-    static final int SOURCE = 20;
+    static final int SOURCE = 12;
 
     private Queries() {}
 
