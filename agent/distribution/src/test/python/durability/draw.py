@@ -37,6 +37,8 @@ LIVE_BYTES_MAX = 4_500_000
 TIGHT_MIB, TIGHT_LIVE_BYTES_MAX = 4, 2_200_000
 SMALL_MIB = 2
 SHORT_DRAIN_SECONDS = 2
+# Long enough for a cut-off agent to declare its peers dead.
+ISOLATION_SECONDS = 15
 
 
 class Author:
@@ -162,7 +164,10 @@ class Author:
         self.steps.append(Partition((agent.name,)))
         self.write(agent, 1)
         self.write(other, len(self.running) - 1)
-        reunion = Pause(self.random.choice([1, 3, 6])), Partition(())
+        seconds = self.random.choice([1, 3, 6])
+        if leaves and seconds == 1:
+            self.steps.append(Pause(ISOLATION_SECONDS))
+        reunion = Pause(seconds), Partition(())
         if leaves:
             self.stop(agent, meanwhile=reunion)
         else:
