@@ -26,6 +26,9 @@ final class SeedRefresher {
     /** Whether seeds that are gone are replaced. */
     private final boolean follows;
 
+    /** Whether agents are replaced. Their seeds are then those of a service, which also lists unready agents. */
+    private final boolean replaces;
+
     /** Whether agents may move or be replaced. Only then are the seeds of all agents worth their memory. */
     private final boolean moves;
 
@@ -33,6 +36,7 @@ final class SeedRefresher {
         this.swarm = swarm;
         this.choice = choice;
         this.follows = replaces || swarm.plan().hierarchy() == null;
+        this.replaces = replaces;
         this.moves = moves || replaces;
         track(swarm.plan().agents(), swarm.initialSeeds());
     }
@@ -83,6 +87,13 @@ final class SeedRefresher {
                 .allMatch(index -> seeds.getOrDefault(index, usual).stream().anyMatch(swarm::running));
     }
 
+    private List<Integer> others(long round, int index) {
+        List<Integer> ready = choice.members(choice.randomBits(round, index), SEEDS);
+        return ready.isEmpty() && replaces
+                ? UpdateTracker.judged(swarm).limit(SEEDS).boxed().toList()
+                : ready;
+    }
+
     /** Replaces the seeds of agents whose seeds are all gone or have moved, before a round. */
     void refresh(long round) {
         seeds.keySet().removeIf(index -> !UpdateTracker.live(swarm, index) && !swarm.paused(index));
@@ -94,7 +105,7 @@ final class SeedRefresher {
                 swarm.setSeeds(seeded.getKey(), seeded.getValue());
             }
             if (follows && seeded.getValue().stream().noneMatch(seed -> UpdateTracker.live(swarm, seed))) {
-                List<Integer> others = choice.members(choice.randomBits(round, seeded.getKey()), SEEDS);
+                List<Integer> others = others(round, seeded.getKey());
                 if (!others.isEmpty()) {
                     seeded.setValue(others);
                     swarm.setSeeds(seeded.getKey(), others);

@@ -17,6 +17,11 @@ final class ReplacementScenario {
     /** A low limit for eager fetches, because values above the default one would make a run slow. */
     static final int EAGER_BYTES = 32_768;
 
+    /** By then late replacements are over, and the swarm has noticed every absence. */
+    private static final int FORGET_AFTER_ROUNDS = 600;
+
+    private static final List<Object> CONCEALING = List.of("crash", "loss", "partition");
+
     private final Draws draws;
     private final Map<String, Object> settings = keys();
     private final List<Map<String, Object>> faults = new ArrayList<>();
@@ -118,6 +123,10 @@ final class ReplacementScenario {
                     from + draws.oneOf(10, 50, 100),
                     "share",
                     draws.oneOf(20, 40) / 100.0);
+        }
+        // a group stays lost if another fault conceals that its members have left
+        if (tree && faults.stream().anyMatch(fault -> CONCEALING.contains(fault.get("kind")))) {
+            at("forget", end + FORGET_AFTER_ROUNDS);
         }
     }
 
