@@ -340,7 +340,8 @@ public final class ContentFetcher {
             return false;
         }
         fetch.due = true;
-        return !hasElapsed(fetch.activeNanos, PATIENCE_INTERVALS);
+        // readiness would stop waiting before a source that lacks the value does
+        return !hasElapsed(fetch.activeNanos, index.isAwaited(fetch.content) ? TIMEOUTS_MAX : PATIENCE_INTERVALS);
     }
 
     private void scheduleTick() {

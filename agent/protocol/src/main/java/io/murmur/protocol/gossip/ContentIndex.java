@@ -247,9 +247,14 @@ public final class ContentIndex {
     }
 
     void onProgress(Hash content) {
-        if (!awaited.isEmpty() && awaited.contains(references.get(content))) {
+        if (isAwaited(content)) {
             progressNanos = local.nowNanos();
         }
+    }
+
+    /** Returns whether readiness waits for this value. */
+    boolean isAwaited(Hash content) {
+        return !awaited.isEmpty() && awaited.contains(references.get(content));
     }
 
     /** Handles the bytes of a value, after the host has had the chance to store them. */
@@ -362,7 +367,9 @@ public final class ContentIndex {
         retries = RETRIES_MAX;
         due.clear();
         for (Reference reference : failed) {
-            long delayNanos = (SECOND << Math.min(reference.failures - 1, DOUBLINGS_MAX)) - SECOND / 2;
+            // readiness would stop waiting during a longer delay
+            int doublings = awaited.contains(reference) ? 0 : Math.min(reference.failures - 1, DOUBLINGS_MAX);
+            long delayNanos = (SECOND << doublings) - SECOND / 2;
             if (local.nowNanos() - reference.failedNanos >= delayNanos) {
                 due.add(reference);
             }
