@@ -228,7 +228,9 @@ def drawn(seed: int) -> History:
             author.steps.append(Count(author.any_agent().name))
         episode()
     loss = choices.choice([0, 0, 2, 5, 10])
-    return History(f"seed-{seed}", tree, 4 if groups else None, author.kbits, loss, author.finish())
+    # Steady writes give every stopping agent something new, which hides whether it hands over older writes.
+    steady = choices.random() < 0.6
+    return History(f"seed-{seed}", tree, 4 if groups else None, author.kbits, loss, author.finish(), steady)
 
 
 def replaced_twice(tree: bool) -> History:

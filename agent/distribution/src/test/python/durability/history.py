@@ -133,7 +133,7 @@ Step = SwarmStep | ClientStep
 
 @dataclass(frozen=True)
 class History:
-    """`tree` is a swarm from `init` and `join`. Besides the steps, a client writes steadily at all agents."""
+    """`tree` is a swarm from `init` and `join`. If `steady`, a client also writes at all agents all the time."""
 
     name: str
     tree: bool
@@ -141,8 +141,9 @@ class History:
     kbits: int
     loss_permille: int
     steps: tuple[Step, ...]
+    steady: bool = True
 
     def __str__(self) -> str:
         swarm = f"tree, groupMax {self.group_max or 'default'}" if self.tree else "flat"
-        links = f"{self.kbits} kbit/s, {self.loss_permille / 10} % loss"
+        links = f"{self.kbits} kbit/s, {self.loss_permille / 10} % loss" + ("; steady writes" if self.steady else "")
         return "\n".join([f"{self.name}: {swarm}; {links}", *(f"  {step}" for step in self.steps)])

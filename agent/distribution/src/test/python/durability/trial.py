@@ -7,7 +7,7 @@ import traceback
 from collections import defaultdict
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack, suppress
+from contextlib import ExitStack, nullcontext, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -78,7 +78,7 @@ class Trial:
                 self.observer.watch(hosts[name])
 
     def run(self) -> list[Violation]:
-        with self.client.writing():
+        with self.client.writing() if self.history.steady else nullcontext():
             for step in self.history.steps:
                 self.perform(step)
         self.log("the checks")
