@@ -54,6 +54,12 @@ public final class Fragments {
             }
         }
 
+        /** Two owners can write a key with the same version. Fragments name no owner, but their lengths may differ. */
+        boolean mayBeSupersededBy(Message.Fragment fragment) {
+            return Long.compareUnsigned(version, fragment.version()) < 0
+                    || (version == fragment.version() && assembly.total() != fragment.total());
+        }
+
         /** Returns the peer for the next retry. */
         Address next() {
             Address next = peers.removeLast();
@@ -122,13 +128,13 @@ public final class Fragments {
                 .filter(entry -> entry.key == fragment.key())
                 .findFirst()
                 .orElse(null);
-        if (known != null && Long.compareUnsigned(known.version, fragment.version()) < 0) {
+        if (known != null && known.mayBeSupersededBy(fragment)) {
             open.remove(known); // superseded, so peers will not send the rest
             if (fragment.offset() > 0) {
                 reply.add(new Message.Want(fragment.key(), 0));
             }
         } else if (known != null) {
-            boolean same = known.version == fragment.version() && known.assembly.total() == fragment.total();
+            boolean same = known.version == fragment.version();
             if (same && fragment.offset() == 0) {
                 known.add(reply.to());
             }

@@ -79,4 +79,13 @@ class FragmentsTest {
         receiveAll(rewritten);
         assertEquals(rewritten, rig.agent().state().get(rewritten.key()));
     }
+
+    @Test
+    void anotherOwnersEntryWithTheSameVersionRestartsReassembly() {
+        Entry rival = rig.entry(3, "key", "z".repeat(12_000), 2_000);
+        assertEquals(old.version(), rival.version());
+        rig.receive(1, fragment(old, 0));
+        receiveAll(rival);
+        assertEquals(rival, rig.agent().state().get(rival.key()));
+    }
 }
