@@ -57,13 +57,20 @@ final class ContentRoutes {
                 : useNextInTree(fetch);
     }
 
-    /** Gives a fetch whose source has failed another one. Returns false if it must give up. */
+    /**
+     * Gives a fetch whose source has failed another one. Returns false if it must give up. An agent that hands the value
+     * over gets every second turn: it may have the only copy, but it may also lie.
+     */
     boolean useNext(ContentFetch fetch) {
         Source holder = holder(fetch);
-        if (holder != null) { // it may be the only one with the value, and no longer a member
-            fetch.upstream = false;
-            return fetch.failovers++ < FAILOVERS_MAX && use(fetch, holder);
+        if ((holder == null || holder.equals(fetch.source)) && useOther(fetch)) {
+            return true;
         }
+        fetch.upstream = false;
+        return fetch.failovers++ < FAILOVERS_MAX && use(fetch, holder);
+    }
+
+    private boolean useOther(ContentFetch fetch) {
         if (fetch.routed) {
             return fetch.purpose != Purpose.RELAY && useNextInTree(fetch);
         }

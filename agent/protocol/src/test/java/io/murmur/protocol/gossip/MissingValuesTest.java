@@ -11,8 +11,10 @@ import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.testing.Datagram;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.HandoverMessage;
 import io.murmur.protocol.wire.Message;
 import java.util.List;
 import java.util.Objects;
@@ -182,6 +184,29 @@ class MissingValuesTest {
         assertFalse(stores(1, entries));
         assertTrue(swarm.until(() -> isReady(1), 10 * SECOND));
         assertTrue(stores(1, entries));
+    }
+
+    @Test
+    void aMemberThatOffersAValueAndWithholdsItDoesNotKeepItFromArriving() {
+        Swarm three = Swarm.of(3, Settings.lan(), 1);
+        Entry entry = three.putLarge(0, "prompt", LENGTH);
+        Bytes value = Objects.requireNonNull(three.host(0).content(entry.reference()));
+        three.host(0).evict(_ -> false);
+        three.run(SECOND);
+        three.crash(2);
+        three.host(0).store(entry.reference(), value);
+        Message offer = new HandoverMessage.Request(1, List.of(HandoverMessage.Single.of(entry, true))).wrap();
+
+        for (int i = 0; i < 200; i++) {
+            three.deliver(
+                    Swarm.address(2),
+                    1,
+                    Datagram.from(Swarm.member(2).id(), offer).encoded(),
+                    0);
+            three.run(10 * MILLI);
+        }
+
+        assertTrue(three.stores(1, entry));
     }
 
     @Test
