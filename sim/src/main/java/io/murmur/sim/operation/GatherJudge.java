@@ -17,6 +17,7 @@ import io.murmur.protocol.choice.Preference;
 import io.murmur.protocol.choice.RankedAgent;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.State;
 import io.murmur.sim.engine.Population;
 import io.murmur.sim.engine.Swarm;
@@ -147,20 +148,21 @@ final class GatherJudge {
         return String.format(Locale.ROOT, "%,d holders", answered);
     }
 
-    /** Returns the agents that hold an entry or a later one, running or not. */
+    /** Returns the agents that hold an entry or a later one with its value, running or not. */
     @SuppressWarnings("ReferenceEquality") // neighbours share one state
     BitSet holders(HolderQuery query) {
         BitSet holders = new BitSet();
         State last = null;
-        boolean holds = false;
+        Entry entry = null;
         for (int index = 0; index < truth.capacity(); index++) {
             Agent agent = swarm.agent(index);
             if (agent != null && agent.state() != last) {
                 last = agent.state();
-                Entry entry = last.get(query.key());
-                holds = entry != null && entry.version() >= query.version();
+                entry = last.get(query.key());
             }
-            holders.set(index, agent != null && holds);
+            if (agent != null && entry != null && entry.version() >= query.version()) {
+                holders.set(index, entry.kind() != Kind.REFERENCE || swarm.stores(index, entry.reference()));
+            }
         }
         return holders;
     }

@@ -42,6 +42,9 @@ public final class ContentIndex {
     /** Readiness stops waiting once no awaited value has made progress for this long. */
     private static final long STALL_NANOS = 5 * SECOND;
 
+    /** After a restart, other groups may take this long to become reachable. */
+    private static final long REUNION_NANOS = 30 * SECOND;
+
     private static final int EXAMPLES_MAX = 3;
 
     private final Gossip gossip;
@@ -62,6 +65,7 @@ public final class ContentIndex {
     private int addsUntilRecheck = RECHECK_ADDED_MIN;
     private long recheckedNanos;
     private long progressNanos;
+    private long reunionNanos;
     private long evictedNanos = Long.MIN_VALUE;
     private boolean reviewing;
 
@@ -85,6 +89,7 @@ public final class ContentIndex {
     /** Handles a reference of the initial state, or one that was discarded and is restored. */
     void onRestored(Entry entry) {
         add(entry).unsent |= entry.owner() == local.id() && !isEager(entry);
+        reunionNanos = local.nowNanos() + REUNION_NANOS;
     }
 
     /** Records that the last part of a value was sent to a peer. */
@@ -378,7 +383,9 @@ public final class ContentIndex {
 
     private void reviewReadiness() {
         boolean alone = local.peers() == 0 && !gossip.extension().hasOtherGroups();
-        if (!gossip.sync().isSynchronised()) {
+        boolean reunites =
+                local.nowNanos() < reunionNanos && !gossip.extension().allGroupsReachable();
+        if (!gossip.sync().isSynchronised() || (reunites && !alone)) {
             progressNanos = local.nowNanos();
         } else if (alone || local.nowNanos() - progressNanos >= STALL_NANOS + local.patienceNanos()) {
             awaited.clear();

@@ -32,7 +32,7 @@ public final class Handover {
     /** Once a peer is requesting this many items, no others are sent until the next tick. */
     private static final int LACKING_MAX = 128;
 
-    private static final int REFUSALS_MAX = 8;
+    private static final int REFUSALS_MAX = 64;
     /** An agent with nothing new gives up once its live peers have been silent for this long. */
     private static final long SILENCE_NANOS = 5_000_000_000L;
 
