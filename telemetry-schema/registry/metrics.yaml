@@ -622,7 +622,7 @@ metrics:
   - name: murmur.handover.unconfirmed
     stability: development
     requirement_level: recommended
-    brief: Number of entries that the agent could not hand over as it left, although peers remain.
+    brief: Number of entries that the agent left at risk when its handover failed.
     instrument: counter
     unit: "{entry}"
     annotations: {code_generation: {metric_value_type: int}}

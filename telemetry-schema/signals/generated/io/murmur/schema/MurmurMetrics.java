@@ -597,13 +597,13 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.HANDLER_OUTCOME, Requirement.REQUIRED)));
 
-    /** Number of entries that the agent could not hand over as it left, although peers remain. */
+    /** Number of entries that the agent left at risk when its handover failed. */
     public static final Signal.Metric HANDOVER_UNCONFIRMED = new Signal.Metric(
             "murmur.handover.unconfirmed",
             Instrument.COUNTER,
             false,
             "{entry}",
-            "Number of entries that the agent could not hand over as it left, although peers remain.",
+            "Number of entries that the agent left at risk when its handover failed.",
             Stability.DEVELOPMENT,
             List.of("murmur.agent"),
             List.of());
@@ -2012,7 +2012,7 @@ public final class MurmurMetrics {
         return meter.counterBuilder(HANDLER_RUNS.name()).setUnit(HANDLER_RUNS.unit()).setDescription(HANDLER_RUNS.brief());
     }
 
-    /** Number of entries that the agent could not hand over as it left, although peers remain. Unit: {@code {entry}}. */
+    /** Number of entries that the agent left at risk when its handover failed. Unit: {@code {entry}}. */
     public static LongCounterBuilder handoverUnconfirmed(Meter meter) {
         return meter.counterBuilder(HANDOVER_UNCONFIRMED.name()).setUnit(HANDOVER_UNCONFIRMED.unit()).setDescription(HANDOVER_UNCONFIRMED.brief());
     }

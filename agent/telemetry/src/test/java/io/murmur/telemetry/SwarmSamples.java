@@ -126,7 +126,8 @@ final class SwarmSamples {
                 new FactEvent.Rewritten(2),
                 new OwnersGone(TreeSamples.GROUP, 4),
                 new HandedOver(
-                        List.of(Entry.tombstone(new Origin(1, 1, Scope.SWARM), new byte[] {1}, new Hasher())), true),
+                        List.of(Entry.tombstone(new Origin(1, 1, Scope.SWARM), new byte[] {1}, new Hasher())),
+                        HandedOver.Obstacle.FULL),
                 new Refused(EventSamples.PEER, Refusal.IMPERSONATION),
                 new Refused(Refused.UNKNOWN, Refusal.RATE),
                 answer(false, WHOLE, Freshness.CURRENT),

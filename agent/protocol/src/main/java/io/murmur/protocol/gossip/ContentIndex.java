@@ -294,7 +294,9 @@ public final class ContentIndex {
     }
 
     private void onUnfit(Reference reference) {
+        MissingValues counted = missing;
         resolve(reference);
+        missing = counted;
         unfit.add(reference);
         scheduleReview();
     }
@@ -307,6 +309,9 @@ public final class ContentIndex {
         awaited.remove(reference);
         reference.failures = 0;
         reference.holder = null;
+        if (queued.isEmpty() && fetching.isEmpty() && failed.isEmpty() && unfit.isEmpty()) {
+            missing = MissingValues.NONE; // or an agent that has just turned ready would report values that it has
+        }
     }
 
     // --- reviews ---------------------------------------------------------------------------------------------------

@@ -1,6 +1,7 @@
 package io.murmur.protocol.handover;
 
 import io.murmur.protocol.gossip.Gossip;
+import io.murmur.protocol.handover.HandedOver.Obstacle;
 import io.murmur.protocol.handover.Holding.Single;
 import io.murmur.protocol.handover.Holding.Subtree;
 import io.murmur.protocol.handover.Recipients.Recipient;
@@ -9,6 +10,7 @@ import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.DatagramReader;
@@ -41,6 +43,8 @@ public final class Handover {
     private final Recipients recipients;
     /** Whether no peer was alive at the start. */
     private final boolean allDead;
+    /** Whether its roster had a live peer at the start. */
+    private final boolean hadMembers;
 
     private final ArrayDeque<Holding> waiting = new ArrayDeque<>();
     private final List<Request> open = new ArrayList<>();
@@ -55,6 +59,7 @@ public final class Handover {
     /** Whether the agent is known to have something that its peers lack, and so waits for them until the deadline. */
     private boolean needed;
 
+    private boolean responded;
     private boolean over;
 
     private record Request(int number, Recipient peer, Scope scope, List<Holding> holdings, long sentNanos) {}
@@ -66,7 +71,8 @@ public final class Handover {
         boolean joining = local.lifecycle() == Lifecycle.JOINING;
         boolean cutOff = joining || gossip.sync().isAbsenceKnown();
         this.recipients = new Recipients(local, gossip.extension(), cutOff ? seeds : List.of());
-        this.allDead = local.peers() == 0 && !joining && !gossip.extension().hasOtherGroups();
+        this.hadMembers = local.peers() > 0;
+        this.allDead = !hadMembers && !joining && !gossip.extension().hasOtherGroups();
     }
 
     /** Starts the handover, after the agent's last write. */
@@ -106,6 +112,11 @@ public final class Handover {
 
     public boolean isOver() {
         return over;
+    }
+
+    /** Ends the handover at the next tick. */
+    public void cancel() {
+        deadlineNanos = local.nowNanos();
     }
 
     /** Handles the timer: repeats what is unconfirmed, or gives up. */
@@ -254,6 +265,7 @@ public final class Handover {
 
     private void onAnswers(Request request, List<Answer> answers, DatagramReader header) {
         request.peer.onResponse();
+        responded = true;
         heardNanos = local.nowNanos();
         for (int i = answers.size() - 1; i >= 0; i--) {
             Holding holding = request.holdings.get(i);
@@ -292,11 +304,30 @@ public final class Handover {
                 atRisk.add(entry);
             }
         }));
-        boolean peersRemain = atRisk.stream().map(Entry::scope).distinct().anyMatch(recipients::anyKnown);
+        Obstacle obstacle = obstacle(atRisk);
         open.clear();
         lacking.clear();
         waiting.clear();
         stranded.clear();
-        local.observe(new HandedOver(List.copyOf(atRisk), peersRemain));
+        local.observe(new HandedOver(List.copyOf(atRisk), obstacle));
+    }
+
+    private Obstacle obstacle(Set<Entry> atRisk) {
+        if (atRisk.stream().map(Entry::scope).distinct().noneMatch(recipients::anyKnown)) {
+            return hadMembers && atRisk.stream().anyMatch(this::isUnsent) ? Obstacle.PEERS_LEFT : Obstacle.NONE;
+        }
+        if (stranded.stream().anyMatch(holding -> !holding.refusers().isEmpty())) {
+            return Obstacle.FULL;
+        }
+        return responded && local.nowNanos() - heardNanos < SILENCE_NANOS ? Obstacle.DEADLINE : Obstacle.UNREACHABLE;
+    }
+
+    /** Returns whether an application wrote an entry here, and no peer can have it. */
+    private boolean isUnsent(Entry entry) {
+        return entry.owner() == local.id()
+                && !Holding.isInternal(entry)
+                && (entry.version() > gossip.sync().heardVersion()
+                        || (entry.kind() == Kind.REFERENCE
+                                && gossip.contents().index().isUnsent(entry.reference())));
     }
 }

@@ -59,6 +59,7 @@ class MissingValuesTest {
 
         assertTrue(swarm.until(() -> isReady(newcomer), 30 * SECOND));
         assertTrue(stores(newcomer, entries));
+        assertEquals(MissingValues.NONE, swarm.agent(newcomer).missingValues());
     }
 
     @Test

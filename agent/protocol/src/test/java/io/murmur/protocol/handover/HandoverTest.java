@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.handover.HandedOver.Obstacle;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.testing.Datagram;
@@ -152,7 +153,7 @@ class HandoverTest {
         leave(swarm, 0);
 
         assertTrue(stopWithin(swarm, SECOND, 0));
-        assertEquals(List.of(new HandedOver(List.of(entry), true)), reports(swarm));
+        assertEquals(List.of(new HandedOver(List.of(entry), Obstacle.FULL)), reports(swarm));
     }
 
     @Example
@@ -196,7 +197,7 @@ class HandoverTest {
         leave(swarm, 0);
 
         assertTrue(stopWithin(swarm, DRAIN_NANOS + SECOND / 2, 0));
-        assertEquals(List.of(new HandedOver(List.of(entry), true)), reports(swarm));
+        assertEquals(List.of(new HandedOver(List.of(entry), Obstacle.UNREACHABLE)), reports(swarm));
     }
 
     @Example
@@ -210,7 +211,7 @@ class HandoverTest {
         leave(swarm, 0);
 
         assertTrue(stopWithin(swarm, LEAVE_NANOS, 0));
-        assertEquals(List.of(new HandedOver(List.of(entry), true)), reports(swarm));
+        assertEquals(List.of(new HandedOver(List.of(entry), Obstacle.UNREACHABLE)), reports(swarm));
     }
 
     @Example
@@ -250,14 +251,21 @@ class HandoverTest {
     }
 
     @Example
-    void aSwarmThatStopsAsAWholeDoesNotWait() {
+    void aSwarmThatStopsAsAWholeDoesNotWaitAndFailsOnlyWhereAWriteWasNeverSent() {
         Swarm swarm = Swarm.of(8, Settings.lan(), 1);
+        put(swarm, 1, "shared");
+        swarm.run(SECOND);
         swarm.putLarge(0, "model", ON_DEMAND);
         int[] all = IntStream.range(0, 8).toArray();
 
         leave(swarm, all);
 
         assertTrue(stopWithin(swarm, LEAVE_NANOS, all));
-        assertTrue(reports(swarm).stream().noneMatch(HandedOver::peersRemain));
+        assertEquals(
+                List.of(Obstacle.PEERS_LEFT),
+                reports(swarm).stream()
+                        .filter(HandedOver::failed)
+                        .map(HandedOver::obstacle)
+                        .toList());
     }
 }

@@ -286,12 +286,18 @@ public final class Sidecar implements AutoCloseable {
         return handles.ledger();
     }
 
+    /** Like {@link #leave(Runnable)}, without a listener. */
+    public boolean leave() {
+        return leave(() -> {});
+    }
+
     /**
      * Finishes the running calls, leaves the swarm, hands over what only this agent has, and stops.
      *
+     * @param onWaiting runs if the handover delays the stop
      * @return false if writes are lost that a peer should have taken
      */
-    public boolean leave() {
+    public boolean leave(Runnable onWaiting) {
         long drainNanos = node.config().api().drain().nanos();
         long startNanos = node.nowNanos();
         features.all().forEach(Feature::drain);
@@ -304,7 +310,9 @@ public final class Sidecar implements AutoCloseable {
         long leaveNanos =
                 (Agent.LEAVE_ATTEMPTS + 1) * node.config().agent().leave().nanos();
         CompletableFuture<HandedOver> leaving = node.leave(handoverNanos);
-        UnconfirmedWrites.announceWait(node, leaving);
+        if (UnconfirmedWrites.announceWait(node, leaving)) {
+            onWaiting.run();
+        }
         boolean lost = leaving.orTimeout(Math.max(handoverNanos, leaveNanos) + STOP_NANOS, TimeUnit.NANOSECONDS)
                 .thenApply(handover -> UnconfirmedWrites.report(handover, node.config()))
                 .exceptionally(_ -> UnconfirmedWrites.reportUnknown(node))

@@ -22,18 +22,19 @@ final class UnconfirmedWrites {
 
     private UnconfirmedWrites() {}
 
-    /** Says why a stop takes long, if it does. Blocks until it knows. */
-    static void announceWait(Node node, CompletableFuture<?> leaving) {
+    /** Says why a stop takes long, and returns whether it does. Blocks until it knows. */
+    static boolean announceWait(Node node, CompletableFuture<?> leaving) {
         long quietNanos = node.config().agent().leave().nanos() + TimeUnit.SECONDS.toNanos(1);
         leaving.handle((_, _) -> true)
                 .completeOnTimeout(false, quietNanos, TimeUnit.NANOSECONDS)
                 .join();
-        if (!leaving.isDone() && !node.hasHandedOver()) {
-            LOG.log(
-                    Logger.Level.INFO,
-                    "waiting up to " + node.config().api().drain()
-                            + " (api.drain) until a peer has this agent's writes");
+        if (leaving.isDone() || node.hasHandedOver()) {
+            return false;
         }
+        LOG.log(
+                Logger.Level.INFO,
+                "waiting up to " + node.config().api().drain() + " (api.drain) until a peer has this agent's writes");
+        return true;
     }
 
     /** Logs them, and returns whether they are lost although a peer should have them. */
@@ -45,24 +46,36 @@ final class UnconfirmedWrites {
                 .sorted()
                 .toList();
         String dataDir = config.store().dataDir();
-        if (names.isEmpty() || (!handover.peersRemain() && !dataDir.isEmpty())) {
+        if (names.isEmpty() || (!handover.failed() && !dataDir.isEmpty())) {
             return false;
         }
         String keys = names.size()
                 + (names.size() == 1 ? " key (" : " keys (")
                 + names.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
                 + (names.size() > NAMES_MAX ? ", ...)" : ")");
-        if (!handover.peersRemain()) {
-            LOG.log(Logger.Level.INFO, "no peer remains, and there is no data directory to keep " + keys);
+        if (!handover.failed()) {
+            LOG.log(Logger.Level.INFO, "no peer remains to take " + keys + ", and this agent has no data directory");
             return false;
         }
-        String unconfirmed = "no peer has confirmed " + keys + ", which may exist only at this agent";
+        String unconfirmed =
+                "no peer has confirmed " + keys + ", which may exist only at this agent: " + why(handover.obstacle());
         if (dataDir.isEmpty()) {
-            LOG.log(Logger.Level.ERROR, unconfirmed + "; it has no data directory, so write again what is missing");
+            LOG.log(
+                    Logger.Level.ERROR,
+                    unconfirmed + ". This agent has no data directory, so write again what is missing");
         } else {
-            LOG.log(Logger.Level.WARNING, unconfirmed + "; keep " + dataDir + ", and start the agent again");
+            LOG.log(Logger.Level.WARNING, unconfirmed + ". Keep " + dataDir + ", and start the agent again");
         }
         return dataDir.isEmpty();
+    }
+
+    private static String why(HandedOver.Obstacle obstacle) {
+        return switch (obstacle) {
+            case NONE, PEERS_LEFT -> "its peers have left too";
+            case UNREACHABLE -> "its peers are dead or unreachable";
+            case FULL -> "its peers have no room";
+            case DEADLINE -> "the transfer did not finish in time";
+        };
     }
 
     /** Handles an agent that did not finish its handover. Returns whether writes may be lost. */

@@ -56,7 +56,7 @@ final class TreeCounts {
                 counts.add(Cells.DISCARDED, reconciled.discarded().size());
             }
             case HandedOver e
-            when e.peersRemain() -> counts.add(Cells.UNCONFIRMED, e.atRisk().size());
+            when e.failed() -> counts.add(Cells.UNCONFIRMED, e.atRisk().size());
             case OwnersGone gone -> counts.add(Cells.OWNERS_GONE, gone.owners());
             default -> {}
         }

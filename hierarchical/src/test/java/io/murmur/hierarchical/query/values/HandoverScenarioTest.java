@@ -2,13 +2,14 @@ package io.murmur.hierarchical.query.values;
 
 import static io.murmur.protocol.testing.Swarm.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.query.facts.FactNames;
 import io.murmur.hierarchical.testing.GrownTree;
 import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.handover.HandedOver;
+import io.murmur.protocol.handover.HandedOver.Obstacle;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
@@ -43,7 +44,7 @@ class HandoverScenarioTest {
 
         for (HandedOver report : leave(values.groupOf(WRITER), 10 * SECOND)) {
             assertTrue(List.of(ofGroup).containsAll(report.atRisk()), report::toString);
-            assertFalse(report.peersRemain());
+            assertNotEquals(Obstacle.UNREACHABLE, report.obstacle());
         }
 
         assertTrue(values.within(60 * SECOND, () -> values.holders(eager).equals(values.all())));
@@ -65,7 +66,7 @@ class HandoverScenarioTest {
         swarm.run(20 * SECOND);
         swarm.network().heal();
 
-        assertEquals(List.of(new HandedOver(List.of(), false)), leave(List.of(WRITER), 5 * SECOND));
+        assertEquals(List.of(HandedOver.COMPLETE), leave(List.of(WRITER), 5 * SECOND));
         assertTrue(values.within(60 * SECOND, () -> values.holders(entry).equals(values.all())));
     }
 
@@ -75,6 +76,6 @@ class HandoverScenarioTest {
         values.writeSmall(WRITER, "local", Scope.GROUP, Lifetime.FOREVER);
         swarm.run(5 * SECOND);
 
-        assertEquals(List.of(new HandedOver(List.of(), false)), leave(List.of(WRITER), SECOND / 10));
+        assertEquals(List.of(HandedOver.COMPLETE), leave(List.of(WRITER), SECOND / 10));
     }
 }

@@ -11,6 +11,7 @@ import io.murmur.sidecar.feature.admin.OperationException;
 import io.murmur.sidecar.feature.log.Console;
 import io.murmur.sidecar.feature.log.SwarmLog;
 import io.murmur.sidecar.host.store.StoreException;
+import io.murmur.sidecar.os.process.SignalHandlers;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.run.Supervisor;
@@ -115,6 +116,12 @@ final class AgentProcess {
         }
     }
 
+    /** Not earlier, because a wrapper may forward the Ctrl-C that the terminal has already sent. */
+    private static void allowInterrupt(Sidecar sidecar) {
+        var _ = SignalHandlers.handle("INT", sidecar.node()::cancelHandover);
+        LOG.log(Logger.Level.INFO, "Ctrl-C or SIGINT stops the agent without waiting");
+    }
+
     /**
      * Leaves the swarm and exits with code 0, or 1 if writes are lost. The JVM's own code after a signal would look like a failure to a
      * supervisor.
@@ -124,7 +131,7 @@ final class AgentProcess {
         try {
             Sidecar sidecar = started.get(START_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             supervisor.stopping();
-            code = sidecar.leave() ? 0 : 1;
+            code = sidecar.leave(() -> allowInterrupt(sidecar)) ? 0 : 1;
         } catch (CancellationException | TimeoutException e) {
             return; // the agent did not start; keep that exit code
         } catch (ExecutionException | InterruptedException | RuntimeException e) {

@@ -54,6 +54,9 @@ public final class MemoryBudget {
         Limits limits = writable;
         double deleted = limits.fill(state.tombstones(), state.tombstoneBytes());
         double live = limits.fill(state.size() - state.tombstones(), state.bytes() - state.tombstoneBytes());
+        if (fill() < 7 / 8.0 && node.view().home().fill() < 7 / 8.0 && contentBytes() > contentBytesMax() / 2) {
+            return "delete large values";
+        }
         // Below 7/8 another limit was reached, and beyond a lowered one a sixteenth is not enough.
         if (fill() < 7 / 8.0 || live > 1 || (deleted >= 1 / 16.0 && live > 15 / 16.0)) {
             return "delete entries";
@@ -127,6 +130,10 @@ public final class MemoryBudget {
         long own = heap.contentBytes();
         // Halved, because the collector may need twice the size of a large array.
         long margin = Math.clamp((spare - store.discarded().bytes()) / 2, 0, own + own / 16);
-        store.contents().limit(contentBytesMax(), margin);
+        store.contents()
+                .limit(
+                        contentBytesMax(),
+                        margin,
+                        node.config().gossip().contentMax().bytes());
     }
 }

@@ -453,7 +453,15 @@ public final class Node implements AutoCloseable {
             return true;
         });
         // An agent that is silent for a duplicate identity cannot hand over.
-        return leaving.thenCompose(_ -> left).thenApply(_ -> handedOver.getNow(new HandedOver(List.of(), false)));
+        return leaving.thenCompose(_ -> left).thenApply(_ -> handedOver.getNow(HandedOver.COMPLETE));
+    }
+
+    /** Ends the handover of a leaving agent, with whatever is still unconfirmed. */
+    public void cancelHandover() {
+        var _ = execute((agent, _) -> {
+            agent.cancelHandover();
+            return true;
+        });
     }
 
     /** Returns whether the handover of a leaving agent has ended. */

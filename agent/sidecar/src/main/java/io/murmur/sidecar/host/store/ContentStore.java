@@ -37,6 +37,7 @@ public final class ContentStore {
     private long bytes;
     private long writableBytes;
     private long marginBytes;
+    private long evictableBytesMax;
 
     private final Object sweeping = new Object();
     private final AtomicLong sweeps = new AtomicLong();
@@ -61,8 +62,10 @@ public final class ContentStore {
      *
      * @param writable the total size at which local writes stop
      * @param margin the room for fetched values beyond the agent's own limit
+     * @param evictable the length of the longest value that may use the margin. A longer one may be the only copy
      */
-    public synchronized void limit(long writable, long margin) {
+    public synchronized void limit(long writable, long margin, long evictable) {
+        evictableBytesMax = evictable;
         writableBytes = writable;
         marginBytes = margin;
         if (!hasRoom(0)) {
@@ -108,7 +111,7 @@ public final class ContentStore {
 
     /** Returns whether a value from another agent fits. */
     public synchronized boolean hasRoom(long length) {
-        return bytes + length <= bytesMax + marginBytes;
+        return bytes + length <= bytesMax + (length <= evictableBytesMax ? marginBytes : 0);
     }
 
     /** Removes at once the values that are neither claimed nor referenced. */

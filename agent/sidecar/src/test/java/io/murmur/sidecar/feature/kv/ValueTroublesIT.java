@@ -67,6 +67,7 @@ class ValueTroublesIT {
         put(0, "c", 4);
         TestSwarm.awaitTrouble(agent, Trouble.MEMORY, "large values is nearly full");
         assertTrue(swarm.at(0, "doctor").expect(1).contains("limits.contents"));
+        assertTrue(swarm.at(0, "put", "d", "5".repeat(20_000)).expectError(1).contains("delete large values"));
         swarm.at(0, "export").expect(0); // it lacks no entry
 
         swarm.at(0, "delete", "c").expect(0);

@@ -21,7 +21,7 @@ class ContentStoreTest {
 
     @Test
     void writersStopBeforeReceivers() {
-        store.limit(10, 20);
+        store.limit(10, 20, Long.MAX_VALUE);
         assertTrue(store.put(hash(0), VALUE));
         assertFalse(store.put(hash(1), VALUE));
         for (int i = 1; i < 6; i++) {
@@ -32,13 +32,23 @@ class ContentStoreTest {
 
     @Test
     void aShrinkingMarginEvictsOnlyUnusedValuesThatWereFetchedIntoIt() {
-        store.limit(20, 30);
+        store.limit(20, 30, Long.MAX_VALUE);
         for (int i = 0; i < 5; i++) {
             store.putFetched(hash(i), VALUE);
         }
         store.claim(hash(2));
         assertTrue(store.put(hash(3), VALUE), "a local write makes it this agent's own");
-        store.limit(20, 0);
+        store.limit(20, 0, Long.MAX_VALUE);
         assertEquals(Set.of(hash(0), hash(1), hash(2), hash(3)), store.hashes());
+    }
+
+    @Test
+    void aValueThatMayBeTheOnlyCopyGetsNoRoomFromWhichItCouldBeEvicted() {
+        ContentStore small = new ContentStore(10, () -> {});
+
+        small.limit(10, 100, 15);
+
+        assertTrue(small.hasRoom(15));
+        assertFalse(small.hasRoom(16));
     }
 }
