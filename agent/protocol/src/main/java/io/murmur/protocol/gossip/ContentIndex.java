@@ -268,6 +268,9 @@ public final class ContentIndex {
         if (reference != null && wanted(reference) != null) {
             onUnfit(reference);
         } else if (reference != null) {
+            if (reference.holder != null) {
+                local.host().keep(content);
+            }
             retries += reference.failures > 0 ? 2 : 0; // others that failed are probably available again too
             resolve(reference);
         }

@@ -1,5 +1,6 @@
 package io.murmur.protocol.handover;
 
+import io.murmur.protocol.gossip.ContentIndex;
 import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.handover.HandedOver.Obstacle;
 import io.murmur.protocol.handover.Holding.Single;
@@ -56,7 +57,7 @@ public final class Handover {
     private long deadlineNanos;
     /** When a peer that stays last responded. */
     private long heardNanos;
-    /** Whether the agent is known to have something that its peers lack, and so waits for them until the deadline. */
+    /** Whether the agent probably has something that its peers lack, and so waits for them until the deadline. */
     private boolean needed;
 
     private boolean responded;
@@ -83,7 +84,8 @@ public final class Handover {
         addEntries(Scope.GROUP);
         gossip.forEachStoredValue(entry -> {
             waiting.add(new Single(entry, true));
-            needed |= outlasts(entry) && gossip.contents().index().isUnsent(entry.reference());
+            ContentIndex index = gossip.contents().index();
+            needed |= outlasts(entry) && (!index.isEager(entry) || index.isUnsent(entry.reference()));
         });
         needed &= recipients.anyKnown(Scope.SWARM); // seeds may not exist
         tick();

@@ -52,12 +52,14 @@ public final class HandoverResponder {
             gossip.repair().offer(offer, reply);
             return gossip.sync().isFull() ? Answer.REFUSED : Answer.LACKING;
         }
-        boolean lacksValue = withValue
-                && entry.version() == offer.version()
-                && entry.kind() == Kind.REFERENCE
-                && !gossip.expiries().isExpired(entry)
-                && local.content(entry.reference()) == null;
-        if (!lacksValue) {
+        if (!withValue
+                || entry.version() != offer.version()
+                || entry.kind() != Kind.REFERENCE
+                || gossip.expiries().isExpired(entry)) {
+            return Answer.STORED;
+        }
+        if (local.content(entry.reference()) != null) {
+            local.host().keep(entry.reference());
             return Answer.STORED;
         }
         return gossip.contents().index().request(entry, reply) ? Answer.LACKING : Answer.REFUSED;

@@ -44,6 +44,9 @@ public interface Host {
         return true;
     }
 
+    /** Tells the host that a peer relies on its copy of a value. It may otherwise evict one that was only read. */
+    default void keep(Hash content) {}
+
     /** Drops the stored values that neither a replicated entry nor the host itself needs. */
     default void evict(Predicate<Hash> referenced) {}
 

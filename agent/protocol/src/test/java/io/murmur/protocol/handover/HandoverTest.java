@@ -189,6 +189,24 @@ class HandoverTest {
     }
 
     @Example
+    void theHeirOfAValueAboveTheEagerLimitOutwaitsAPartition() {
+        Swarm swarm = Swarm.of(2, Settings.lan(), 1);
+        Entry entry = swarm.putLarge(0, "model", ON_DEMAND);
+        leave(swarm, 0);
+        assertTrue(stopWithin(swarm, 5 * SECOND, 0));
+        int newcomer = swarm.join(1);
+        swarm.run(5 * SECOND);
+        swarm.network().only((_, _) -> false);
+
+        leave(swarm, 1);
+        swarm.run(20 * SECOND);
+        swarm.network().heal();
+
+        assertTrue(stopWithin(swarm, 5 * SECOND, 1));
+        assertTrue(swarm.stores(newcomer, entry));
+    }
+
+    @Example
     void itGivesUpAtTheDeadline() {
         Swarm swarm = Swarm.of(2, Settings.lan(), 1);
         swarm.network().only((_, _) -> false);

@@ -33,7 +33,8 @@ final class UnconfirmedWrites {
         }
         LOG.log(
                 Logger.Level.INFO,
-                "waiting up to " + node.config().api().drain() + " (api.drain) until a peer has this agent's writes");
+                "waiting for a peer to confirm this agent's data, at most for api.drain: "
+                        + node.config().api().drain());
         return true;
     }
 

@@ -505,6 +505,11 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
     }
 
     @Override
+    public void keep(Hash content) {
+        contents.keep(content);
+    }
+
+    @Override
     public void evict(Predicate<Hash> referenced) {
         Set<Hash> own = new HashSet<>();
         running().home().trie().forEach(entry -> {

@@ -5,9 +5,11 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.Bytes;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,10 +36,17 @@ public final class ContentStore {
     /** The fetched values that exceed {@link #bytesMax}, oldest first. Another agent had them, so they may be evicted. */
     private final SequencedSet<Hash> surplus = new LinkedHashSet<>();
 
+    /**
+     * The fetched values above {@link #eagerBytesMax} that nobody has asked this agent to {@link #keep}, oldest first. They
+     * take only unused room, and are not saved.
+     */
+    private final SequencedMap<Hash, Bytes> cache = new LinkedHashMap<>();
+
+    private long cachedBytes;
     private long bytes;
     private long writableBytes;
     private long marginBytes;
-    private long evictableBytesMax;
+    private long eagerBytesMax = Long.MAX_VALUE;
 
     private final Object sweeping = new Object();
     private final AtomicLong sweeps = new AtomicLong();
@@ -50,7 +59,8 @@ public final class ContentStore {
     }
 
     public synchronized @Nullable Bytes get(Hash content) {
-        return values.get(content);
+        Bytes value = values.get(content);
+        return value == null ? cache.get(content) : value;
     }
 
     public synchronized long bytes() {
@@ -62,10 +72,11 @@ public final class ContentStore {
      *
      * @param writable the total size at which local writes stop
      * @param margin the room for fetched values beyond the agent's own limit
-     * @param evictable the length of the longest value that may use the margin. A longer one may be the only copy
+     * @param eager the length of the longest value that all agents store. A longer one may be the only copy, so it
+     *     gets no room in the margin
      */
-    public synchronized void limit(long writable, long margin, long evictable) {
-        evictableBytesMax = evictable;
+    public synchronized void limit(long writable, long margin, long eager) {
+        eagerBytesMax = eager;
         writableBytes = writable;
         marginBytes = margin;
         if (!hasRoom(0)) {
@@ -94,9 +105,34 @@ public final class ContentStore {
     /** Stores a value from another agent, if it fits. */
     public synchronized void putFetched(Hash content, Bytes value) {
         boolean known = values.containsKey(content);
-        if (store(content, value, hasRoom(value.length())) && !known && bytes > bytesMax) {
+        if (value.length() > eagerBytesMax) {
+            candidates.remove(content);
+            if (!known && hasRoom(value.length())) {
+                cachedBytes += cache.put(content, value) == null ? value.length() : 0;
+                trimCache();
+            }
+        } else if (store(content, value, hasRoom(value.length())) && !known && bytes > bytesMax) {
             surplus.add(content);
         }
+    }
+
+    /** Stores a cached value for as long as an entry refers to it. */
+    public synchronized void keep(Hash content) {
+        Bytes value = cache.get(content);
+        if (value != null) {
+            store(content, value, true);
+        }
+    }
+
+    private void trimCache() {
+        while (!cache.isEmpty() && bytes + cachedBytes > bytesMax) {
+            uncache(cache.firstEntry().getKey());
+        }
+    }
+
+    private void uncache(Hash content) {
+        Bytes value = cache.remove(content);
+        cachedBytes -= value == null ? 0 : value.length();
     }
 
     private boolean store(Hash content, Bytes value, boolean fits) {
@@ -104,14 +140,16 @@ public final class ContentStore {
         if (!fits && !values.containsKey(content)) {
             return false;
         }
+        uncache(content);
         restore(content, value);
+        trimCache();
         onChange.run();
         return true;
     }
 
     /** Returns whether a value from another agent fits. */
     public synchronized boolean hasRoom(long length) {
-        return bytes + length <= bytesMax + (length <= evictableBytesMax ? marginBytes : 0);
+        return bytes + length <= bytesMax + (length <= eagerBytesMax ? marginBytes : 0);
     }
 
     /** Removes at once the values that are neither claimed nor referenced. */
@@ -130,9 +168,10 @@ public final class ContentStore {
 
     /**
      * Protects a value from sweeps until the matching {@link #release}. Callers claim a value before they write its
-     * entry, and while they read it.
+     * entry.
      */
     public synchronized void claim(Hash content) {
+        keep(content);
         candidates.remove(content);
         claims.merge(content, 1, Integer::sum);
     }
@@ -174,6 +213,7 @@ public final class ContentStore {
      */
     private synchronized Set<Hash> markCandidates() {
         candidates = hashes();
+        candidates.addAll(cache.keySet());
         candidates.removeAll(claims.keySet());
         return new HashSet<>(candidates);
     }
@@ -185,6 +225,7 @@ public final class ContentStore {
     }
 
     private void remove(Hash content) {
+        uncache(content);
         Bytes value = values.remove(content);
         surplus.remove(content);
         bytes -= value == null ? 0 : value.length();

@@ -2,12 +2,14 @@ package io.murmur.sidecar.host.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ContentStoreTest {
@@ -50,5 +52,31 @@ class ContentStoreTest {
 
         assertTrue(small.hasRoom(15));
         assertFalse(small.hasRoom(16));
+    }
+
+    @Test
+    void aValueThatWasOnlyReadMakesRoomUnlessAPeerReliesOnIt() {
+        store.limit(20, 0, 5);
+        store.putFetched(hash(0), VALUE);
+        store.putFetched(hash(1), VALUE);
+        store.keep(hash(0));
+        assertEquals(VALUE, store.get(hash(1)));
+        assertEquals(Set.of(hash(0)), store.hashes());
+
+        assertTrue(store.put(hash(2), VALUE));
+
+        assertEquals(VALUE, store.get(hash(0)));
+        assertNull(store.get(hash(1)));
+        assertFalse(store.hasRoom(VALUE.length()));
+    }
+
+    @Test
+    void aSweepErasesCachedValuesToo() {
+        store.limit(20, 0, 5);
+        store.putFetched(hash(0), VALUE);
+
+        store.sweep(Stream::empty);
+
+        assertNull(store.get(hash(0)));
     }
 }
