@@ -7825,7 +7825,7 @@ components:
           description: "whom the share is of: the swarm, or only this agent's group"
         onDemand:
           type: boolean
-          description: "true if the value is above `gossip.contentMax`, so that only its writer and readers store it"
+          description: "true if the value is above `gossip.contentMax`, so that few agents store it"
     Count:
       description: "The size of the swarm, and how far it has converged."
       type: object
@@ -7888,7 +7888,7 @@ components:
           description: whom `holders` covers
         onDemand:
           type: boolean
-          description: "true if the value is above `gossip.contentMax`, so that only its writer and readers store it"
+          description: "true if the value is above `gossip.contentMax`, so that few agents store it"
     Counter:
       description: "A counter, as far as additions have reached this agent."
       type: object

@@ -55,6 +55,6 @@ public final class ConvergenceCommand extends ApiCommand {
                 found.samples(),
                 coverage != null && coverage.groups() > 1 ? "agents in " + coverage.groups() + " groups" : "peers",
                 found.ageMillis() / 1e3,
-                found.onDemand() == null ? "" : "; only its writer and readers store a value of this size");
+                found.onDemand() == null ? "" : "; few agents store a value of this size");
     }
 }

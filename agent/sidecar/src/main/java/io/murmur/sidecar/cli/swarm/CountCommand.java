@@ -65,7 +65,7 @@ public final class CountCommand extends ApiCommand {
             String bound = coverage != null && coverage.partial() ? "at least " : "";
             out.println("version " + count.version() + " of " + key + ": "
                     + (holders == null ? "number of copies unknown" : bound + holders + " hold it")
-                    + (count.onDemand() == null ? "" : "; only its writer and readers store a value of this size"));
+                    + (count.onDemand() == null ? "" : "; few agents store a value of this size"));
         }
         if (count.reach() < count.height()) {
             out.println("the count covers only a unit of level " + count.reach() + " of " + count.height());

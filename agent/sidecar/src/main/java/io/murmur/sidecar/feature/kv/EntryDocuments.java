@@ -208,7 +208,7 @@ public final class EntryDocuments {
      * @param samples the number of agents sampled
      * @param ageMillis milliseconds since the entry was written
      * @param coverage whom the share is of: the swarm, or only this agent's group
-     * @param onDemand true if the value is above `gossip.contentMax`, so that only its writer and readers store it
+     * @param onDemand true if the value is above `gossip.contentMax`, so that few agents store it
      */
     public record ConvergenceDocument(
             double share,

@@ -84,7 +84,7 @@ public final class TreeDocuments {
      * @param version this agent's version of the requested entry
      * @param holders the number of agents that have that version or a later one, with its value; absent in a flat swarm
      * @param coverage whom {@code holders} covers
-     * @param onDemand true if the value is above `gossip.contentMax`, so that only its writer and readers store it
+     * @param onDemand true if the value is above `gossip.contentMax`, so that few agents store it
      */
     public record CountDocument(
             int live,

@@ -61,8 +61,8 @@ class ValueHoldersIT {
         Eventually.until(() -> share(0) == 1 / 3.0 && share(1) == 1 / 3.0);
         swarm.at(2, "get", "huge").expect(0);
         Eventually.until(() -> share(0) == 2 / 3.0 && share(1) == 2 / 3.0);
-        assertTrue(swarm.at(0, "convergence", "huge").expect(0).contains("only its writer and readers"));
-        assertFalse(swarm.at(0, "convergence", "eager").expect(0).contains("only its writer and readers"));
+        assertTrue(swarm.at(0, "convergence", "huge").expect(0).contains("few agents store"));
+        assertFalse(swarm.at(0, "convergence", "eager").expect(0).contains("few agents store"));
     }
 
     @Test
@@ -73,6 +73,6 @@ class ValueHoldersIT {
         assertEquals(1, holders("huge"));
         swarm.at(2, "get", "huge").expect(0);
         assertEquals(2, holders("huge"));
-        assertTrue(swarm.at(1, "count", "--key", "huge").expect(0).contains("only its writer and readers"));
+        assertTrue(swarm.at(1, "count", "--key", "huge").expect(0).contains("few agents store"));
     }
 }
