@@ -395,9 +395,15 @@ public final class ContentIndex {
                 local.nowNanos() < reunionNanos && !gossip.extension().allGroupsReachable();
         if (!gossip.sync().isSynchronised() || (reunites && !alone)) {
             progressNanos = local.nowNanos();
-        } else if (alone || local.nowNanos() - progressNanos >= STALL_NANOS + local.patienceNanos()) {
+        } else if (alone || hasStalled()) {
             awaited.clear();
         }
+    }
+
+    /** One attempt can take all of {@link #STALL_NANOS} if its sources have left, so that counts only after a retry. */
+    private boolean hasStalled() {
+        boolean retried = awaited.stream().anyMatch(reference -> reference.failures >= FAILURES_MIN);
+        return local.nowNanos() - progressNanos >= (retried ? STALL_NANOS : 3 * STALL_NANOS) + local.patienceNanos();
     }
 
     /** Called in every gossip round, so that an idle agent needs no timer. */

@@ -10,6 +10,7 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Scope;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -163,8 +164,24 @@ final class ContentRoutes {
                 Member peer = local.randomPeer();
                 yield source(peer == null ? null : peer.address());
             }
-            default -> source(links.otherGateway(fetch.content, search / 2 + search % 2));
+            default ->
+                isRetry(fetch) && search % 2 == 1
+                        ? remotePeer()
+                        : source(links.otherGateway(fetch.content, search / 2 + search % 2));
         };
+    }
+
+    private boolean isRetry(ContentFetch fetch) {
+        Reference reference = index.find(fetch.content);
+        return reference != null && reference.failures > 0;
+    }
+
+    /** The gateways are the same in every attempt, and may all lack room for the value. */
+    private @Nullable Source remotePeer() {
+        List<TreeLinks.Peer> peers = links.remotePeers(1);
+        return peers.isEmpty()
+                ? null
+                : source(peers.get(local.random().nextInt(peers.size())).address());
     }
 
     /** Returns the agent that passed a value's entry on, or null if it is unknown. */
