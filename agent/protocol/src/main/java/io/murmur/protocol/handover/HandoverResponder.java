@@ -16,7 +16,7 @@ import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tells a peer which of its entries and values this agent has, and requests the others. */
+/** Reports to a peer which of its entries and values this agent has, and requests the others. */
 public final class HandoverResponder {
     private HandoverResponder() {}
 

@@ -44,7 +44,7 @@ public interface Host {
         return true;
     }
 
-    /** Tells the host that a peer relies on its copy of a value. It may otherwise evict one that was only read. */
+    /** Notifies the host that a peer relies on its copy of a value. It may evict one that was only read. */
     default void keep(Hash content) {}
 
     /** Drops the stored values that neither a replicated entry nor the host itself needs. */

@@ -26,7 +26,7 @@ public record SourceQuery(Hash content) implements GatherQuery<Optional<Contact>
         return Optional.empty();
     }
 
-    /** The state does not tell what the host stores. */
+    /** The state has no record of what the host stores. */
     @Override
     public Optional<Contact> answer(GroupState group) {
         return empty();
