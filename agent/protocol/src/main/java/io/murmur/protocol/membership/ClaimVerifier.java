@@ -67,7 +67,8 @@ final class ClaimVerifier {
     }
 
     private static boolean leaps(Member claimed, Member current) {
-        return ((claimed.incarnation() - current.incarnation()) & Long.MAX_VALUE) > LEAP_MAX;
+        return ((claimed.incarnation() - current.incarnation()) & Long.MAX_VALUE) > LEAP_MAX
+                || claimed.ephemeral() != current.ephemeral();
     }
 
     private static boolean moves(Member claimed, Member current) {

@@ -10,7 +10,8 @@ import java.nio.charset.StandardCharsets;
  *
  * @param id the agent's 64-bit identifier
  * @param address where it receives datagrams
- * @param incarnation at least 0; only the agent itself raises it, to refute a claim or after a restart
+ * @param incarnation at least 0; only the agent itself raises it, to refute a claim or after a restart. Bits 40 to 51
+ *     are the member's kind, so agents that know no kinds forward and store it too
  * @param status the claimed status of this incarnation
  * @param name human-readable; at most {@value #NAME_BYTES_MAX} bytes of UTF-8
  * @param zone the agent's configured zone
@@ -21,6 +22,9 @@ public record Member(long id, Address address, long incarnation, Status status, 
 
     /** Half of the incarnation space. */
     private static final long HALF = 1L << 62;
+
+    private static final long KIND_BITS = 0xFFFL << 40;
+    private static final long EPHEMERAL = 1L << 40;
 
     public Member {
         if (incarnation < 0) {
@@ -57,6 +61,34 @@ public record Member(long id, Address address, long incarnation, Status status, 
     /** Returns the next incarnation, wrapping around. */
     public static long following(long incarnation) {
         return (incarnation + 1) & Long.MAX_VALUE;
+    }
+
+    /** Returns the first incarnation after this one that marks an ephemeral member, or a lasting one. */
+    public static long following(long incarnation, boolean ephemeral) {
+        long next = following(incarnation);
+        while (isEphemeral(next) != ephemeral) {
+            next = following(next | (EPHEMERAL - 1));
+        }
+        return next;
+    }
+
+    private static boolean isEphemeral(long incarnation) {
+        return (incarnation & KIND_BITS) == EPHEMERAL;
+    }
+
+    /** Returns whether this member never returns once it has stopped, so that nobody waits for it. */
+    public boolean ephemeral() {
+        return isEphemeral(incarnation);
+    }
+
+    /** Returns the incarnation without the mark of an ephemeral member, as users see it. */
+    public long plainIncarnation() {
+        return ephemeral() ? incarnation - EPHEMERAL : incarnation;
+    }
+
+    /** Returns the claim that this member is alive, which overrides all claims up to an incarnation. */
+    public Member aliveAfter(long claimed) {
+        return with(following(claimed, ephemeral()), Status.ALIVE);
     }
 
     public Member with(Status newStatus) {

@@ -81,7 +81,7 @@ public record GatherContext(
 
     /** Returns whether the agent knew its whole group from the start. */
     private boolean isOriginal() {
-        return groups.isPreformed() && local.self().incarnation() == 0;
+        return groups.isPreformed() && local.self().plainIncarnation() == 0;
     }
 
     /** Sends a message, unless the send limit is reached. */

@@ -142,8 +142,8 @@ final class UnitNames {
     private boolean hasMover(Roster next) {
         Roster before = roster;
         return before != null
-                && next.any(
-                        member -> member.status().live() && member.incarnation() > 0 && !before.isLive(member.id()));
+                && next.any(member ->
+                        member.status().live() && member.plainIncarnation() > 0 && !before.isLive(member.id()));
     }
 
     private void refreshUnit(UnitNames own) {

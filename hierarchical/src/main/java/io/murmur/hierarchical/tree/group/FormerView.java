@@ -119,7 +119,7 @@ public final class FormerView {
 
     /** Awaits a dead member that has responded from another group, which may belong to another tree. */
     public void onMoved(Member member) {
-        AwaitedMembers.of(local).add(member.with(Member.following(member.incarnation()), Status.ALIVE));
+        AwaitedMembers.of(local).add(member.aliveAfter(member.incarnation()));
     }
 
     /** Runs once per report interval. */

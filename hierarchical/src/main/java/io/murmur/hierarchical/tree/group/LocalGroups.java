@@ -18,7 +18,6 @@ import io.murmur.protocol.host.ValueInterner;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
-import io.murmur.protocol.roster.Status;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -285,7 +284,7 @@ public final class LocalGroups extends TreeKnowledge {
         memberships = NONE;
         store.group(0);
         Member self = local.self();
-        local.changeGroup(0, Roster.of(List.of(self.with(Member.following(self.incarnation()), Status.ALIVE))));
+        local.changeGroup(0, Roster.of(List.of(self.aliveAfter(self.incarnation()))));
     }
 
     /** Enters a unit, replacing any membership at that level. */
