@@ -9320,6 +9320,9 @@ components:
         relay:
           type: string
           description: the address of the member through which it takes part; absent if it is reached directly
+        ephemeral:
+          type: boolean
+          description: true if it never returns once it has stopped; absent for a lasting member
     MemberKey:
       description: A member's public key.
       type: object

@@ -18,6 +18,7 @@ import java.util.Map;
  * @param isSelf whether this is the client's agent
  * @param tags its tags, by name; empty in a watch
  * @param group the id of its group; empty in a flat swarm and in a watch
+ * @param isEphemeral whether it never returns once it has stopped
  */
 public record SwarmMember(
         String id,
@@ -28,10 +29,16 @@ public record SwarmMember(
         long incarnation,
         boolean isSelf,
         Map<String, String> tags,
-        String group) {
+        String group,
+        boolean isEphemeral) {
     /** Copies the tags. */
     public SwarmMember {
         tags = Map.copyOf(tags);
+    }
+
+    /** Creates a lasting member. */
+    public SwarmMember(String id, String name, String zone, String address, String status, long incarnation, boolean isSelf, Map<String, String> tags, String group) {
+        this(id, name, zone, address, status, incarnation, isSelf, tags, group, false);
     }
 
     /** Creates a member without tags or a group. */
@@ -60,7 +67,8 @@ public record SwarmMember(
                 document.path("incarnation").asLong(),
                 document.path("self").asBoolean(),
                 tags,
-                document.path("group").asText());
+                document.path("group").asText(),
+ document.path("ephemeral").asBoolean());
     }
 
     /** Returns whether the status is {@code alive} or {@code suspect}. */

@@ -17,9 +17,11 @@ import java.util.stream.IntStream;
  * The configuration of an agent. The bundled {@code murmur.yaml} documents each setting under the name of its record
  * component.
  *
+ * @param ephemeral whether the agent never returns once it has stopped, so that nobody waits for it
  * @param otel not a setting: the {@code OTEL_*} variables of the environment
  */
 public record Config(
+        boolean ephemeral,
         Swarm swarm,
         Agent agent,
         Security security,
@@ -41,6 +43,15 @@ public record Config(
     private static final long MILLI = 1_000_000L;
 
     public Config {
+        if (ephemeral) {
+            Check.that(!ledger.enabled(), "an ephemeral agent cannot store the ledger: remove ledger.bind");
+            Check.that(
+                    security.delegation.isEmpty(),
+                    "an ephemeral agent cannot be an issuer: remove security.delegation");
+            Check.that(store.sync == Sync.INTERVAL, "an ephemeral agent saves nothing: remove store.sync");
+            // Not an error, because the image and the packages set a directory.
+            store = new Store("", store.interval, store.sync, store.whenFailed, store.eraseAfter);
+        }
         GossipSettings rounds = gossip.settings();
         long memberNanos = Settings.retentionNanosMin(rounds, membership.settings());
         long groupNanos = swarm.topology == Topology.FLAT
@@ -64,6 +75,7 @@ public record Config(
 
     /** The defaults, which suit a local network. */
     public static final Config DEFAULT = new Config(
+            false,
             new Swarm("murmur", Topology.FLAT),
             new Agent("", new HostPort("127.0.0.1", 7946), "", List.of(), ConfigDuration.parse("500ms")),
             new Security(List.of(), "", Signatures.ED25519, 4_096),

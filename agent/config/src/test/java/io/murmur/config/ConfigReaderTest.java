@@ -28,14 +28,24 @@ class ConfigReaderTest {
         boolean comment = false;
         for (String line : ConfigReader.template().lines().toList()) {
             if (line.matches("[a-z]\\w*:")) {
-                section = line.replace(":", "");
-            } else if (line.matches("  \\w+: .*")) {
-                documented.add(section + "." + line.strip().replaceAll(":.*", ""));
+                section = line.replace(":", ".");
+            } else if (line.matches(" {0,2}\\w+: .*")) {
+                documented.add(section + line.strip().replaceAll(":.*", ""));
                 assertTrue(comment, "no comment above: " + line);
             }
             comment = line.strip().startsWith("#");
         }
         assertEquals(settings, documented);
+    }
+
+    @Test
+    void anEphemeralAgentStoresNothingAndTakesNoLastingRole() throws ConfigException {
+        String document = "ephemeral: true\nstore: {dataDir: /data}\n";
+        assertEquals("", read(document).store().dataDir());
+        assertTrue(read(ConfigTemplate.with(document, Map.of())).ephemeral());
+        ConfigException e =
+                assertThrows(ConfigException.class, () -> read(document + "ledger: {bind: '127.0.0.1:7948'}"));
+        assertTrue(e.getMessage().contains("an ephemeral agent cannot store the ledger"), e.getMessage());
     }
 
     @Test

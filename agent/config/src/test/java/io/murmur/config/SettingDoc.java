@@ -13,19 +13,20 @@ import java.util.regex.Pattern;
  */
 record SettingDoc(String section, String name, String defaultValue, String description, String higher) {
     private static final Pattern SECTION = Pattern.compile("(\\w+):");
-    private static final Pattern SETTING = Pattern.compile("  (\\w+): (.*)");
+    private static final Pattern SETTING = Pattern.compile(" {0,2}(\\w+): (.*)");
+    private static final String TOP = "Top level";
     private static final String HIGHER = "Higher: ";
 
     /** A section and its settings. */
     record Section(String name, String description, List<SettingDoc> settings) {}
 
     String path() {
-        return section + "." + name;
+        return section.equals(TOP) ? name : section + "." + name;
     }
 
     /** Returns all sections in file order. */
     static List<Section> sections() {
-        List<Section> sections = new ArrayList<>();
+        List<Section> sections = new ArrayList<>(List.of(new Section(TOP, "", new ArrayList<>())));
         List<String> comment = new ArrayList<>();
         for (String line : ConfigReader.template().lines().toList()) {
             Matcher header = SECTION.matcher(line);

@@ -83,7 +83,12 @@ public record Member(long id, Address address, long incarnation, Status status, 
 
     /** Returns the incarnation without the mark of an ephemeral member, as users see it. */
     public long plainIncarnation() {
-        return ephemeral() ? incarnation - EPHEMERAL : incarnation;
+        return plain(incarnation);
+    }
+
+    /** Returns an incarnation without the mark of an ephemeral member. */
+    public static long plain(long incarnation) {
+        return isEphemeral(incarnation) ? incarnation - EPHEMERAL : incarnation;
     }
 
     /** Returns the claim that this member is alive, which overrides all claims up to an incarnation. */

@@ -24,7 +24,7 @@ function Details({member, query}) {
   const services = useJson(withQuery('services', {agent: id, group: swarm.members.get(id)?.status === 'alive' || '', after: query.after}));
   return html`
     <${Heading} title=${name} trail=${unit ? trailTo(unit, true) : [['Agents', href('agents')]]}>
-      <${Badge} text=${status}/>${unit?.unit.leader === id && html`<${Badge} text="leader"/>`}${self && html`<${Badge} text="this agent"/>`}
+      <${Badge} text=${status}/>${member.ephemeral && html`<${Badge} text="ephemeral"/>`}${unit?.unit.leader === id && html`<${Badge} text="leader"/>`}${self && html`<${Badge} text="this agent"/>`}
     <//>
     <div class="columns">
       <${Card} id="member" title="Agent">
@@ -38,7 +38,7 @@ function Details({member, query}) {
           Tags: tagList(member.tags, true),
         }}/>
         <${Command} words=${['members', '--id', id]}/>
-        ${status === 'dead' && html`<p>Restart it with the same data directory. If it will not return, remove it:</p><${Command} words=${['forget', id]}/>`}
+        ${status === 'dead' && !member.ephemeral && html`<p>Restart it with the same data directory. If it will not return, remove it:</p><${Command} words=${['forget', id]}/>`}
       <//>
       <${Card} id="services" title="Services"><${Loaded} from=${services}>${page => html`
         <${ServiceTable} services=${page.services} empty=${status === 'dead' ? 'The services of a dead agent are not listed.' : 'This agent has no services.'}/>

@@ -2,6 +2,7 @@ package io.murmur.telemetry.vocabulary;
 
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurAttributes.AgentState;
@@ -60,7 +61,7 @@ public record Change(ChangeType type, @Nullable Emitter event, Attributes attrib
                         ChangeType.REFUTATION,
                         MurmurEvents::agentRefutation,
                         MurmurAttributes.AGENT_INCARNATION,
-                        e.incarnation());
+                        Member.plain(e.incarnation()));
             case Event.DuplicateDetected _ -> twin(TwinState.NOTICED);
             case Event.DuplicateGone _ -> twin(TwinState.GONE);
             case Event.AwarenessChanged e ->

@@ -90,9 +90,11 @@ public final class MembersCommand extends ApiCommand {
     private static void print(MembersDocument members, PrintWriter out) {
         CoverageDocument coverage = members.coverage();
         boolean tagged = members.members().stream().anyMatch(member -> member.tags() != null);
+        boolean mixed = members.members().stream().anyMatch(MemberDocument::isEphemeral);
         boolean grouped = coverage != null && coverage.groups() > 1;
         List<String> header = new ArrayList<>(List.of("NAME", "ZONE", "ID", "ADDRESS", "STATUS", "INCARNATION"));
         header.addAll(grouped ? List.of("GROUP") : List.of());
+        header.addAll(mixed ? List.of("KIND") : List.of());
         header.add(tagged ? "TAGS" : "");
         Map<String, String> names = new HashMap<>();
         members.members().stream()
@@ -101,7 +103,7 @@ public final class MembersCommand extends ApiCommand {
         Table table = new Table(header.toArray(String[]::new));
         members.members().stream()
                 .sorted(Comparator.comparing(MemberDocument::name))
-                .forEach(member -> table.row(cells(member, grouped, names)));
+                .forEach(member -> table.row(cells(member, grouped, mixed, names)));
         table.print(out);
         out.println(members.live() + " live of " + members.total() + " known"
                 + (coverage != null && coverage.coversGroupOnly() ? " in this agent's group" : ""));
@@ -110,7 +112,7 @@ public final class MembersCommand extends ApiCommand {
         }
     }
 
-    private static String[] cells(MemberDocument member, boolean grouped, Map<String, String> names) {
+    private static String[] cells(MemberDocument member, boolean grouped, boolean mixed, Map<String, String> names) {
         List<String> cells = new ArrayList<>(List.of(
                 member.name() + (member.self() ? " *" : ""),
                 member.zone(),
@@ -120,6 +122,9 @@ public final class MembersCommand extends ApiCommand {
                 Long.toString(member.incarnation())));
         if (grouped) {
             cells.add(Objects.requireNonNullElse(member.group(), ""));
+        }
+        if (mixed) {
+            cells.add(member.isEphemeral() ? "ephemeral" : "lasting");
         }
         cells.add(TagText.of(member.tags()));
         return cells.toArray(String[]::new);

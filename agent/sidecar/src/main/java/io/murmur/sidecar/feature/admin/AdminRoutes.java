@@ -73,7 +73,7 @@ public record AdminRoutes(Node node, Operations operations, String version, Feat
                         Encodings.hex(self.id()),
                         self.name(),
                         Addresses.text(self.address()),
-                        self.incarnation(),
+                        self.plainIncarnation(),
                         node.writer().hex(),
                         version,
                         Encodings.hex(self.id()),

@@ -37,6 +37,7 @@ public final class MemberDocuments {
      * @param tags its tags, by name; absent if it has none, and in watches
      * @param group the id of the group that lists it; absent in a flat swarm, and outside lists of members
      * @param relay the address of the member through which it takes part; absent if it is reached directly
+     * @param ephemeral true if it never returns once it has stopped; absent for a lasting member
      */
     public record MemberDocument(
             String id,
@@ -48,7 +49,8 @@ public final class MemberDocuments {
             boolean self,
             @Nullable Map<String, String> tags,
             @Nullable String group,
-            @Nullable String relay) {
+            @Nullable String relay,
+            @Nullable Boolean ephemeral) {
         public static MemberDocument of(Member member, long self) {
             return of(member, self, 0, Map.of());
         }
@@ -60,13 +62,18 @@ public final class MemberDocuments {
                     member.zone().label(),
                     Addresses.text(member.address()),
                     lower(member.status()),
-                    member.incarnation(),
+                    member.plainIncarnation(),
                     member.id() == self,
                     tags.isEmpty() ? null : new TreeMap<>(tags),
                     group == 0 ? null : hex(group),
                     member.address().isRelayed()
                             ? Addresses.text(member.address().relay())
-                            : null);
+                            : null,
+                    member.ephemeral() ? true : null);
+        }
+
+        public boolean isEphemeral() {
+            return ephemeral != null;
         }
 
         public boolean isDead() {

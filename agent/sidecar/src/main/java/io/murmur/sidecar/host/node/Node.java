@@ -19,7 +19,6 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
-import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Writer;
@@ -151,7 +150,7 @@ public final class Node implements AutoCloseable {
             host.port().respondFrom(wildcard ? address.ambiguous(links) : List.of());
             own.address().start(address.address());
             AgentStart start = new AgentStart(config, store, host, protocols.extension(config, store));
-            Member self = start.self(address.address(), Member.following(restored.incarnation()));
+            Member self = start.self(address.address(), Member.following(restored.incarnation(), config.ephemeral()));
             store.saveIncarnation(self.incarnation());
             Node node = new Node(config, loop, store, host, start, self, address, own, troubles);
             own.identity().onGone(() -> own.tasks().onResolver(node::resume));
@@ -181,7 +180,7 @@ public final class Node implements AutoCloseable {
             return;
         }
         RestoredState restored = last.restored(self);
-        Member next = self.with(Member.following(restored.incarnation()), Status.ALIVE);
+        Member next = self.aliveAfter(restored.incarnation());
         store.saveIncarnation(next.incarnation());
         SeedList first = seeds.resolve();
         appliedSeeds = first;

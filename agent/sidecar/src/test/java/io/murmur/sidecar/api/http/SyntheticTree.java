@@ -130,6 +130,7 @@ final class SyntheticTree {
                 false,
                 null,
                 Encodings.hex(row.group()),
+                null,
                 null);
     }
 

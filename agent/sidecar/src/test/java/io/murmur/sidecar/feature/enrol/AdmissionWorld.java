@@ -237,7 +237,7 @@ final class AdmissionWorld implements AutoCloseable {
     private Admissions read(Agent at) {
         List<MemberDocument> members = agents(each -> each.member).stream()
                 .map(each -> new MemberDocument(
-                        each.id(), each.name, "", "", each.live ? "alive" : "dead", 0, false, null, null, null))
+                        each.id(), each.name, "", "", each.live ? "alive" : "dead", 0, false, null, null, null, null))
                 .toList();
         List<IssuerKnowledgeDocument> knowledge = Stream.concat(
                         Stream.of(at), agents(each -> each.issuer != null).stream())
