@@ -61,9 +61,9 @@ public final class ReadinessChecker implements Checker {
         view.inspect(agent -> readyStates[agent] = view.isReady(agent) ? view.state(agent) : null);
         for (int agent = 0; agent < processes.length; agent++) {
             Object process = view.process(agent);
-            if (process != null && process != processes[agent]) {
+            if (process != processes[agent]) {
                 processes[agent] = process;
-                if (!isFirst && view.isChecked(agent) && !view.isReady(agent)) {
+                if (process != null && !isFirst && view.isChecked(agent) && !view.isReady(agent)) {
                     hindered.clear(agent);
                     starting.add(new Starting(agent, process, view.round(), before));
                 }

@@ -168,8 +168,9 @@ final class ReplayCommand implements Callable<Integer> {
         BitSet chosenAgents = new BitSet();
         for (String each : agents) {
             int[] range = range("--agents", each);
-            if (range[1] >= chosen.places()) {
-                throw swarm.usageError("--agents " + each + ": indices must be between 0 and " + (chosen.places() - 1));
+            if (range[1] >= chosen.capacity()) {
+                throw swarm.usageError(
+                        "--agents " + each + ": indices must be between 0 and " + (chosen.capacity() - 1));
             }
             chosenAgents.set(range[0], range[1] + 1);
         }

@@ -31,7 +31,7 @@ record ScenarioExperiment(RunRequest request, Options.End end, String code, Cons
 
     @Override
     public long bytes() {
-        return BASE_BYTES + request.scenario().places() * AGENT_BYTES;
+        return BASE_BYTES + request.scenario().peak() * AGENT_BYTES;
     }
 
     /** Has no path of a file, because those may differ between the machines that run the parts. */

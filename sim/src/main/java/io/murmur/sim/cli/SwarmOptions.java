@@ -399,14 +399,14 @@ final class SwarmOptions {
 
     /** Returns the identity of the run in telemetry. */
     RunIdentity identity(Scenario chosen, Options options) {
-        int size = options.shardSize(chosen.places(), chosen.timing());
+        int size = options.shardSize(chosen.capacity(), chosen.timing());
         SwarmPrograms programs = chosen.loadProgram();
         boolean voting = programs != null && programs.voters() != null;
         return new RunIdentity(
                 chosen.name(),
                 options.seed(),
-                (chosen.places() + size - 1) / size,
-                Population.ids(options.seed(), chosen.places(), voting));
+                (chosen.capacity() + size - 1) / size,
+                Population.ids(options.seed(), chosen.capacity(), voting));
     }
 
     /** Returns the OTLP export settings, or null without {@code --otlp}. */

@@ -244,7 +244,8 @@ final class AgentStarter {
 
     /** Creates an agent that restarts from a disk, or joins without one. */
     Agent next(Shard shard, int index, Disks.@Nullable Saved disk) {
-        long incarnation = disk == null ? 0 : Member.following(disk.incarnation());
+        boolean ephemeral = index >= plan.lasting() && plan.jobs().ephemeral();
+        long incarnation = disk == null ? Member.following(-1, ephemeral) : Member.following(disk.incarnation());
         ElectionStore store = disk == null ? store(shard) : disks.wrap(store(index, disk), shard);
         Agent agent = agent(
                 shard,

@@ -201,7 +201,7 @@ final class FormedTree {
     }
 
     private Contact contact(int index) {
-        return new Contact(population.id(index), Population.address(index));
+        return new Contact(population.id(index), population.currentAddress(index));
     }
 
     private long id(int level, int number) {

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param facts the facts that are in place if they start at rest in a tree
  * @param pairsMax the number of pair keys that an agent retains; 0 if agents use none
  * @param machines the machines on which the agents run
+ * @param jobs the jobs, which take the last places
  * @param limitsByAgent the limits of each agent in turn; empty if all have those of {@code settings}
  * @param swarmCapacity the limits at which all writers stop, or null
  * @param programs the programs that the agents run, or null
@@ -46,6 +47,7 @@ public record Plan(
         FactPlan facts,
         int pairsMax,
         MachinePlan machines,
+        JobPlan jobs,
         List<Limits> limitsByAgent,
         @Nullable Limits swarmCapacity,
         @Nullable SwarmPrograms programs) {
@@ -123,6 +125,7 @@ public record Plan(
                 FactPlan.NONE,
                 0,
                 MachinePlan.NONE,
+                JobPlan.NONE,
                 List.of(),
                 null,
                 null);
@@ -152,6 +155,7 @@ public record Plan(
                 facts,
                 max,
                 machines,
+                jobs,
                 limitsByAgent,
                 swarmCapacity,
                 programs);
@@ -192,6 +196,11 @@ public record Plan(
                         limitsByAgent.get(agent % limitsByAgent.size()),
                         settings.allowance(),
                         settings.leaveNanos());
+    }
+
+    /** Returns the number of places for agents that are not jobs. */
+    int lasting() {
+        return capacity - jobs.count();
     }
 
     AgentFactory factory() {

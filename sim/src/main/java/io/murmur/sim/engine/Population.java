@@ -29,6 +29,11 @@ public final class Population {
 
     private static final int INDEX_MASK = (1 << INDEX_BITS) - 1;
 
+    /** The first bytes of scattered addresses, none of which is private or local. */
+    private static final int SCATTERED_MIN = 11;
+
+    private static final int SCATTERED_NETWORKS = 89;
+
     /** The size from which a roster is built on several threads. */
     private static final int PARALLEL_MIN = 10_000;
 
@@ -136,6 +141,14 @@ public final class Population {
     void move(int index) {
         int next = (int) currentAddress(index).low() + (1 << INDEX_BITS);
         moved.put(index, new Address(0, MAPPED | Integer.toUnsignedLong(next), 1));
+    }
+
+    /** Gives the first agents addresses whose order is unrelated to their indices. */
+    void scatter(int agents) {
+        for (int index = 0; index < agents; index++) {
+            long network = SCATTERED_MIN + Long.remainderUnsigned(mix(id(index)), SCATTERED_NETWORKS);
+            moved.put(index, new Address(0, MAPPED | network << INDEX_BITS | index, 1));
+        }
     }
 
     public boolean anyMoved() {

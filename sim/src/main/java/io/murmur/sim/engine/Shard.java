@@ -251,6 +251,14 @@ final class Shard implements ShardPrograms.Shard {
         }
     }
 
+    void release(int local) {
+        agents[local] = null;
+        contents.clear(first + local);
+        if (pairs != null) {
+            pairs.forget(first + local);
+        }
+    }
+
     /** Returns how many datagrams an agent has sent so far, within its send budget. */
     int sent(int local) {
         return sent[local]

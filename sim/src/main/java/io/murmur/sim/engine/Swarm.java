@@ -68,6 +68,9 @@ public final class Swarm implements AutoCloseable {
                 plan.conditions().regions(),
                 Population.ids(plan.seed(), plan.capacity(), plan.voters() != null),
                 conditions.obstacles().isSet());
+        if (plan.jobs().isSet() && !plan.jobs().apart()) {
+            population.scatter(plan.capacity());
+        }
         layout = plan.layout();
         timing = switch (plan.timing()) {
             case LOCKSTEP -> new Lockstep(EPOCH_NANOS, intervalNanos(), plan.conditions());
@@ -382,6 +385,11 @@ public final class Swarm implements AutoCloseable {
         shardOf(index).stop(localIndex(index));
     }
 
+    /** Frees the memory of a stopped agent that never restarts. It then counts as one that has never started. */
+    public void release(int index) {
+        shardOf(index).release(localIndex(index));
+    }
+
     /** Gives a stopped agent a new address. Datagrams that are sent to its old one from now on vanish. */
     public void move(int index) {
         population.move(index);
@@ -499,6 +507,15 @@ public final class Swarm implements AutoCloseable {
     /** Returns the maximum number of agents. */
     public int capacity() {
         return plan.capacity();
+    }
+
+    /** Returns the number of places before those of the jobs. */
+    public int lasting() {
+        return plan.lasting();
+    }
+
+    public boolean isJob(int index) {
+        return index >= plan.lasting();
     }
 
     public Plan plan() {

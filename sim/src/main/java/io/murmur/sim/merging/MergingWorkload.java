@@ -15,6 +15,7 @@ import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.EventKind;
+import io.murmur.sim.engine.JobPlan;
 import io.murmur.sim.engine.Swarm;
 import java.util.ArrayList;
 import java.util.List;
@@ -158,7 +159,7 @@ public final class MergingWorkload {
         List<Violation> all = new ArrayList<>();
         int first = judged[0];
         Map<String, String> values = Model.read(parts(first));
-        Predicate<String> required = name -> plan.exact() || exact.test(name);
+        Predicate<String> required = name -> !name.equals(JobPlan.COUNTER) && (plan.exact() || exact.test(name));
         difference(EXACT, first, Model.only(required, values), "the model", Model.only(required, model.expected()))
                 .ifPresent(all::add);
         IntStream.of(judged)

@@ -12,6 +12,7 @@ import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sim.engine.JobPlan;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.facts.FactEntries;
 import io.murmur.sim.facts.FactEntries.Fact;
@@ -80,6 +81,9 @@ final class FactPublisher {
     /** Queues the facts of an agent that has just started. */
     void publishInitial(int agent) {
         FactEntries.initial(plan, swarm.plan().seed(), agent).forEach(fact -> publish(agent, fact));
+        if (swarm.isJob(agent)) {
+            publish(agent, FactEntries.service(JobPlan.SERVICE, agent));
+        }
         Readings reported = values.changed(agent);
         if (reported != null) {
             publish(agent, FactEntries.readings(reported));
@@ -140,6 +144,9 @@ final class FactPublisher {
         BitSet owners = new BitSet();
         for (int index = 0; index < swarm.capacity(); index++) {
             owners.set(index, service.equals(plan.serviceOf(swarm.plan().seed(), index)));
+        }
+        if (service.equals(JobPlan.SERVICE)) {
+            owners.set(swarm.lasting(), swarm.capacity());
         }
         registered.keySet().stream()
                 .filter(instance -> instance.service.equals(service))

@@ -58,7 +58,7 @@ public final class Operations {
         this.swarm = swarm;
         this.events = events;
         HierarchySettings tree = scenario.hierarchy();
-        groupMax = tree == null ? scenario.places() : tree.formation().groupMax();
+        groupMax = tree == null ? scenario.peak() : tree.formation().groupMax();
         Bounds bounds = Bounds.of(
                 swarm.plan().settings(), groupMax, scenario.network().lossMax(), true, scenario.degradesLocalHealth());
         boolean inPlace = (tree != null && scenario.bootstrap().isAtRest()) || swarm.age() > 0;
@@ -229,7 +229,8 @@ public final class Operations {
                 .mapToInt(operation ->
                         operation instanceof Operation.Register ? operation.at().size() : 0)
                 .sum();
-        checks.checkFacts(groupMax * (scenario.facts().perAgent() + 1) + registered); // one more for changed keys
+        int members = groupMax + scenario.jobs().count(); // the checks of jobs bound the facts of those that have ended
+        checks.checkFacts(members * (scenario.facts().perAgent() + 1) + registered); // one more for changed keys
     }
 
     /** Returns a random live agent with an instance that a watch lists, or -1. */

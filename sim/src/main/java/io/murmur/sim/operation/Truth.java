@@ -121,8 +121,8 @@ final class Truth {
                         index,
                         before != null && agent != null && before.id() == agent.id() && group(before) != group(agent));
                 started.set(index);
-                processes[index] = agent;
             }
+            processes[index] = fresh || agent == null ? agent : processes[index];
             if (up && suspended.get(index)) {
                 suspendedRound = downRounds[index];
                 resumedRound = round;

@@ -39,7 +39,7 @@ public final class AgentsFile implements RunListener {
 
     @Override
     public void onPrepare(Scenario scenario) {
-        int places = scenario.places();
+        int places = scenario.capacity();
         traffic = new AgentTraffic(places);
         delays = new UpdateDelays(places, updateColumns);
         lifecycles = new LifecycleTracker(places);

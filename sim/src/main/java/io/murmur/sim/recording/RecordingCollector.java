@@ -53,7 +53,7 @@ public final class RecordingCollector implements RunListener, DatagramSink {
         deaths = new DeathLog();
         elections = new ElectionLog();
         series = new RoundSeries();
-        lifecycles = new LifecycleTracker(next.places());
+        lifecycles = new LifecycleTracker(next.capacity());
     }
 
     @Override
@@ -68,8 +68,8 @@ public final class RecordingCollector implements RunListener, DatagramSink {
         if (curves.size() < CURVES_MAX) {
             curves.add(new Curve(seed, update.number()));
         }
-        if (trees.isEmpty() || (trees.size() + 1L) * scenario.places() <= TREES_MAX) {
-            trees.add(new SpreadTree(update, scenario.places()));
+        if (trees.isEmpty() || (trees.size() + 1L) * scenario.capacity() <= TREES_MAX) {
+            trees.add(new SpreadTree(update, scenario.capacity()));
         }
     }
 

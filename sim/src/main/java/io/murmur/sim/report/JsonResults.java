@@ -206,6 +206,9 @@ public final class JsonResults {
         if (aftermath.cutOff() != null) {
             node.set("cutOff", MAPPER.valueToTree(aftermath.cutOff()));
         }
+        if (aftermath.jobs() != null) {
+            node.set("jobs", MAPPER.valueToTree(aftermath.jobs()));
+        }
         node.put("unrecovered", aftermath.unrecovered());
         node.put("summary", aftermath.summary());
         node.put("writesLost", aftermath.lost());

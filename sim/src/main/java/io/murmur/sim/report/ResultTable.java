@@ -4,6 +4,7 @@ import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.oracle.Theory;
 import io.murmur.sim.run.Costs;
 import io.murmur.sim.run.Growth;
+import io.murmur.sim.run.JobSummary;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Reach;
 import io.murmur.sim.run.Result;
@@ -53,6 +54,10 @@ public final class ResultTable {
             print(result.costs(), wrote, result.options().end());
         }
         cutOff(List.of(result));
+        JobSummary jobs = result.aftermath().jobs();
+        if (jobs != null) {
+            print(jobs, result.costs() != null);
+        }
         if (result.growth() != null) {
             print("rounds to elect all group leaders", result.growth().groups());
             print("rounds to form one tree", result.growth().tree());
@@ -80,6 +85,25 @@ public final class ResultTable {
         out.println(CoverageText.of(result));
         verdict(result);
         out.flush();
+    }
+
+    private void print(JobSummary jobs, boolean tree) {
+        row(
+                "jobs started",
+                whole(jobs.started()),
+                whole(jobs.killed()) + " killed, " + whole(jobs.neverReady()) + " never ready");
+        row("time until ready, first jobs", seconds(jobs.firstReadySeconds()), "median");
+        row(
+                "time until ready, last jobs",
+                seconds(jobs.lastReadySeconds()),
+                "median; the slowest of all took " + seconds(jobs.slowestReadySeconds()));
+        if (tree) {
+            row(
+                    "leaders lost by lasting agents",
+                    whole(jobs.leadersLost()),
+                    "at most " + seconds(jobs.leaderlessSeconds()) + " without one");
+            row("groups lost", whole(jobs.groupsLost()), whole(jobs.groupsStillLost()) + " at the end");
+        }
     }
 
     private void times(Result result) {
@@ -141,7 +165,12 @@ public final class ResultTable {
                 result.scenario(),
                 FaultDescriptions.plural(result.agents(), "agent"),
                 result.places() > result.agents()
-                        ? String.format(Locale.ROOT, " at first, up to %,d later", result.places())
+                        ? String.format(
+                                Locale.ROOT,
+                                result.aftermath().jobs() == null
+                                        ? " at first, up to %,d later"
+                                        : " at first, %,d with all jobs",
+                                result.places())
                         : "",
                 swarm(result),
                 result.timing().name().toLowerCase(Locale.ROOT),

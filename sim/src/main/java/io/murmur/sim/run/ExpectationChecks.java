@@ -54,6 +54,7 @@ final class ExpectationChecks {
     private final @Nullable HealthCheck health;
     private final @Nullable DataAudit audit;
     private final @Nullable LargeValueCheck largeValues;
+    private final @Nullable JobChecks jobs;
     private final boolean single;
     private final boolean writes;
     private long crashSeen = -1;
@@ -96,6 +97,8 @@ final class ExpectationChecks {
         follow(audit == null ? null : new Audited(audit, swarm));
         follow(new GroupChecker(swarm, expectations.noGroupDivided(), expectations.leaderlessRoundsMax()));
         follow(recovery);
+        this.jobs = scenario.jobs().isSet() ? new JobChecks(scenario, swarm, injector, this::whole) : null;
+        follow(jobs);
         await(ALL_KNOWN, faultsOver, expectations.allKnownWithinRounds(), membership::allKnown);
         await(GROUPS, faultsOver, expectations.groupsWithinRounds(), shape::groups);
         await(ONE_TREE, faultsOver, expectations.oneTreeWithinRounds(), shape::oneTree);
@@ -142,6 +145,20 @@ final class ExpectationChecks {
             all.add(shape.counted());
         }
         return all;
+    }
+
+    private List<Symptom> whole() {
+        List<Symptom> all = recovered();
+        if (injector.leavesNoAbsence()) {
+            all.add(shape.noneLost());
+            all.addAll(collects());
+        }
+        return all;
+    }
+
+    @Nullable
+    JobSummary jobs() {
+        return jobs == null ? null : jobs.summary();
     }
 
     /** Evaluates the expectations after a round. */
@@ -238,7 +255,7 @@ final class ExpectationChecks {
         if (expectations.noWriteLost()) {
             checkWritesAccepted(all);
         }
-        long gone = expectations.writesSurvive() ? gone() : 0;
+        long gone = expectations.writesSurvive() ? gone() - tracker.lostWith(injector.jobs()::wasKilled) : 0;
         if (gone > 0) {
             String what = gone + " of " + tracker.written() + " writes are held by nobody any more";
             all.add(new Violation(WRITES_SURVIVE, swarm.rounds(), what));
@@ -281,7 +298,8 @@ final class ExpectationChecks {
     }
 
     private void overdue(List<Violation> all) {
-        List<UpdateTracker.Update> overdue = tracker.overdue(expectations.heldWithinRounds(), swarm.rounds());
+        List<UpdateTracker.Update> overdue =
+                tracker.overdue(expectations.heldWithinRounds(), swarm.rounds(), injector.jobs()::wasKilled);
         if (!overdue.isEmpty()) {
             String what = overdue.size() + " updates were not held by all live agents "
                     + expectations.heldWithinRounds() + " rounds after they were written; the first by "

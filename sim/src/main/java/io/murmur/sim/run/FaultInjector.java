@@ -58,6 +58,7 @@ final class FaultInjector implements Rollouts.Actions {
     private final Set<Integer> retired = new HashSet<>();
 
     private final Rollouts rollouts;
+    private final JobDriver jobs;
     private final FalseDeaths falseDeaths;
     private final RejectedForgeries lies;
     private final Adversary adversary;
@@ -85,6 +86,7 @@ final class FaultInjector implements Rollouts.Actions {
                                 || (fault instanceof Fault.Sleep sleep && sleep.moved())),
                 scenario.faults().stream().anyMatch(Fault.Replace.class::isInstance));
         this.rollouts = new Rollouts(swarm);
+        this.jobs = new JobDriver(scenario, swarm, falseDeaths);
         this.transientFaults = new TransientFaults(swarm);
         this.adversary = new Adversary(swarm);
         this.joined = scenario.agents();
@@ -125,6 +127,8 @@ final class FaultInjector implements Rollouts.Actions {
             conditions |= round == fault.from() || round == fault.to();
         }
         disturbed |= rollouts.advance(this);
+        disturbed |=
+                jobs.advance(index -> start(index, choice.members(choice.randomBits(round, index), SEEDS, joined)));
         if (conditions) {
             swarm.conditions(network.conditions(round));
         }
@@ -250,7 +254,9 @@ final class FaultInjector implements Rollouts.Actions {
         for (int index : victims) {
             swarm.crash(index);
             falseDeaths.expect(index);
-            crashed.add(index);
+            if (!swarm.isJob(index)) {
+                crashed.add(index);
+            }
         }
         return touch(number, victims);
     }
@@ -367,7 +373,9 @@ final class FaultInjector implements Rollouts.Actions {
     }
 
     private int leave(Fault.Leave leave, int number, long randomBits) {
-        List<Integer> leavers = targets.leaving(leave, randomBits);
+        List<Integer> leavers = targets.leaving(leave, randomBits).stream()
+                .filter(index -> !swarm.isJob(index))
+                .toList();
         leavers.forEach(index -> leave(index, leave.kept()));
         return touch(number, leavers);
     }
@@ -413,7 +421,21 @@ final class FaultInjector implements Rollouts.Actions {
 
     /** Returns the number of agents that have started, and have neither crashed nor left. */
     int running() {
-        return joined - crashed.size() - gone.size();
+        return joined - crashed.size() - gone.size() + jobs.running().size();
+    }
+
+    JobDriver jobs() {
+        return jobs;
+    }
+
+    /** Returns whether all agents that crashed are back with their disks, or have been forgotten. */
+    boolean leavesNoAbsence() {
+        boolean endsWithForget = scenario.faults().stream()
+                .anyMatch(fault -> fault instanceof Fault.Forget && fault.to() == scenario.lastFaultEnd());
+        // an agent that returns without its disk cannot tell which group it was in
+        boolean keepsAllDisks = scenario.faults().stream()
+                .noneMatch(fault -> fault instanceof Fault.Restart restart && !restart.kept());
+        return endsWithForget || (crashed.isEmpty() && keepsAllDisks);
     }
 
     /** Returns the agents that crashed and have not restarted. */

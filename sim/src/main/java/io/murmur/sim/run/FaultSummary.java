@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param limits the limits of the guarantees that cost a write or a deletion, if the scenario expects {@code dataIsSafe}
  * @param unrecovered what was still wrong, if the swarm had not recovered by {@code roundsMax}
  * @param cutOff null in a flat swarm
+ * @param jobs null if the scenario has none
  */
 public record FaultSummary(
         String summary,
@@ -26,7 +27,8 @@ public record FaultSummary(
         long refused,
         List<Limit> limits,
         @Nullable String unrecovered,
-        @Nullable TimeCutOff cutOff) {
+        @Nullable TimeCutOff cutOff,
+        @Nullable JobSummary jobs) {
     public FaultSummary {
         incidents = List.copyOf(incidents);
     }

@@ -15,7 +15,6 @@ import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.engine.SwarmCounters;
 import io.murmur.sim.oracle.Theory;
-import io.murmur.sim.scenario.Fault;
 import io.murmur.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,7 +144,7 @@ final class HealthCheck implements Expectation {
             if (swarm.allHonest()) {
                 all.add(tree.counted());
             }
-            if (endsWithForget() || (injector.crashed().isEmpty() && keepsAllDisks())) {
+            if (injector.leavesNoAbsence()) {
                 all.add(tree.noneLost());
             }
         }
@@ -176,16 +175,6 @@ final class HealthCheck implements Expectation {
                         && (hasSpare(agent) || Room.holdsValues(agent.capacity(), agent.state())))
                 .findAny()
                 .isEmpty();
-    }
-
-    private boolean endsWithForget() {
-        return scenario.faults().stream()
-                .anyMatch(fault -> fault instanceof Fault.Forget && fault.to() == scenario.faultsEnd());
-    }
-
-    /** An agent that returns without its disk cannot tell which group it was in. */
-    private boolean keepsAllDisks() {
-        return scenario.faults().stream().noneMatch(fault -> fault instanceof Fault.Restart restart && !restart.kept());
     }
 
     private void endWindow(SwarmCounters since) {

@@ -40,7 +40,7 @@ final class Recovery implements Expectation {
         this.injector = injector;
         this.verdict = new Verdict(scenario, swarm, symptoms);
         this.tracker = tracker;
-        this.measured = within > 0 || scenario.places() <= CAPACITY_MAX;
+        this.measured = within > 0 || scenario.capacity() <= CAPACITY_MAX;
         recovered = new long[faults.size()];
         Arrays.setAll(recovered, number -> faults.get(number).isPermanent() ? 0 : -1);
     }

@@ -75,9 +75,9 @@ final class SeededChoice {
                 && agent.lifecycle() == Lifecycle.READY;
     }
 
-    /** Returns up to {@code count} distinct ready members. */
+    /** Returns up to {@code count} distinct ready members that are not jobs. */
     List<Integer> members(long randomBits, int count) {
-        return members(randomBits, count, swarm.capacity());
+        return members(randomBits, count, swarm.lasting());
     }
 
     /** Returns up to {@code count} distinct ready members with indices below {@code bound}. */
@@ -92,12 +92,12 @@ final class SeededChoice {
         return members;
     }
 
-    /** Returns {@code count} distinct ready members of an area, or all of them if there are fewer. */
+    /** Returns {@code count} such members of an area, or all of them if there are fewer. */
     List<Integer> exactly(long randomBits, int count, Area area) {
         List<Integer> members = area.isWorld() ? members(randomBits, count) : new ArrayList<>();
         if (members.size() < count) {
             Set<Integer> found = new HashSet<>(members);
-            IntStream.range(0, swarm.capacity())
+            IntStream.range(0, swarm.lasting())
                     .filter(index -> !found.contains(index) && area.contains(index) && ready(index))
                     .boxed()
                     .sorted(Comparator.comparingLong(index -> mix(randomBits, TRIES, index)))

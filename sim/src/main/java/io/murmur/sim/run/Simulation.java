@@ -111,12 +111,15 @@ public final class Simulation {
         boolean collects = scenario.workload().leavesTombstones()
                 && roundsMax * settings.gossip().intervalNanos()
                         > settings.gossip().tombstoneNanos();
-        boolean faults = collects || !scenario.faults().isEmpty() || scenario.bootstrap() == Bootstrap.SEEDS;
+        boolean faults = collects
+                || !scenario.faults().isEmpty()
+                || scenario.jobs().isSet()
+                || scenario.bootstrap() == Bootstrap.SEEDS;
         sendRate = scenario.hierarchy() == null ? null : new SendRateChecker(settings.allowance());
         checkers = new Checkers(
                 Bounds.of(
                                 settings,
-                                scenario.places(),
+                                scenario.peak(),
                                 scenario.network().lossMax(),
                                 faults,
                                 scenario.degradesLocalHealth())
@@ -125,6 +128,7 @@ public final class Simulation {
                 watchers.removals(),
                 sendRate == null ? List.of() : List.of(sendRate),
                 scenario.bootstrap() == Bootstrap.SEEDS
+                        || scenario.jobs().isSet()
                         || scenario.faults().stream()
                                 .anyMatch(fault -> fault.addsAgents() || fault instanceof Fault.Restart));
         timed(() -> {
@@ -277,18 +281,19 @@ public final class Simulation {
     private static Plan plan(Scenario scenario, Scenario now, Options options, @Nullable SwarmPrograms programs) {
         return new Plan(
                 scenario.bootstrap() == Bootstrap.SEEDS ? 0 : scenario.agents(),
-                scenario.places(),
+                scenario.capacity(),
                 now.settings(),
                 now.hierarchy(),
                 scenario.timing(),
                 options.seed(),
                 options.threads(),
-                options.shardSize(scenario.places(), scenario.timing()),
+                options.shardSize(scenario.capacity(), scenario.timing()),
                 now.network().conditions(options.seed()),
                 scenario.bootstrap().isAtRest() ? Plan.Start.AT_REST : Plan.Start.FORMED,
                 scenario.facts(),
                 scenario.tuning().pairsMax(),
                 scenario.machines(),
+                scenario.jobs(),
                 scenario.tuning().limitsByAgent(),
                 scenario.tuning().swarmCapacity(),
                 programs);
@@ -385,7 +390,7 @@ public final class Simulation {
 
     private Growth.Milestone milestone() {
         SwarmCounters now = swarm.counters();
-        double agents = scenario.places();
+        double agents = scenario.peak();
         return new Growth.Milestone(
                 swarm.rounds() - scenario.faultsEnd(),
                 now.sent() / agents,
@@ -419,7 +424,7 @@ public final class Simulation {
     /** Returns the result. A tree may first run on until it is quiet, to measure the full cost of dissemination. */
     private Result result(PhaseTimer timer, long heapBefore, OperationTracer telemetry) {
         checkSends();
-        double perAgent = 1.0 / scenario.places();
+        double perAgent = 1.0 / scenario.peak();
         long mailBytes = swarm.counters().mailBytes();
         double heapBytes = options.measuresHeap() ? Math.max(0, heap() - heapBefore - mailBytes) * perAgent : 0;
         SwarmCounters figures = swarm.counters();
@@ -438,7 +443,7 @@ public final class Simulation {
         return new Result(
                 scenario.name(),
                 scenario.agents(),
-                scenario.places(),
+                scenario.capacity(),
                 scenario.fanout(),
                 scenario.timing(),
                 scenario.network().loss(),
@@ -519,7 +524,8 @@ public final class Simulation {
                 watchers.lies().count(),
                 checks.limits(),
                 checks.recovery().unrecovered(swarm.rounds() >= roundsMax),
-                scenario.hierarchy() == null ? null : cutOff.result(scenario));
+                scenario.hierarchy() == null ? null : cutOff.result(scenario),
+                checks.jobs());
     }
 
     private Costs costs(SendRateChecker counted, PhaseTimer timer) {
@@ -530,7 +536,7 @@ public final class Simulation {
             checkExtraRound();
             observer.onRound(swarm);
         }
-        double perAgent = 1.0 / scenario.places();
+        double perAgent = 1.0 / scenario.peak();
         return new Costs(
                 settled && quiet.quiet() ? quiet.round() - firstWriteRound : -1,
                 (quiet.figures().sent() - before.sent()) * perAgent,

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +89,10 @@ final class UpdateTracker {
                     reachedNanos[i] = decisive >= 0 ? arrivals[decisive] - writtenNanos : spreadNanos;
                 }
             }
+        }
+
+        private boolean isLostWith(LongPredicate writers) {
+            return lost && writers.test(entry.owner());
         }
 
         private boolean done() {
@@ -279,9 +284,19 @@ final class UpdateTracker {
         return open;
     }
 
-    /** Returns the updates that were lost or, as of {@code round}, have taken more than {@code rounds} rounds. */
-    List<Update> overdue(int rounds, long round) {
+    /** Returns the number of updates of some writers that were lost before they had reached all agents. */
+    long lostWith(LongPredicate writers) {
+        return all.stream().filter(update -> update.isLostWith(writers)).count();
+    }
+
+    /**
+     * Returns the updates that were lost or, as of {@code round}, have taken more than {@code rounds} rounds.
+     *
+     * @param excused the ids of the writers whose updates may be lost
+     */
+    List<Update> overdue(int rounds, long round, LongPredicate excused) {
         return all.stream()
+                .filter(update -> !update.isLostWith(excused))
                 .filter(update -> update.lost
                         || update.rounds() > rounds
                         || (update.rounds() < 0 && round - update.writtenRound > rounds))

@@ -38,7 +38,7 @@ final class Verdict {
     Verdict(Scenario scenario, Swarm swarm, Symptom.Source symptoms) {
         this.swarm = swarm;
         this.symptoms = symptoms;
-        strict = scenario.places() <= STRICT_AGENTS_MAX || scenario.network().lossMax() == 0;
+        strict = scenario.peak() <= STRICT_AGENTS_MAX || scenario.network().lossMax() == 0;
     }
 
     /** Examines the swarm after a round, and returns whether it passes. */

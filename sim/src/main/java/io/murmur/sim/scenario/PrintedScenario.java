@@ -25,6 +25,7 @@ public final class PrintedScenario {
         printed.keys("", ScenarioKeys.SWARM);
         printed.group(ScenarioKeys.SETTINGS);
         printed.group(ScenarioKeys.WORKLOAD);
+        printed.group(JobKeys.JOBS);
         printed.group(ProgramKeys.PROGRAM);
         printed.group(NetworkKeys.NETWORK);
         printed.group(MachineKeys.MACHINES);

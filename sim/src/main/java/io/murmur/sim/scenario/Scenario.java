@@ -6,6 +6,7 @@ import static io.murmur.sim.scenario.ScenarioKeys.AGENTS_MAX;
 import io.murmur.hierarchical.agent.AgentFactory;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.protocol.agent.Settings;
+import io.murmur.sim.engine.JobPlan;
 import io.murmur.sim.engine.MachinePlan;
 import io.murmur.sim.engine.Plan;
 import io.murmur.sim.engine.TimingKind;
@@ -26,13 +27,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the name or path with which the run is replayed
  * @param agents the initial number of agents
- * @param places the maximum number of agents, including those that join later; at least {@code agents}
+ * @param places the maximum number of agents, including those that join later, but not the jobs; at least
+ *     {@code agents}
  * @param fanout peers contacted per round; 0 lets the agents tune it
  * @param seed the default random seed, which an option can override
  * @param roundsMax the maximum length of the run
  * @param summary a human-readable description of the expected outcome; may be empty
  * @param program what every agent runs, or {@link ProgramPlan#NONE}
  * @param machines the machines on which the agents run, or {@link MachinePlan#NONE}
+ * @param jobs the members that come and go, or {@link JobPlan#NONE}
  */
 public record Scenario(
         String name,
@@ -53,7 +56,8 @@ public record Scenario(
         FactPlan facts,
         List<Operation> operations,
         ProgramPlan program,
-        MachinePlan machines) {
+        MachinePlan machines,
+        JobPlan jobs) {
     /** The name of the default scenario, which has no file. */
     public static final String UPDATE = "update";
 
@@ -73,6 +77,9 @@ public record Scenario(
     public Scenario {
         if (agents < 1 || agents > AGENTS_MAX || places < agents || places > AGENTS_MAX) {
             throw new IllegalArgumentException(agents + " agents in " + places + " places");
+        }
+        if (jobs.count() > AGENTS_MAX - places) {
+            throw new IllegalArgumentException("agents and jobs together may be at most " + AGENTS_MAX);
         }
         if (roundsMax < 1 || fanout < 0) {
             throw new IllegalArgumentException("fanout " + fanout + ", at most " + roundsMax + " rounds");
@@ -152,7 +159,8 @@ public record Scenario(
                 FactPlan.NONE,
                 List.of(),
                 ProgramPlan.NONE,
-                MachinePlan.NONE);
+                MachinePlan.NONE,
+                JobPlan.NONE);
     }
 
     /** Returns the default scenario: a random agent writes one update, and the run ends when all agents have it. */
@@ -236,6 +244,9 @@ public record Scenario(
         if (program.isSet()) {
             throw new IllegalArgumentException("a program cannot start in a saved swarm");
         }
+        if (jobs.isSet() || others.jobs.isSet()) {
+            throw new IllegalArgumentException("a saved swarm cannot start another scenario if either has jobs");
+        }
         Network links = others.network;
         return new Scenario(
                 name,
@@ -263,7 +274,8 @@ public record Scenario(
                 others.facts,
                 operations,
                 program,
-                others.machines);
+                others.machines,
+                jobs);
     }
 
     public Scenario withProgram(ProgramPlan another) {
@@ -354,9 +366,19 @@ public record Scenario(
         return topology == Topology.FLAT ? null : tuning.hierarchy();
     }
 
+    /** Returns the number of places, including one for each job. */
+    public int capacity() {
+        return places + jobs.count();
+    }
+
+    /** Returns the most agents that can run at once. */
+    public int peak() {
+        return places + jobs.peak();
+    }
+
     /** Returns whether agents publish facts, or are asked to do anything. */
     public boolean hasOperations() {
-        return facts.perAgent() > 0 || !operations.isEmpty() || expectations.omittedRoundsMax() > 0;
+        return facts.perAgent() > 0 || jobs.isSet() || !operations.isEmpty() || expectations.omittedRoundsMax() > 0;
     }
 
     /** Returns whether latencies are set, but the timing ignores them. */
@@ -373,7 +395,7 @@ public record Scenario(
 
     /** Returns whether the set of running agents never changes. */
     public boolean hasFixedPopulation() {
-        return bootstrap != Bootstrap.SEEDS && faults.stream().noneMatch(Fault::changesPopulation);
+        return bootstrap != Bootstrap.SEEDS && !jobs.isSet() && faults.stream().noneMatch(Fault::changesPopulation);
     }
 
     /**
@@ -381,7 +403,7 @@ public record Scenario(
      * datagrams are lost or delayed, if half of all agents crash, or if members are Byzantine.
      */
     public boolean degradesLocalHealth() {
-        double crashes = faults.stream().mapToDouble(this::crashes).sum();
+        double crashes = faults.stream().mapToDouble(this::crashes).sum() + jobs.killed() * jobs.peak();
         return network.lossMax() > 0
                 || machines.isSet()
                 || network.bandwidth() > 0
@@ -402,8 +424,13 @@ public record Scenario(
                 : IntStream.range(0, agents).filter(area::contains).count();
     }
 
-    /** Returns the first round after all faults. A permanent one counts with its start. */
+    /** Returns the first round after all faults and jobs. */
     public int faultsEnd() {
+        return Math.max(lastFaultEnd(), jobs.end());
+    }
+
+    /** Returns the first round after all faults. A permanent one counts with its start. */
+    public int lastFaultEnd() {
         return faults.stream()
                 .mapToInt(fault -> fault.isPermanent() ? fault.from() : fault.to())
                 .max()

@@ -59,6 +59,7 @@ final class ScenarioBuilder {
                 base.facts(),
                 base.operations(),
                 program,
-                base.machines());
+                base.machines(),
+                base.jobs());
     }
 }

@@ -33,7 +33,7 @@ final class ScenarioKeys {
                     "as needed",
                     1,
                     AGENTS_MAX,
-                    "the maximum number of agents, including those that join; required if a `join` has a `share`",
+                    "the maximum number of agents, including those that join, but not jobs; required if a `join` has a `share`",
                     ScenarioKeys::places)
             .omittedIf(Scenario.class, scenario -> scenario.places() == scenario.agents());
     static final Key<Integer> ROUNDS = Key.integer(
@@ -241,6 +241,7 @@ final class ScenarioKeys {
             NetworkKeys.KEY,
             Key.nested(MachineKeys.MACHINES, ""),
             Key.nested(WORKLOAD, ""),
+            Key.nested(JobKeys.JOBS, ""),
             Key.nested(ProgramKeys.PROGRAM, ""),
             OperationKeys.FACTS_KEY,
             OperationKeys.KEY,

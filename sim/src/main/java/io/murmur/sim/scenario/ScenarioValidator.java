@@ -1,5 +1,6 @@
 package io.murmur.sim.scenario;
 
+import io.murmur.sim.engine.JobPlan;
 import io.murmur.sim.engine.MachinePlan;
 import io.murmur.sim.merging.MergingPlan;
 import io.murmur.sim.network.Regions;
@@ -28,6 +29,7 @@ final class ScenarioValidator {
         validator.faults(listed);
         validator.machines();
         validator.workload();
+        validator.jobs();
         validator.expectations();
         validator.problems.addAll(OperationValidator.problems(scenario));
         return List.copyOf(validator.problems);
@@ -98,6 +100,16 @@ final class ScenarioValidator {
         }
         if ((writes() || merging.perRound() > 0) && scenario.workload().from() >= scenario.roundsMax()) {
             problems.add("workload begins at round " + scenario.workload().from() + ", but " + end());
+        }
+    }
+
+    private void jobs() {
+        JobPlan jobs = scenario.jobs();
+        int needed = scenario.faultsEnd() + JobPlan.FORGET_ROUNDS;
+        if (!jobs.isSet() && !jobs.equals(JobPlan.NONE)) {
+            problems.add("jobs starts none: give it perRound");
+        } else if (jobs.isSet() && needed > scenario.roundsMax()) {
+            problems.add("jobs are checked until round " + needed + ", but " + end());
         }
     }
 

@@ -49,6 +49,7 @@ class ElectedStartScenarioTest {
                 FactPlan.NONE,
                 0,
                 MachinePlan.NONE,
+                JobPlan.NONE,
                 List.of(),
                 null,
                 null);

@@ -66,6 +66,7 @@ final class LagTest {
                 FactPlan.NONE,
                 0,
                 new MachinePlan(perMachine, 2, false, 1 << 20, 1, 10, 10, 10, 10, 10, 10),
+                JobPlan.NONE,
                 List.of(),
                 null,
                 null);

@@ -79,6 +79,7 @@ final class SmallTree implements AutoCloseable {
                 FactPlan.NONE,
                 0,
                 MachinePlan.NONE,
+                JobPlan.NONE,
                 List.of(),
                 null,
                 null));

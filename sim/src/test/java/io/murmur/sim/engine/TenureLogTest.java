@@ -62,6 +62,7 @@ final class TenureLogTest {
                 FactPlan.NONE,
                 0,
                 scenario.machines(),
+                JobPlan.NONE,
                 List.of(),
                 null,
                 null);

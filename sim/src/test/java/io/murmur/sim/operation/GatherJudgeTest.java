@@ -17,6 +17,7 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.sim.engine.EventSink;
+import io.murmur.sim.engine.JobPlan;
 import io.murmur.sim.engine.MachinePlan;
 import io.murmur.sim.engine.Plan;
 import io.murmur.sim.engine.Population;
@@ -66,6 +67,7 @@ class GatherJudgeTest {
                 facts,
                 0,
                 MachinePlan.NONE,
+                JobPlan.NONE,
                 List.of(),
                 null,
                 null);

@@ -40,6 +40,7 @@ class ScenarioKeysPageTest {
                 OperationKeys.FACTS,
                 NetworkKeys.NETWORK,
                 MachineKeys.MACHINES,
+                JobKeys.JOBS,
                 ExpectationKeys.EXPECTATIONS)) {
             mappings.add(new Mapping(group.name() + ": {zzz: 1}", group.keys()));
         }
