@@ -18,6 +18,7 @@ import io.murmur.sidecar.feature.enrol.TokenTerms;
 import java.io.Console;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  murmur invite",
             "  (umask 077; murmur invite --uses 500 --ttl 2h > join.token)",
+            "  murmur invite --ephemeral",
             "  murmur invite list"
         },
         subcommands = {InviteCommand.ListTokens.class, InviteCommand.Enrolled.class, InviteCommand.Delete.class})
@@ -44,14 +46,20 @@ public final class InviteCommand extends ApiCommand {
     @Option(
             names = "--uses",
             paramLabel = "N",
-            description = "How many agents it may enrol, or unlimited (default: ${DEFAULT-VALUE}).")
-    private String uses = "1";
+            description = "How many agents it may enrol, or unlimited (default: 1).")
+    private @Nullable String uses;
 
     @Option(
             names = "--ttl",
             paramLabel = "DURATION",
-            description = "How long it is valid, or never to end (default: ${DEFAULT-VALUE}).")
-    private String ttl = "1d";
+            description = "How long it is valid, or never to end (default: 1d).")
+    private @Nullable String ttl;
+
+    @Option(
+            names = "--ephemeral",
+            description = "For jobs and sandboxes, which never return: their passports last an hour, and are renewed"
+                    + " only with the token. The defaults become --uses unlimited --ttl never.")
+    private boolean ephemeral;
 
     @Option(
             names = "--address",
@@ -61,10 +69,12 @@ public final class InviteCommand extends ApiCommand {
 
     @Override
     public Integer call() throws JoinException {
-        if (!uses.matches("unlimited|[-+]?\\d+")) {
+        if (uses != null && !uses.matches("unlimited|[-+]?\\d+")) {
             throw new Failure(Failure.MISUSE, "--uses must be a number, or unlimited");
         }
-        String query = "?uses=" + Client.escaped(uses) + "&ttl=" + Client.escaped(ttl)
+        String query = "?uses=" + Client.escaped(Objects.requireNonNullElse(uses, ephemeral ? "unlimited" : "1"))
+                + (ttl == null ? "" : "&ttl=" + Client.escaped(ttl))
+                + (ephemeral ? "&ephemeral=true" : "")
                 + (address == null ? "" : "&address=" + Client.escaped(address));
         JoinTokenDocument token = show(
                 client().post(PATH + query, new byte[0]),
@@ -74,7 +84,8 @@ public final class InviteCommand extends ApiCommand {
             // Where the token goes to a file or a script, standard error may go to a log.
             out().flush();
             warn(JoinToken.parse(String.valueOf(token.token())).describeSeeds());
-            warn("on each new machine, run: murmur join " + (isAtTerminal() ? token.token() : "TOKEN"));
+            String join = "murmur join " + (isAtTerminal() ? token.token() : "TOKEN");
+            warn(ephemeral ? "in each job, run: " + join + " -- COMMAND" : "on each new machine, run: " + join);
         }
         Enrolments.issuers(client()).relayed().forEach(this::warn);
         return 0;
@@ -91,7 +102,7 @@ public final class InviteCommand extends ApiCommand {
         @Override
         public Integer call() {
             show(client().get(PATH), JoinTokensDocument.class, (all, out) -> {
-                Table table = new Table("ID", "USED", "USES", "UNTIL");
+                Table table = new Table("ID", "USED", "USES", "UNTIL", "MEMBERS");
                 for (JoinTokenDocument token : all.tokens()) {
                     boolean limited = token.uses() != TokenTerms.UNLIMITED;
                     table.row(
@@ -100,7 +111,8 @@ public final class InviteCommand extends ApiCommand {
                             limited ? Integer.toString(token.uses()) : "unlimited",
                             token.untilMillis() == JoinTokenDocuments.NEVER
                                     ? "never"
-                                    : Display.time(token.untilMillis()));
+                                    : Display.time(token.untilMillis()),
+                            token.ephemeral() == null ? "lasting" : "ephemeral");
                 }
                 table.print(out);
                 Enrolments.warnIfPending(all.pendingMillis(), this::warn);

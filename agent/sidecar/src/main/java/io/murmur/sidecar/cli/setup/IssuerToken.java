@@ -10,7 +10,6 @@ import io.murmur.sidecar.feature.enrol.Grant;
 import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.feature.enrol.JoinTokens;
 import io.murmur.sidecar.feature.enrol.TokenAddresses;
-import io.murmur.sidecar.feature.enrol.TokenTerms;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.DelegationFile;
 import io.murmur.sidecar.trust.authority.InitialCapacity;
@@ -109,9 +108,7 @@ record IssuerToken(
             SwarmFile.CAPACITY.create(directory.resolve(InitialCapacity.NAME), capacity);
         }
         TokenAddresses.saveNames(directory, token);
-        JoinTokens.install(
-                directory,
-                new TokenTerms(token.key().publicKey(), OwnerKey.idOf(authority), token.untilMillis(), uses, true));
+        JoinTokens.install(directory, token.terms(authority, uses));
     }
 
     /** Omits the secrets. */

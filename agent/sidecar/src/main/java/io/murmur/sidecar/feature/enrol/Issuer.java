@@ -156,6 +156,15 @@ final class Issuer {
         LOG.log(
                 renewed == null || trust.hasLapsed(renewed) ? Logger.Level.INFO : Logger.Level.DEBUG,
                 "issued a passport to " + describe(from, request));
+        if (renewed == null && isEphemeral(request)) {
+            return Credential.issueEphemeral(
+                    key,
+                    current,
+                    request.key(),
+                    request.name(),
+                    request.token(),
+                    trust.clock().millis());
+        }
         List<Bytes> issuers = renewed == null ? List.of() : renewed.issuers();
         return Credential.issue(
                 key,
@@ -164,6 +173,11 @@ final class Issuer {
                 request.name(),
                 issuers,
                 trust.clock().millis());
+    }
+
+    private boolean isEphemeral(Application request) {
+        JoinTokens.Status token = tokens.find(request.token());
+        return token == null || token.ephemeral(); // it may have been dropped since the request was admitted
     }
 
     /** Counts a request that proves no token or passport. It is not logged, because anyone can send it. */

@@ -29,8 +29,9 @@ import java.util.zip.CRC32;
  * @param fingerprint identifies the swarm's authority; empty in a token that works only together with the swarm's key
  * @param untilMillis its end, exclusive, in milliseconds since 1970, or {@link #NO_END}. The issuer's record decides
  * @param seeds gossip addresses or names of issuers
+ * @param ephemeral whether it enrols ephemeral members. The issuer's record decides
  */
-public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<HostPort> seeds) {
+public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<HostPort> seeds, boolean ephemeral) {
     /** The end of a token that has none, or does not state it. */
     public static final long NO_END = TokenTerms.NEVER;
 
@@ -54,7 +55,7 @@ public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<
 
     /** Creates a token that works only together with the swarm's key. */
     public JoinToken(OwnerKey key, HostPort issuer) {
-        this(key, Bytes.NONE, NO_END, List.of(issuer));
+        this(key, Bytes.NONE, NO_END, List.of(issuer), false);
     }
 
     /**
@@ -71,7 +72,13 @@ public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<
                 key,
                 fingerprintOf(authority),
                 untilMillis,
-                seeds.stream().distinct().limit(SEEDS_MAX).toList());
+                seeds.stream().distinct().limit(SEEDS_MAX).toList(),
+                false);
+    }
+
+    /** Returns this token, which must deliver keys, as one for ephemeral members. */
+    public JoinToken asEphemeral() {
+        return new JoinToken(key, fingerprint, untilMillis, seeds, true);
     }
 
     static Bytes fingerprintOf(Bytes authority) {
@@ -130,7 +137,8 @@ public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<
                     OwnerKey.of(from.bytes(OwnerKey.SECRET_BYTES).toArray(), new Hasher()),
                     from.bytes(FINGERPRINT_BYTES),
                     from.u64(),
-                    from.list(from.u8(), seed -> HostPort.parse(seed.text(SEED_BYTES_MAX))));
+                    from.list(from.u8(), seed -> HostPort.parse(seed.text(SEED_BYTES_MAX))),
+                    from.remaining() > Integer.BYTES);
             // The encoding is canonical, so this checks the length and the checksum.
             if (!token.seeds.isEmpty() && token.text().equals(DELIVERING_PREFIX + digits)) {
                 return token;
@@ -195,6 +203,11 @@ public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<
         return key.id();
     }
 
+    /** Returns what an issuer stores. */
+    public TokenTerms terms(Bytes authority, int uses) {
+        return new TokenTerms(key.publicKey(), OwnerKey.idOf(authority), untilMillis, uses, deliversKeys(), ephemeral);
+    }
+
     /** Returns a line for operators, who cannot read the addresses in the token's text. */
     public String describeSeeds() {
         return "the token leads to " + seeds.stream().map(HostPort::toString).collect(Collectors.joining(", "))
@@ -213,6 +226,9 @@ public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<
                 .u64(untilMillis)
                 .u8(seeds.size());
         seeds.forEach(seed -> fields.text(seed.toString()));
+        if (ephemeral) {
+            fields.u8(1); // release 0.7, which has no ephemeral members, rejects the token
+        }
         RecordWriter to = new RecordWriter()
                 .u16(Short.BYTES + fields.length() + Integer.BYTES)
                 .bytes(fields.toBytes());

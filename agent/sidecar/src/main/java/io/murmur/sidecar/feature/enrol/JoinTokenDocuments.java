@@ -19,6 +19,7 @@ public final class JoinTokenDocuments {
      * @param uses how many agents it may enrol; 2147483647 if unlimited
      * @param used how many agents it has enrolled at all issuers; 0 if its uses are unlimited
      * @param deliversKeys whether it gives its holder the swarm's keys, so that `murmur join` needs nothing else
+     * @param ephemeral true if it enrols ephemeral members; absent otherwise
      * @param token the secret, for `murmur join` or `security.joinToken`; only in the response that creates it
      */
     public record JoinTokenDocument(
@@ -27,6 +28,7 @@ public final class JoinTokenDocuments {
             int uses,
             int used,
             @Nullable Boolean deliversKeys,
+            @Nullable Boolean ephemeral,
             @Nullable String token) {
         static JoinTokenDocument of(JoinTokens.Status status, @Nullable String token) {
             return new JoinTokenDocument(
@@ -35,6 +37,7 @@ public final class JoinTokenDocuments {
                     status.uses(),
                     status.used(),
                     status.deliversKeys(),
+                    status.ephemeral() ? true : null,
                     token);
         }
     }

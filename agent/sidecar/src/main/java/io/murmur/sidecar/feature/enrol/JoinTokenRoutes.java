@@ -3,6 +3,7 @@ package io.murmur.sidecar.feature.enrol;
 import io.murmur.config.HostPort;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.ApiRequest;
@@ -50,6 +51,10 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
     private static final Parameter LIMITED_USES = new Parameter("uses", false, "", LIMITS, "1");
     private static final Parameter LIMITED_TTL =
             Parameter.duration("ttl", "", Duration.ofSeconds(1), Duration.ofDays(Delegation.DAYS_MAX), "1d");
+    private static final Parameter EPHEMERAL = Parameter.flag(
+            "ephemeral",
+            "Whether it enrols ephemeral members, whose passports last an hour and are renewed only with the token."
+                    + " Changes the defaults of `uses` and `ttl` to `unlimited` and `never`.");
     private static final Parameter ADDRESS = Parameter.query(
             "address",
             "The host and gossip port at which new agents reach this one. By default, its advertised address.");
@@ -66,7 +71,7 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
                         .role(AccessRole.ADMIN)
                         .summary(
                                 "Creates a join token, which new agents exchange for passports at any issuer of this agent's principal.")
-                        .parameters(USES, TTL, ADDRESS)
+                        .parameters(USES, TTL, EPHEMERAL, ADDRESS)
                         .responds(JoinTokenDocument.class)
                         .problems(ProblemKind.NOT_AN_ISSUER, ProblemKind.FULL, ProblemKind.NOT_SAVED),
                 Route.get(PATH, _ -> list())
@@ -91,8 +96,11 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
 
     private ApiResponse create(ApiRequest request) throws ApiException {
         long nowMillis = System.currentTimeMillis();
-        int uses = UNLIMITED.equals(request.sent(USES)) ? TokenTerms.UNLIMITED : request.number(LIMITED_USES);
-        long untilMillis = NEVER.equals(request.sent(TTL))
+        boolean ephemeral = Boolean.parseBoolean(request.choice(EPHEMERAL));
+        int uses = UNLIMITED.equals(request.sent(USES)) || (ephemeral && request.sent(USES) == null)
+                ? TokenTerms.UNLIMITED
+                : request.number(LIMITED_USES);
+        long untilMillis = NEVER.equals(request.sent(TTL)) || (ephemeral && request.sent(TTL) == null)
                 ? TokenTerms.NEVER
                 : nowMillis + request.duration(LIMITED_TTL).toMillis();
         List<HostPort> addresses = addresses(request);
@@ -101,10 +109,13 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
         OwnerKey secret = OwnerKey.generate(new SecureRandom(), new Hasher());
         JoinToken token = node.config().security().deliverKey()
                 ? JoinToken.of(secret, own.trust().authority(), untilMillis, seeds(addresses, own, delegation))
-                : new JoinToken(secret, addresses.getFirst());
+                : new JoinToken(secret, Bytes.NONE, untilMillis, addresses, false);
+        if (ephemeral && !token.deliversKeys()) {
+            throw ApiException.badRequest("an ephemeral token needs an issuer with security.deliverKey");
+        }
+        token = ephemeral ? token.asEphemeral() : token;
         try {
-            JoinTokens.Status added =
-                    own.tokens().add(secret.publicKey(), untilMillis, uses, token.deliversKeys(), nowMillis);
+            JoinTokens.Status added = own.tokens().add(token.terms(own.trust().authority(), uses), nowMillis);
             if (added == null) {
                 throw new ApiException(
                         ProblemKind.FULL,

@@ -76,7 +76,15 @@ public final class JoinTokens {
      * @param deliversKeys whether its holder may receive the swarm's keys
      * @param deleted whether it was deleted, or its authority was replaced
      */
-    record Status(long id, Bytes key, long untilMillis, int uses, int used, boolean deliversKeys, boolean deleted) {}
+    record Status(
+            long id,
+            Bytes key,
+            long untilMillis,
+            int uses,
+            int used,
+            boolean deliversKeys,
+            boolean ephemeral,
+            boolean deleted) {}
 
     /**
      * Loads the tokens in a directory, which need not exist. A token whose files are unreadable enrols nobody.
@@ -136,13 +144,11 @@ public final class JoinTokens {
     /** Adds a token that delivers no keys. Returns null if that would exceed a limit. */
     @Nullable
     Status add(Bytes key, long untilMillis, int uses, long nowMillis) throws IOException {
-        return add(key, untilMillis, uses, false, nowMillis);
+        return add(new TokenTerms(key, authorityId(), untilMillis, uses, false), nowMillis);
     }
 
-    /** Adds a token of the current authority. Returns null if that would exceed a limit. */
-    synchronized @Nullable Status add(Bytes key, long untilMillis, int uses, boolean deliversKeys, long nowMillis)
-            throws IOException {
-        TokenTerms terms = new TokenTerms(key, authorityId(), untilMillis, uses, deliversKeys);
+    /** Adds a token. Returns null if that would exceed a limit. */
+    synchronized @Nullable Status add(TokenTerms terms, long nowMillis) throws IOException {
         long allUses = Stream.concat(validFrom(self, nowMillis), Stream.of(terms))
                 .filter(TokenTerms::isLimited)
                 .mapToLong(TokenTerms::uses)
@@ -206,6 +212,7 @@ public final class JoinTokens {
                 terms.uses(),
                 token.used(),
                 terms.deliversKeys(),
+                terms.ephemeral(),
                 token.isDeleted() || terms.authority() != authorityId());
     }
 

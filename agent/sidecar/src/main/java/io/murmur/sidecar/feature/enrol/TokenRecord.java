@@ -25,6 +25,9 @@ record TokenRecord(
     static final int SOURCES_MAX = 8;
     private static final int FORMAT = 1;
 
+    /** The same fields. An issuer of release 0.7 ignores it, and so gives out no lasting passport for the token. */
+    private static final int EPHEMERAL_FORMAT = 2;
+
     /**
      * The uses at one issuer. Both numbers only grow.
      *
@@ -103,7 +106,7 @@ record TokenRecord(
 
     RecordWriter write() {
         RecordWriter to = new RecordWriter()
-                .u8(FORMAT)
+                .u8(terms.ephemeral() ? EPHEMERAL_FORMAT : FORMAT)
                 .bytes(terms.key())
                 .u64(terms.authority())
                 .u64(terms.untilMillis())
@@ -121,9 +124,15 @@ record TokenRecord(
 
     /** Reads a record, which is valid only if the reader ends complete. */
     static TokenRecord read(RecordReader from) {
-        from.check(from.u8() == FORMAT);
+        int format = from.u8();
+        from.check(format == FORMAT || format == EPHEMERAL_FORMAT);
         TokenTerms terms = new TokenTerms(
-                from.bytes(SignatureCheck.PUBLIC_KEY_BYTES), from.u64(), from.u64(), from.u32(), from.u8() == 1);
+                from.bytes(SignatureCheck.PUBLIC_KEY_BYTES),
+                from.u64(),
+                from.u64(),
+                from.u32(),
+                from.u8() == 1,
+                format == EPHEMERAL_FORMAT);
         long deletedMillis = from.u64();
         boolean longLived = from.u8() == 1;
         from.check(terms.untilMillis() > 0 && terms.uses() > 0 && deletedMillis > 0);

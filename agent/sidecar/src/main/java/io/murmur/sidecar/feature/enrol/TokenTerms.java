@@ -11,10 +11,17 @@ import io.murmur.sidecar.trust.security.OwnerKey;
  * @param untilMillis its end, exclusive, in milliseconds since 1970, or {@link #NEVER}
  * @param uses how many agents it may enrol, or {@link #UNLIMITED}
  * @param deliversKeys whether its holder may receive the swarm's keys
+ * @param ephemeral whether its passports last an hour, and are renewed only with the token
  */
-public record TokenTerms(Bytes key, long authority, long untilMillis, int uses, boolean deliversKeys) {
+public record TokenTerms(
+        Bytes key, long authority, long untilMillis, int uses, boolean deliversKeys, boolean ephemeral) {
     public static final long NEVER = Long.MAX_VALUE;
     public static final int UNLIMITED = Integer.MAX_VALUE;
+
+    /** Creates the terms of a token for lasting members. */
+    public TokenTerms(Bytes key, long authority, long untilMillis, int uses, boolean deliversKeys) {
+        this(key, authority, untilMillis, uses, deliversKeys, false);
+    }
 
     /** Returns the number under which issuers list the token. */
     public long id() {
@@ -32,6 +39,7 @@ public record TokenTerms(Bytes key, long authority, long untilMillis, int uses, 
                 authority,
                 Math.min(untilMillis, other.untilMillis),
                 Math.min(uses, other.uses),
-                deliversKeys && other.deliversKeys);
+                deliversKeys && other.deliversKeys,
+                ephemeral || other.ephemeral);
     }
 }

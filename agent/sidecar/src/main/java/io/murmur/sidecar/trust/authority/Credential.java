@@ -11,7 +11,9 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.trust.security.OwnerKey;
+import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,16 +24,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param delegation null if the authority signed the passport
  * @param formerIssuers the other issuers of the passports that this one renews, the most recent first. Without them,
- *     the holder of a stolen issuer could renew its passports elsewhere, and keep them after the revocation
+ *     the holder of a stolen issuer could renew its passports elsewhere, and keep them after the revocation. An ephemeral passport has none, and names its token there: release 0.7 accepts no new field, and takes that for an issuer that nobody has revoked
  */
 public record Credential(Passport passport, @Nullable Delegation delegation, List<Bytes> formerIssuers) {
     /** The maximum length of the encoding. */
     public static final int BYTES_MAX = 600;
 
+    /** The longest lifetime of an ephemeral passport. */
+    public static final Duration EPHEMERAL_LIFETIME = Duration.ofHours(1);
+
     /** As many as fit {@link #BYTES_MAX} with the longest name and principal. */
     static final int FORMER_ISSUERS_MAX = 5;
 
     private static final int DELEGATED = 2;
+
+    /** Precedes the id of an ephemeral passport's token, which together are as long as a key. */
+    private static final Bytes EPHEMERAL = Bytes.utf8("murmur ephemeral token: ");
 
     /** Wraps a passport that the authority signed. */
     public static Credential of(Passport passport) {
@@ -53,6 +61,9 @@ public record Credential(Passport passport, @Nullable Delegation delegation, Lis
             long nowMillis) {
         long fromMillis = nowMillis - Authority.CLOCK_SKEW.toMillis();
         long untilMillis = nowMillis + Math.min(delegation.lifetimeMillis(), delegation.untilMillis() - nowMillis);
+        if (earlierIssuers.stream().anyMatch(Credential::namesToken)) {
+            untilMillis = Math.min(untilMillis, nowMillis + EPHEMERAL_LIFETIME.toMillis());
+        }
         List<Bytes> former = earlierIssuers.stream()
                 .filter(other -> !other.equals(delegation.issuer()))
                 .limit(FORMER_ISSUERS_MAX)
@@ -60,6 +71,36 @@ public record Credential(Passport passport, @Nullable Delegation delegation, Lis
         Passport unsigned = new Passport(key, 0, name, delegation.principal(), 0, fromMillis, untilMillis, Bytes.NONE);
         Hash subject = new Credential(unsigned, delegation, former).subject(delegation, new Hasher());
         return new Credential(unsigned.signed(issuer.sign(subject)), delegation, former);
+    }
+
+    /** Issues a passport to the holder of an ephemeral token. */
+    public static Credential issueEphemeral(
+            OwnerKey issuer, Delegation delegation, Bytes key, String name, long token, long nowMillis) {
+        Bytes mark = new RecordWriter().bytes(EPHEMERAL).u64(token).toBytes();
+        return issue(issuer, delegation, key, name, List.of(mark), nowMillis);
+    }
+
+    private static boolean namesToken(Bytes former) {
+        return former.part(0, EPHEMERAL.length()).equals(EPHEMERAL);
+    }
+
+    /** Returns the id of the token of an ephemeral passport; empty for a lasting one. */
+    public OptionalLong token() {
+        return formerIssuers.stream()
+                .filter(Credential::namesToken)
+                .mapToLong(mark -> new RecordReader(mark.part(EPHEMERAL.length(), Long.BYTES)).u64())
+                .findFirst();
+    }
+
+    public boolean isEphemeral() {
+        return token().isPresent();
+    }
+
+    /** Returns when agents stop admitting the passport. An issuer of release 0.7 may have extended an ephemeral one. */
+    public long admittedUntilMillis() {
+        return isEphemeral()
+                ? Math.min(passport.untilMillis(), issuedMillis() + EPHEMERAL_LIFETIME.toMillis())
+                : Math.min(passport.untilMillis(), Long.MAX_VALUE / 2) + OwnPassport.GRACE.toMillis();
     }
 
     /** Returns when the passport was issued, in milliseconds since 1970. Its start is backdated. */

@@ -106,7 +106,7 @@ final class AdmissionWorld implements AutoCloseable {
         long until = lasting ? TokenTerms.NEVER : now + Duration.ofDays(1).toMillis();
         JoinToken token = JoinToken.of(
                 TestIssuer.newKey(), world.trust.authority(), until, List.of(new HostPort("127.0.0.1", 1)));
-        var _ = at.issuing().tokens.add(token.key().publicKey(), until, TokenTerms.UNLIMITED, true, now);
+        var _ = at.issuing().tokens.add(token.terms(world.trust.authority(), TokenTerms.UNLIMITED), now);
         tokens.add(token);
     }
 

@@ -131,7 +131,7 @@ final class TestIssuer {
                 world.trust.authority(),
                 now + Duration.ofDays(1).toMillis(),
                 seeds.length == 0 ? List.of(new HostPort("127.0.0.1", 1)) : List.of(seeds));
-        assertNotNull(tokens.add(token.key().publicKey(), token.untilMillis(), uses, true, now));
+        assertNotNull(tokens.add(token.terms(world.trust.authority(), uses), now));
         return token;
     }
 
