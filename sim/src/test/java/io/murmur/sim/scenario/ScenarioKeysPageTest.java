@@ -75,6 +75,7 @@ class ScenarioKeysPageTest {
                 "network",
                 "machines",
                 "workload",
+                "jobs",
                 "program",
                 "facts",
                 "operations",
@@ -100,7 +101,9 @@ class ScenarioKeysPageTest {
                 .replaceAll("(?m)^( *)#(?=\\S)", "$1")
                 .replace("topology: flat\n", TREE)
                 .replace("timing: lockstep\n", "timing: network\n")
-                .replace("  agents: 0\n", "  agents: 10\n");
+                .replace("  agents: 0\n", "  agents: 10\n")
+                .replace("  perRound: 0\n", "  perRound: 1\n")
+                .replace("roundsMax: 100\n", "roundsMax: 2000\n");
         Scenario scenario = parse(all);
         assertEquals(
                 FaultKeys.KINDS.size(),
