@@ -222,7 +222,8 @@ class SecurityIT {
                         parsed.key(),
                         parsed.fingerprint(),
                         parsed.untilMillis(),
-                        List.of(issuer.node().config().agent().bind()))
+                        List.of(issuer.node().config().agent().bind()),
+                        false)
                 .text();
     }
 
@@ -287,7 +288,8 @@ class SecurityIT {
                         both.key(),
                         both.fingerprint(),
                         both.untilMillis(),
-                        both.seeds().subList(0, 1))
+                        both.seeds().subList(0, 1),
+                        false)
                 .text();
         swarm.setUp("pod", "join", atBen).expect(0);
         swarm.leave(ben);
