@@ -2407,7 +2407,7 @@ paths:
         - name: status
           in: query
           required: false
-          description: "Selects the members that are `live` (alive or suspect), or `dead`."
+          description: "Selects the members that are `live` (alive or suspect), or `dead` and not ephemeral."
           schema:
             type: string
             enum:
@@ -7048,6 +7048,16 @@ paths:
           schema:
             type: string
             default: 1d
+        - name: ephemeral
+          in: query
+          required: false
+          description: "Whether it enrols ephemeral members, whose passports last an hour and are renewed only with the token. Changes the defaults of `uses` and `ttl` to `unlimited` and `never`."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
         - name: address
           in: query
           required: false
@@ -8922,6 +8932,9 @@ components:
         deliversKeys:
           type: boolean
           description: "whether it gives its holder the swarm's keys, so that `murmur join` needs nothing else"
+        ephemeral:
+          type: boolean
+          description: true if it enrols ephemeral members; absent otherwise
         token:
           type: string
           description: "the secret, for `murmur join` or `security.joinToken`; only in the response that creates it"

@@ -50,6 +50,8 @@ issuer:
 # With issuers, the ConfigMap RELEASE-murmur-sidecar has a patch that adds an agent to the pods of your own workloads.
 # A sidecar has the resources and javaOptions of `agent`, and at most the disk space of an issuer.
 sidecar:
+  # Sidecars join as ephemeral members, for which nobody waits once their pods are gone. The Secret needs ephemeral.token.
+  ephemeral: false
   config: {}   # it takes `config` too, except for the section `api`
 
 # One agent on every node. Pods reach their node's agent at http://RELEASE-murmur:7947.

@@ -9,6 +9,9 @@ agent:
   bind: 0.0.0.0:7946
   join: [{{ include "murmur.issuerAddress" . | quote }}]
 api:
+  {{- if (.Values.sidecar).ephemeral }}
+  bind: 127.0.0.1:7947
+  {{- end }}
   health: 0.0.0.0:7949
   socket: /run/murmur/api.sock
 {{- if .Values.metrics }}
@@ -21,7 +24,7 @@ telemetry:
 {{- end }}
 
 {{/*
-What a sidecar adds to a pod template. It leaves the security context unchanged, and needs only join.token from the pod's namespace.
+What a sidecar adds to a pod template. It leaves the security context unchanged, and needs only its token from the pod's namespace.
 Its token is in a variable, because a file would need the pod's fsGroup.
 */}}
 {{- define "murmur.sidecar" -}}
@@ -46,12 +49,14 @@ spec:
       args:
         - join
         - --join={{ include "murmur.issuerAddress" . }}
+        {{- if not $own.ephemeral }}
         - --dir=/var/lib/murmur
+        {{- end }}
         - --config=/etc/murmur/config/murmur.yaml
         - --timeout=0
       env:
         - name: MURMUR_JOIN_TOKEN
-          valueFrom: {secretKeyRef: {name: {{ quote .Values.secret }}, key: join.token}}
+          valueFrom: {secretKeyRef: {name: {{ quote .Values.secret }}, key: {{ ternary "ephemeral.token" "join.token" (default false $own.ephemeral) }}}}
         {{- include "murmur.variables" (dict "root" . "component" "sidecar" "name" "metadata.name" "javaOptions" .Values.agent.javaOptions) | nindent 8 }}
       ports:
         - {name: murmur-gossip, containerPort: 7946, protocol: UDP}
@@ -63,11 +68,15 @@ spec:
       startupProbe: {httpGet: {path: /v1/health/ready, port: 7949}, periodSeconds: 1, timeoutSeconds: 5, failureThreshold: 300}
       livenessProbe: {httpGet: {path: /v1/health/live, port: 7949}, timeoutSeconds: 5}
       volumeMounts:
+        {{- if not $own.ephemeral }}
         - {name: murmur-data, mountPath: /var/lib/murmur}
+        {{- end }}
         - {name: murmur-run, mountPath: /run/murmur}
         - {name: murmur-config, mountPath: /etc/murmur/config, readOnly: true}
   volumes:
+    {{- if not $own.ephemeral }}
     - {name: murmur-data, emptyDir: {sizeLimit: {{ (.Values.issuer.storage).size | default "1Gi" | quote }}}}
+    {{- end }}
     - {name: murmur-run, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
     - name: murmur-config
       downwardAPI:

@@ -24,6 +24,7 @@ import io.murmur.telemetry.trace.TraceAdmission;
  * @param followCeiling the limit on other agents' traces, as a multiple of {@code followsPerSecond}
  * @param variables whether the {@code OTEL_*} variables apply
  * @param traceBuffer the memory for recent spans; 0 keeps none
+ * @param ephemeralMetrics whether an ephemeral agent exports metrics of its own
  */
 public record TelemetryConfig(
         String endpoint,
@@ -38,7 +39,8 @@ public record TelemetryConfig(
         RollupLevel rollup,
         int followCeiling,
         boolean variables,
-        Size traceBuffer)
+        Size traceBuffer,
+        boolean ephemeralMetrics)
         implements Config.Section {
     static final String PORT = "(\\d{1,4}|[1-5]\\d{4}|6[0-4]\\d{3}|65[0-4]\\d\\d|655[0-2]\\d|6553[0-5])";
     /** An at sign in the path is most likely the end of a password with a slash, which would then be shown. */
@@ -90,7 +92,8 @@ public record TelemetryConfig(
                 RollupLevel.NONE,
                 TraceAdmission.CEILING,
                 true,
-                new Size(1 << 20));
+                new Size(1 << 20),
+                false);
     }
 
     /** Omits the endpoint's user and password. */

@@ -287,6 +287,7 @@ final class Features {
         add(Enrolment.of(
                 node,
                 store,
+                admission.passportFile(),
                 admission.authorities(),
                 admission.revocations(),
                 issuerEntries,

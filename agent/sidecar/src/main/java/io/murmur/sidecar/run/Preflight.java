@@ -81,8 +81,11 @@ public final class Preflight {
         if (config.store().dataDir().isEmpty()) {
             rejectIf(config.ledger().enabled(), "ledger.bind needs store.dataDir: the ledger is stored there");
             rejectIf(
-                    !config.security().passport().isEmpty(),
-                    "security.passport needs store.dataDir: without it the agent has a new identity after each restart");
+                    !config.security().passport().isEmpty()
+                            && !(config.ephemeral() && config.security().enrols()),
+                    config.ephemeral()
+                            ? "an ephemeral agent has a new identity, so security.passport needs a join token"
+                            : "security.passport needs store.dataDir: without it the agent has a new identity after each restart");
         } else {
             checkDataDirectory(Path.of(config.store().dataDir()).toAbsolutePath());
         }

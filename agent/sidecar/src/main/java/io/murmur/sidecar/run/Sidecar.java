@@ -32,6 +32,7 @@ import io.murmur.sidecar.host.store.EphemeralStore;
 import io.murmur.sidecar.host.store.Store;
 import io.murmur.sidecar.host.store.StoreException;
 import io.murmur.sidecar.os.health.Troubles;
+import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.security.Keyring;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.telemetry.recent.SpanBuffer;
@@ -42,7 +43,9 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -117,9 +120,13 @@ public final class Sidecar implements AutoCloseable {
         Preflight.check(config);
         Troubles troubles = new Troubles();
         HeapShares heap = heap(config);
-        Store store = open(config, heap, troubles);
+        ConfigSource.Enrolled enrolled = source.enrolled();
+        Store store = enrolled == null
+                ? open(config, heap, troubles)
+                : new EphemeralStore(heap.contentBytes(), enrolled.identity());
         AgentThreads threads = threadsFor.apply(config.transport().sockets());
-        PassportAdmission admission = new PassportAdmission(config.security(), store, troubles, InstantSource.system());
+        PassportAdmission admission = new PassportAdmission(
+                config.security(), store, passports(config, enrolled), troubles, InstantSource.system());
         Features features = new Features(config, heap, store, troubles, admission);
         List<Observer> all = new ArrayList<>(observers);
         all.addAll(features.observers());
@@ -199,6 +206,14 @@ public final class Sidecar implements AutoCloseable {
                         contentBytesMax,
                         Duration.ofNanos(config.store().eraseAfter().nanos()),
                         troubles);
+    }
+
+    /** Returns the passports of an agent that keeps them in memory, or else null. */
+    private static @Nullable Map<Path, Credential> passports(Config config, ConfigSource.@Nullable Enrolled enrolled) {
+        if (enrolled != null) {
+            return new ConcurrentHashMap<>(Map.of(Path.of(config.security().passport()), enrolled.credential()));
+        }
+        return config.ephemeral() ? new ConcurrentHashMap<>() : null;
     }
 
     private void tick() {
@@ -298,6 +313,11 @@ public final class Sidecar implements AutoCloseable {
      * @return false if writes are lost that a peer should have taken
      */
     public boolean leave(Runnable onWaiting) {
+        return leave(onWaiting, !node.config().store().dataDir().isEmpty());
+    }
+
+    /** @param returns whether the agent is expected to start again, so that writes on its disk are not lost */
+    public boolean leave(Runnable onWaiting, boolean returns) {
         long drainNanos = node.config().api().drain().nanos();
         long startNanos = node.nowNanos();
         features.all().forEach(Feature::drain);
@@ -313,12 +333,12 @@ public final class Sidecar implements AutoCloseable {
         if (UnconfirmedWrites.announceWait(node, leaving)) {
             onWaiting.run();
         }
-        boolean lost = leaving.orTimeout(Math.max(handoverNanos, leaveNanos) + STOP_NANOS, TimeUnit.NANOSECONDS)
+        boolean unconfirmed = leaving.orTimeout(Math.max(handoverNanos, leaveNanos) + STOP_NANOS, TimeUnit.NANOSECONDS)
                 .thenApply(handover -> UnconfirmedWrites.report(handover, node.config()))
                 .exceptionally(_ -> UnconfirmedWrites.reportUnknown(node))
                 .join();
         close();
-        return !lost;
+        return returns || !unconfirmed;
     }
 
     /** Stops without notifying the other members. */

@@ -38,7 +38,7 @@ final class UnconfirmedWrites {
         return true;
     }
 
-    /** Logs them, and returns whether they are lost although a peer should have them. */
+    /** Logs them, and returns whether there are any that a peer should have taken. */
     static boolean report(HandedOver handover, Config config) {
         List<String> names = handover.atRisk().stream()
                 .filter(entry -> Entries.isOfApplication(entry) || name(entry).startsWith(REVOCATION))
@@ -67,7 +67,7 @@ final class UnconfirmedWrites {
         } else {
             LOG.log(Logger.Level.WARNING, unconfirmed + ". Keep " + dataDir + ", and start the agent again");
         }
-        return dataDir.isEmpty();
+        return true;
     }
 
     private static String why(HandedOver.Obstacle obstacle) {
@@ -79,13 +79,13 @@ final class UnconfirmedWrites {
         };
     }
 
-    /** Handles an agent that did not finish its handover. Returns whether writes may be lost. */
+    /** Handles an agent that did not finish its handover. Returns whether writes may be unconfirmed. */
     static boolean reportUnknown(Node node) {
         if (!node.running() || !node.view().hasPeers()) {
             return false;
         }
         LOG.log(Logger.Level.WARNING, "the agent has stalled, so its last writes may exist only here");
-        return node.config().store().dataDir().isEmpty();
+        return true;
     }
 
     private static String name(Entry entry) {

@@ -64,10 +64,13 @@ public record AgentSnapshot(
         List<Long> reporters = new ArrayList<>();
         // the roster iterates in id order
         roster.forEach(member -> {
+            if (member.ephemeral() && member.status() == Status.DEAD) {
+                return; // nobody waits for it
+            }
             members.merge(member.status(), 1, Integer::sum);
             if (member.status() == Status.DEAD && dead.size() < DEAD_MAX) {
                 dead.add(member);
-            } else if (member.status().live() && reporters.size() < REPORTERS) {
+            } else if (member.status().live() && !member.ephemeral() && reporters.size() < REPORTERS) {
                 reporters.add(member.id());
             }
         });

@@ -175,7 +175,13 @@ public final class AgentCommand implements Callable<Integer> {
             PrintWriter out, PrintWriter err, List<Path> files, Map<String, Setting> options, boolean devKey)
             throws InterruptedException {
         shortenNameCaches();
-        new AgentProcess(out, err).run(config(files, options), () -> read(files, options), devKey);
+        new AgentProcess(out, err, null).run(config(files, options), () -> read(files, options), devKey);
+    }
+
+    /** Runs an agent for as long as a job's command, and returns the exit code. */
+    public static int start(PrintWriter out, PrintWriter err, List<Path> files, Map<String, Setting> options, Job job)
+            throws IOException, InterruptedException {
+        return new AgentProcess(out, err, null).run(config(files, options), () -> read(files, options), job);
     }
 
     /** By default the JVM caches a seed's address for 30 s, and a failed lookup for 10 s. */

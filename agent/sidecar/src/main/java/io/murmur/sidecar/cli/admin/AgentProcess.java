@@ -1,17 +1,21 @@
 package io.murmur.sidecar.cli.admin;
 
 import io.murmur.config.Config;
+import io.murmur.config.Config.LogLevel;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.Platform;
+import io.murmur.config.text.ConfigException;
 import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.api.http.ApiServer;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.OutputException;
+import io.murmur.sidecar.feature.admin.ConfigSource.Enrolled;
 import io.murmur.sidecar.feature.admin.OperationException;
 import io.murmur.sidecar.feature.log.Console;
 import io.murmur.sidecar.feature.log.SwarmLog;
 import io.murmur.sidecar.host.store.StoreException;
 import io.murmur.sidecar.os.process.SignalHandlers;
+import io.murmur.sidecar.os.process.SignalQueue;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.run.Supervisor;
@@ -27,12 +31,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs an agent as the main task of this process. On SIGINT or SIGTERM the agent leaves the swarm and the process
  * exits.
  */
-final class AgentProcess {
+public final class AgentProcess {
     private static final Logger LOG = System.getLogger("io.murmur.sidecar.cli.admin.AgentProcess");
 
     /** How long a shutdown waits for a start that is still in progress. */
@@ -43,8 +48,17 @@ final class AgentProcess {
     private final CompletableFuture<Sidecar> started = new CompletableFuture<>();
     private final PrintWriter out;
     private final PrintWriter err;
+    private final @Nullable Enrolled enrolled;
 
-    AgentProcess(PrintWriter out, PrintWriter err) {
+    /** Loads the current configuration. */
+    @FunctionalInterface
+    public interface Loader {
+        Config read() throws ConfigException;
+    }
+
+    /** @param enrolled null unless an ephemeral agent has enrolled before its start */
+    public AgentProcess(PrintWriter out, PrintWriter err, @Nullable Enrolled enrolled) {
+        this.enrolled = enrolled;
         this.out = out;
         this.err = err;
     }
@@ -54,35 +68,59 @@ final class AgentProcess {
      *
      * @param loader loads the configuration on each reload
      */
-    void run(Config config, AgentSource.Loader loader, boolean devKey) throws InterruptedException {
+    public void run(Config config, Loader loader, boolean devKey) throws InterruptedException {
         Runtime.getRuntime().addShutdownHook(new Thread(this::shutDown));
         HangUpHandler.handle(() -> {
             // A SIGHUP during startup is deferred until the agent runs.
             var _ = started.thenAccept(AgentProcess::reload);
         });
-        Sidecar sidecar;
-        Console console = Console.install(err, config.log());
-        try {
-            ConfigReader.unknownVariables(System.getenv()).forEach(AgentProcess::warn);
-            config.destinations().ignored().forEach(AgentProcess::warn);
-            sidecar = start(config, new AgentSource(loader, devKey, console));
-            started.complete(sidecar);
-        } finally {
-            if (started.cancel(false)) {
-                swarmLog.close();
-                console.close();
-            }
-        }
+        Sidecar sidecar = launch(config, new AgentSource(loader, devKey, Console.install(err, config.log()), enrolled));
         supervisor.ready();
         try {
             out.println("murmur " + sidecar.node() + apiAddresses(sidecar, config.api()));
         } catch (OutputException e) {
             LOG.log(Logger.Level.WARNING, "cannot write to standard output: {0}", e.getMessage());
         }
-        if (!Platform.CURRENT.trimsItsHeap()) {
-            sidecar.add(Feature.every(HeapTrimmer.CHECK_SECONDS, new HeapTrimmer()::check));
-        }
         new CountDownLatch(1).await();
+    }
+
+    /** Runs an agent for as long as a job's command. Returns the command's exit code, or 1 for 0 if writes are lost. */
+    public int run(Config config, Loader loader, Job job) throws IOException, InterruptedException {
+        try (SignalQueue signals = SignalQueue.open();
+                Console console = Console.install(err, config.log());
+                swarmLog) {
+            if (config.log().level() == LogLevel.INFO && System.getenv(ConfigReader.variable("log.level")) == null) {
+                console.changeLevel(LogLevel.WARNING); // the terminal belongs to the command
+            }
+            Sidecar sidecar = launch(config, new AgentSource(loader, false, console, enrolled));
+            int code;
+            boolean handedOver;
+            try {
+                code = job.run(sidecar, signals, supervisor);
+            } finally {
+                supervisor.stopping();
+                handedOver = sidecar.leave(() -> allowInterrupt(sidecar), /* returns= */ false);
+            }
+            return code == 0 && !handedOver ? Failure.NEGATIVE : code;
+        }
+    }
+
+    private Sidecar launch(Config config, AgentSource source) throws InterruptedException {
+        try {
+            ConfigReader.unknownVariables(System.getenv()).forEach(AgentProcess::warn);
+            config.destinations().ignored().forEach(AgentProcess::warn);
+            Sidecar sidecar = start(config, source);
+            started.complete(sidecar);
+            if (!Platform.CURRENT.trimsItsHeap()) {
+                sidecar.add(Feature.every(HeapTrimmer.CHECK_SECONDS, new HeapTrimmer()::check));
+            }
+            return sidecar;
+        } finally {
+            if (started.cancel(false)) {
+                swarmLog.close();
+                source.console().close();
+            }
+        }
     }
 
     /** Describes the API's listeners for the startup line; empty if there are none. */

@@ -14,14 +14,13 @@ import org.jspecify.annotations.Nullable;
  * Supplies a running agent with its configuration and keys, from the command line, the environment and the file.
  *
  * @param console the process's log output, whose level follows the configuration
+ * @param enrolled null unless an ephemeral agent has enrolled before its start
  */
-record AgentSource(Loader loader, boolean devKey, Console console) implements ConfigSource {
-    /** Loads the current configuration. */
-    @FunctionalInterface
-    interface Loader {
-        Config read() throws ConfigException;
-    }
-
+record AgentSource(
+        AgentProcess.Loader loader,
+        boolean devKey,
+        Console console,
+        @Nullable Enrolled enrolled) implements ConfigSource {
     @Override
     public Config config() throws ConfigException {
         return loader.read();

@@ -11,6 +11,7 @@ import io.murmur.sidecar.cli.enrol.Enrolments;
 import io.murmur.sidecar.feature.admin.HealthDocuments.VersionDocument;
 import io.murmur.sidecar.feature.enrol.IssuerDocuments.MemberKeyDocument;
 import io.murmur.sidecar.feature.enrol.IssuerDocuments.PassportRequestDocument;
+import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
 import io.murmur.sidecar.trust.security.OwnerKey;
@@ -50,9 +51,14 @@ public final class Members {
         }
     }
 
-    /** Fetches the public key of a running member. The id is a hash of it, so the agent cannot substitute another. */
+    /** Fetches the public key of a running, lasting member. The id is a hash of it, so the agent cannot substitute another. */
     public static Bytes key(Client client, long id) {
         String hex = Encodings.hex(id);
+        if (Json.read(client.get("/v1/members?id=" + hex), MembersDocument.class).members().stream()
+                .anyMatch(member -> member.id().equals(hex) && member.isEphemeral())) {
+            throw new Failure(
+                    Failure.NEGATIVE, "member " + hex + " is ephemeral, so it cannot vote or issue passports");
+        }
         Bytes key;
         try {
             key = Bytes.of(Base64.getDecoder()

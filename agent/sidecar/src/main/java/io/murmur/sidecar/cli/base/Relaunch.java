@@ -10,6 +10,7 @@ import java.lang.foreign.MemorySegment;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -38,6 +39,18 @@ public final class Relaunch {
         arguments = List.copyOf(command);
         if (!program.isEmpty()) {
             execute(program);
+        }
+    }
+
+    /** Repeats this command with some of its arguments in a variable, because other users can read arguments. */
+    public static void hideInVariable(List<String> secret, String variable) {
+        List<String> rest = new ArrayList<>(arguments);
+        if (secret.stream().allMatch(rest::remove)) {
+            try (Arena arena = Arena.ofConfined()) {
+                long value = arena.allocateFrom(String.join(" ", secret)).address();
+                Libc.call("setenv", arena.allocateFrom(variable).address(), value, 1);
+            }
+            continueAs(rest, true);
         }
     }
 

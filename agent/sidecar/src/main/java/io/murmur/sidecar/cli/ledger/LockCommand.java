@@ -6,6 +6,7 @@ import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.feature.ledger.LockDocuments.PermitDocument;
 import io.murmur.sidecar.os.process.ChildProcess;
+import io.murmur.sidecar.os.process.CommandSupervisor;
 import io.murmur.sidecar.os.process.JobControl;
 import io.murmur.sidecar.os.process.PosixSignal;
 import io.murmur.sidecar.os.process.SignalQueue;
@@ -16,7 +17,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
@@ -33,9 +33,6 @@ import picocli.CommandLine.Parameters;
             "The command receives its fencing token in MURMUR_LOCK_TOKEN. Signals are forwarded to it, and its exit code is returned. If the lock is lost, the command and its descendants are terminated, and the exit code is 3."
         })
 public final class LockCommand extends ApiCommand {
-    private static final Set<PosixSignal> INTERRUPTING_SIGNALS =
-            Set.of(PosixSignal.HUP, PosixSignal.INT, PosixSignal.QUIT, PosixSignal.ALRM, PosixSignal.TERM);
-
     @Parameters(index = "0", paramLabel = "NAME")
     private String name = "";
 
@@ -84,7 +81,7 @@ public final class LockCommand extends ApiCommand {
             environment.put("MURMUR_LOCK_TOKEN", Long.toString(permit.join().token()));
             passTrace(environment);
             ChildProcess child = ChildProcess.start(command, environment, ChildProcess.Streams.INHERIT);
-            new LockSupervisor(child, session.lease(), watchdog).run(signals);
+            new CommandSupervisor(child, session.lease(), watchdog).run(signals);
             requireLease(session, "the lock " + name + " is lost: ");
             return child.exitCode();
         } catch (CompletionException e) {
@@ -99,8 +96,8 @@ public final class LockCommand extends ApiCommand {
             throws InterruptedException {
         do {
             requireLease(session, "stopped waiting for the lock " + name + ": ");
-            Optional<PosixSignal> signal = signals.poll(LockSupervisor.POLL_INTERVAL);
-            if (signal.filter(INTERRUPTING_SIGNALS::contains).isPresent()) {
+            Optional<PosixSignal> signal = signals.poll(CommandSupervisor.POLL_INTERVAL);
+            if (signal.filter(CommandSupervisor.INTERRUPTING_SIGNALS::contains).isPresent()) {
                 return signal;
             }
             signal.filter(PosixSignal.TSTP::equals).ifPresent(JobControl::stopThisProcess);
@@ -132,7 +129,7 @@ public final class LockCommand extends ApiCommand {
                                         .noneMatch(e::is))) {
                     throw e;
                 }
-                LockSupport.parkNanos(LockSupervisor.POLL_INTERVAL.toNanos());
+                LockSupport.parkNanos(CommandSupervisor.POLL_INTERVAL.toNanos());
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.ledger;
 
+import io.murmur.sidecar.os.process.CommandSupervisor;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * the lease is irrevocably lost, and work has a quarter of the TTL to stop. The last twelfth is a margin for killing
  * it, and for clock drift.
  */
-final class SessionLease {
+final class SessionLease implements CommandSupervisor.Lease {
     private final long ttlNanos;
     private long sentNanos;
     private String lastFailure = "";
@@ -23,7 +24,8 @@ final class SessionLease {
         this.sentNanos = sentNanos;
     }
 
-    long ttlNanos() {
+    @Override
+    public long ttlNanos() {
         return ttlNanos;
     }
 
@@ -48,7 +50,8 @@ final class SessionLease {
     }
 
     /** Returns why the lease is lost, or empty if it is still held. */
-    synchronized Optional<String> loss(long nowNanos) {
+    @Override
+    public synchronized Optional<String> loss(long nowNanos) {
         if (loss == null && nowNanos - renewByNanos() >= 0) {
             loss = "the session was not renewed in time" + lastFailure;
             lostNanos = renewByNanos();
@@ -57,12 +60,14 @@ final class SessionLease {
     }
 
     /** Returns when work under the lock must be killed, unless the lease is renewed. */
-    synchronized long killNanos() {
+    @Override
+    public synchronized long killNanos() {
         return (loss == null ? renewByNanos() : lostNanos) + ttlNanos / 4;
     }
 
     /** Returns whether the lock may have another holder. */
-    synchronized boolean hasExpired(long nowNanos) {
+    @Override
+    public synchronized boolean hasExpired(long nowNanos) {
         return nowNanos - sentNanos >= ttlNanos;
     }
 

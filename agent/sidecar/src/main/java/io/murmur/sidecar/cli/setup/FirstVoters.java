@@ -57,7 +57,9 @@ record FirstVoters(Config config, int count, Path keyFile, Consumer<String> say)
         while (joined.size() < count) {
             Thread.sleep(POLL);
             Map<String, MemberDocument> live = new LinkedHashMap<>();
-            live(client).forEach(member -> live.put(member.id(), member));
+            live(client).stream()
+                    .filter(member -> !member.isEphemeral())
+                    .forEach(member -> live.put(member.id(), member));
             joined.keySet().retainAll(live.keySet());
             joined.putAll(live);
         }

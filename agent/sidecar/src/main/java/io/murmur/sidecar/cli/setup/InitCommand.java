@@ -8,6 +8,7 @@ import io.murmur.config.text.ConfigException;
 import io.murmur.disk.DurableFiles;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.LedgerJar;
+import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.feature.enrol.TokenAddresses;
 import io.murmur.sidecar.feature.enrol.TokenTerms;
 import io.murmur.sidecar.host.node.Node;
@@ -77,7 +78,7 @@ public final class InitCommand extends SetupCommand {
             names = "--secret",
             paramLabel = "DIR",
             description =
-                    "Start no agent, but write tokens for automated deployments: join.token, without limit or end, and one for each issuer.")
+                    "Start no agent, but write tokens for automated deployments: join.token and ephemeral.token, without limit or end, and one for each issuer.")
     private @Nullable Path secret;
 
     @Option(names = "--issuers", paramLabel = "N", description = "With --secret: the number of issuers (default: 2).")
@@ -91,11 +92,11 @@ public final class InitCommand extends SetupCommand {
     private @Nullable Path key;
 
     @Override
-    void run() throws IOException, ConfigException, InterruptedException {
+    int run() throws IOException, ConfigException, InterruptedException {
         InitialCapacity initial = initialCapacity();
         if (secret != null) {
             writeSecret(secret, issuerCount == null ? 2 : issuerCount, initial);
-            return;
+            return 0;
         }
         if (issuerCount != null) {
             say("--issuers has no effect without --secret: `murmur delegate` adds issuers");
@@ -137,7 +138,10 @@ public final class InitCommand extends SetupCommand {
         chosen.put("swarm.id", swarm.id());
         chosen.put("swarm.topology", config.hierarchical() ? "hierarchical" : "flat");
         Path keyFile = key == null ? home.authorityKey() : key;
-        withKey(swarm, keyFile, () -> install(home, swarm.issuer(USES, initial).membership(name, List.of()), chosen));
+        withKey(
+                swarm,
+                keyFile,
+                () -> install(home, swarm.issuer(USES, initial, null).membership(name, List.of()), chosen));
         say("created the swarm " + swarm.id() + "; to start this agent again: " + restart(home, List.of()));
         say(keyFile + " controls the swarm: move it offline" + (voters > 0 ? " once the voters are appointed" : "")
                 + ", and keep a backup");
@@ -146,6 +150,7 @@ public final class InitCommand extends SetupCommand {
         say("on each other machine, within a day, run:");
         out().println("murmur join " + swarm.token().text());
         start(home, List.of(), voters == 0 ? null : new FirstVoters(config, voters, keyFile, this::say));
+        return 0;
     }
 
     private void writeSecret(Path directory, int issuers, InitialCapacity initial)
@@ -166,17 +171,19 @@ public final class InitCommand extends SetupCommand {
         }
         List<HostPort> seeds = TokenAddresses.resolveInterfaces(FirstAddresses.parse(addresses, GOSSIP_PORT));
         NewSwarm swarm = new NewSwarm(NewSwarm.UNNAMED, seeds, returnWithin(), null);
+        JoinToken ephemeral = swarm.newEphemeralToken();
         withKey(swarm, keyFile, () -> {
             DurableFiles.createDirectories(directory);
             Home.writeSecret(directory.resolve("join.token"), swarm.token().text() + "\n");
+            Home.writeSecret(directory.resolve("ephemeral.token"), ephemeral.text() + "\n");
             for (int i = 0; i < issuers; i++) {
                 Home.writeSecret(
                         directory.resolve("issuer-" + i + ".token"),
-                        swarm.issuer(TokenTerms.UNLIMITED, initial).text());
+                        swarm.issuer(TokenTerms.UNLIMITED, initial, ephemeral).text());
             }
         });
         say("created the swarm " + swarm.id() + ". Give each issuer its own token in " + directory
-                + ", and all other agents join.token");
+                + ", jobs ephemeral.token, and all other agents join.token");
         say(swarm.token().describeSeeds());
         say(keyFile + " controls the swarm: move it offline, and keep a backup");
     }

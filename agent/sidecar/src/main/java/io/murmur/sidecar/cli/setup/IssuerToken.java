@@ -10,6 +10,7 @@ import io.murmur.sidecar.feature.enrol.Grant;
 import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.feature.enrol.JoinTokens;
 import io.murmur.sidecar.feature.enrol.TokenAddresses;
+import io.murmur.sidecar.feature.enrol.TokenTerms;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.DelegationFile;
 import io.murmur.sidecar.trust.authority.InitialCapacity;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param token the swarm's first join token
  * @param uses how many agents that may enrol
  * @param capacity null in a token of release 0.7 or earlier, whose swarm keeps its limits
+ * @param ephemeralKey the public key of an ephemeral token without limit or end; null for none
  */
 record IssuerToken(
         String swarmId,
@@ -39,7 +41,8 @@ record IssuerToken(
         DelegationFile delegation,
         JoinToken token,
         int uses,
-        @Nullable InitialCapacity capacity) {
+        @Nullable InitialCapacity capacity,
+        @Nullable Bytes ephemeralKey) {
     private static final int FORMAT = 1;
     private static final int FIELD_BYTES_MAX = 2_048;
 
@@ -51,9 +54,11 @@ record IssuerToken(
     static IssuerToken parse(String text) throws IOException {
         RecordReader from;
         InitialCapacity capacity;
+        Bytes ephemeralKey;
         try {
             from = new RecordReader(SwarmFile.ISSUER_TOKEN.parse(text));
             capacity = text.contains("MURMUR CAPACITY") ? SwarmFile.CAPACITY.parse(text) : null;
+            ephemeralKey = text.contains("MURMUR EPHEMERAL KEY") ? SwarmFile.EPHEMERAL_KEY.parse(text) : null;
         } catch (SwarmFileException e) {
             throw new IOException("the token " + e.getMessage(), e);
         }
@@ -71,7 +76,16 @@ record IssuerToken(
         }
         OwnerKey identity = OwnerKey.of(secret.toArray(), new Hasher());
         return new IssuerToken(
-                swarmId, key, authority, returnWithin, identity, delegation, JoinToken.parse(token), uses, capacity);
+                swarmId,
+                key,
+                authority,
+                returnWithin,
+                identity,
+                delegation,
+                JoinToken.parse(token),
+                uses,
+                capacity,
+                ephemeralKey);
     }
 
     String text() {
@@ -86,7 +100,8 @@ record IssuerToken(
                         .text(token.text())
                         .u32(uses)
                         .toBytes())
-                + (capacity == null ? "" : SwarmFile.CAPACITY.text(capacity));
+                + (capacity == null ? "" : SwarmFile.CAPACITY.text(capacity))
+                + (ephemeralKey == null ? "" : SwarmFile.EPHEMERAL_KEY.text(ephemeralKey));
     }
 
     boolean hasEnded() {
@@ -109,6 +124,17 @@ record IssuerToken(
         }
         TokenAddresses.saveNames(directory, token);
         JoinTokens.install(directory, token.terms(authority, uses));
+        if (ephemeralKey != null) {
+            JoinTokens.install(
+                    directory,
+                    new TokenTerms(
+                            ephemeralKey,
+                            OwnerKey.idOf(authority),
+                            TokenTerms.NEVER,
+                            TokenTerms.UNLIMITED,
+                            true,
+                            true));
+        }
     }
 
     /** Omits the secrets. */

@@ -56,8 +56,13 @@ final class NewSwarm {
         return token;
     }
 
+    JoinToken newEphemeralToken() {
+        return JoinToken.of(generate(), authorityKey.publicKey(), JoinToken.NO_END, token.seeds())
+                .asEphemeral();
+    }
+
     /** Creates another issuer, at which the join token has this many uses. */
-    IssuerToken issuer(int uses, InitialCapacity capacity) {
+    IssuerToken issuer(int uses, InitialCapacity capacity, @Nullable JoinToken ephemeral) {
         OwnerKey identity = generate();
         DelegationFile delegation = DelegationFile.sign(
                 new Authority(authorityKey, InstantSource.system(), random),
@@ -67,6 +72,15 @@ final class NewSwarm {
                 PASSPORT_LIFETIME,
                 /* changesKeys= */ true);
         return new IssuerToken(
-                id(), key, authorityKey.publicKey(), returnWithin, identity, delegation, token, uses, capacity);
+                id(),
+                key,
+                authorityKey.publicKey(),
+                returnWithin,
+                identity,
+                delegation,
+                token,
+                uses,
+                capacity,
+                ephemeral == null ? null : ephemeral.key().publicKey());
     }
 }

@@ -2,8 +2,10 @@ package io.murmur.sidecar.feature.admin;
 
 import io.murmur.config.Config;
 import io.murmur.config.text.ConfigException;
+import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.security.KeyFile;
 import io.murmur.sidecar.trust.security.Keyring;
+import io.murmur.sidecar.trust.security.OwnerKey;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,14 @@ public interface ConfigSource {
     /** Returns the configured key file, or null if the keys have no file of their own. */
     @Nullable
     KeyFile keyFile(Config config);
+
+    /** The key pair and passport of an ephemeral agent that has enrolled before its start. */
+    record Enrolled(OwnerKey identity, Credential credential) {}
+
+    /** Returns null for any other agent. */
+    default @Nullable Enrolled enrolled() {
+        return null;
+    }
 
     /** Called after a reload, to apply the settings that belong to the process rather than the agent. */
     default void onReload(Config config) {}

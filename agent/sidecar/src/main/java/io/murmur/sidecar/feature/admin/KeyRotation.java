@@ -342,6 +342,9 @@ public final class KeyRotation implements Feature {
 
     private void save(Keyring next) throws IOException {
         KeyFile file = source.keyFile(node.config());
+        if (file == null && node.config().ephemeral()) {
+            return; // it will not start again
+        }
         if (file == null) {
             throw new IOException("it has no security.keyFile");
         }

@@ -65,7 +65,11 @@ public final class Reload {
                 if (!change.restart().isEmpty()) {
                     check.accept(wanted);
                 }
-                ring = source.keyring(change.config());
+                // An ephemeral agent follows a rotation in memory, so its unchanged setting may be outdated.
+                boolean keeps = change.config().ephemeral()
+                        && source.keyFile(change.config()) == null
+                        && !change.applied().contains("security.keys");
+                ring = keeps ? keys.ring() : source.keyring(change.config());
             } catch (ConfigException | IOException | IllegalArgumentException e) {
                 throw new OperationException(Reason.CONFIGURATION, String.valueOf(e.getMessage()));
             }

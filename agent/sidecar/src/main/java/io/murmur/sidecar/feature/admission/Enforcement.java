@@ -1,6 +1,7 @@
 package io.murmur.sidecar.feature.admission;
 
 import io.murmur.protocol.identity.Revocation;
+import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.Feature;
@@ -8,6 +9,7 @@ import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.View;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.pair.HostChannel;
+import io.murmur.sidecar.trust.security.OwnerKey;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,6 +23,9 @@ public final class Enforcement implements Feature {
     /** How often peers are checked for the end of their grace period. */
     private static final int EXPIRY_SECONDS = 60;
 
+    /** An ephemeral agent that is no live member keeps its pair key for one to two times this much silence. */
+    private static final int IDLE_SECONDS = 20;
+
     /** After this time a dead agent with a revocation may have returned with a later passport, and failed since. */
     private static final Duration DISMISSAL_WINDOW = Duration.ofDays(1);
 
@@ -29,6 +34,7 @@ public final class Enforcement implements Feature {
     private final AdmissionTroubles troubles;
     private final InstantSource clock = InstantSource.system();
     private final Feature expiry;
+    private final Feature cleanUp = Feature.every(IDLE_SECONDS, this::forgetEphemeral);
     private final AtomicReference<Bytes> presented;
 
     /** Limits the signature checks that host messages cause to one per tick. */
@@ -77,12 +83,22 @@ public final class Enforcement implements Feature {
         }
     }
 
+    private void forgetEphemeral() {
+        Roster roster = node.view().roster();
+        admission.forgetEphemeral(roster::isLive);
+        node.channel().removeIdle(peer -> {
+            Credential credential = Credential.read(peer.credential());
+            return credential != null && credential.isEphemeral() && !roster.isLive(OwnerKey.idOf(peer.publicKey()));
+        });
+    }
+
     @Override
     public void tick() {
         View view = node.view();
         received.set(false);
         admission.tick();
         expiry.tick();
+        cleanUp.tick();
         troubles.update(view.roster().live() <= 1);
         if (admission.isRequired() && view.roster().dead() > 0) {
             dismissRevoked(view);

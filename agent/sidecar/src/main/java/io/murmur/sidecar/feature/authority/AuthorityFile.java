@@ -22,11 +22,14 @@ final class AuthorityFile {
     private final String setting;
     private final @Nullable Path file;
     private final Authorities authorities;
+    private final boolean ephemeral;
 
     /** The version that the trusted keys were loaded from. */
     private @Nullable FileVersion loaded;
 
-    AuthorityFile(String setting, Authorities authorities) {
+    /** @param ephemeral whether the agent will not start again, and so needs no file */
+    AuthorityFile(String setting, Authorities authorities, boolean ephemeral) {
+        this.ephemeral = ephemeral;
         this.setting = setting;
         this.file = Authorities.fileOf(setting);
         this.authorities = authorities;
@@ -54,6 +57,10 @@ final class AuthorityFile {
 
     /** Saves keys before trusting them, so that a restart cannot bring a retired authority back. */
     void save(List<Bytes> keys) throws IOException {
+        if (file == null && ephemeral) {
+            trust(keys);
+            return;
+        }
         String order = "the swarm has changed its authorities to " + Progress.text(keys) + ", and this agent cannot ";
         if (file == null) {
             throw new IOException(order + "follow, because security.authority is not a file: change it and restart");

@@ -52,7 +52,8 @@ public final class AuthorityFollower implements Feature {
         this.admission = admission;
         this.authorities = admission.authorities();
         this.entries = entries;
-        this.file = new AuthorityFile(node.config().security().authority(), authorities);
+        this.file = new AuthorityFile(
+                node.config().security().authority(), authorities, node.config().ephemeral());
         this.planSender = new PlanSender(node.channel(), store);
         this.former = new FormerSignatures(voting, admission);
         this.facts = new FactPublisher(node);

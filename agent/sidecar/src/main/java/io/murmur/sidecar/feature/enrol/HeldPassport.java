@@ -11,7 +11,6 @@ import io.murmur.sidecar.trust.security.OwnerKey;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,10 +41,10 @@ final class HeldPassport {
 
     private boolean due;
 
-    HeldPassport(Bytes self, Path file, Trust trust) {
+    HeldPassport(Bytes self, PassportFile file, Trust trust) {
         this.self = self;
         this.trust = trust;
-        configured = new PassportFile(file, trust.authorities());
+        configured = file.reopen();
         enrolled = configured.enrolled();
         previous = configured.previous();
         target = configured;

@@ -12,6 +12,7 @@ enum MemberTransition {
     SUSPECTED(Level.DEBUG, "{0} is suspect", "{0} are suspect"),
     REFUTED(Level.DEBUG, "{0} is alive", "{0} are alive"),
     DEAD(Level.WARNING, "{0} is dead", "{0} are dead"),
+    ENDED(Level.INFO, "{0} ended without leaving", "{0} ended without leaving"),
     LEFT(Level.INFO, "{0} left", "{0} left"),
     RETURNED(Level.INFO, "{0} is back", "{0} are back");
 
@@ -29,7 +30,7 @@ enum MemberTransition {
         @Nullable Status before = change.before();
         return switch (change.member().status()) {
             case SUSPECT -> SUSPECTED;
-            case DEAD -> DEAD;
+            case DEAD -> change.member().ephemeral() ? ENDED : DEAD;
             case LEFT -> LEFT;
             case ALIVE -> before == null ? JOINED : before.live() ? REFUTED : RETURNED;
         };

@@ -44,7 +44,7 @@ public final class MemberRoutes implements Feature {
     private static final Parameter STATUS = new Parameter(
             "status",
             false,
-            "Selects the members that are `live` (alive or suspect), or `dead`.",
+            "Selects the members that are `live` (alive or suspect), or `dead` and not ephemeral.",
             new Parameter.Choice("any", "live", "dead"),
             "any");
     private static final Parameter CACHE_CONTROL = new Parameter(

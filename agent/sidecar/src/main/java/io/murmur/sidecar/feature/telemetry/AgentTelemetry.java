@@ -23,6 +23,7 @@ import io.murmur.telemetry.LedgerSignals;
 import io.murmur.telemetry.RequestSignals;
 import io.murmur.telemetry.Telemetry;
 import io.murmur.telemetry.export.AgentResource;
+import io.murmur.telemetry.export.MappingReader;
 import io.murmur.telemetry.export.Pipeline;
 import io.murmur.telemetry.metric.AgentSnapshot;
 import io.murmur.telemetry.metric.ApplicationCounts;
@@ -40,6 +41,7 @@ import io.murmur.voting.chain.DecisionView;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.instrumentation.runtimetelemetry.RuntimeTelemetry;
+import io.opentelemetry.sdk.metrics.export.MetricReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -101,9 +103,13 @@ public final class AgentTelemetry implements AgentSignals, AutoCloseable {
         this.rollup = settings.rollup() == RollupLevel.NONE ? null : new RollupExport(config, resource);
         this.current = () -> config;
         Supplier<List<String>> hosts = () -> current.get().api().hosts();
+        UnaryOperator<MetricReader> own = config.ephemeral() && !settings.ephemeralMetrics()
+                ? reader -> new MappingReader(reader, _ -> List.of())
+                : UnaryOperator.identity();
         this.pipeline = rollup == null
-                ? Pipelines.start(config, resource, troubles, UnaryOperator.identity(), _ -> {}, hosts)
-                : Pipelines.start(config, resource, troubles, rollup::wrap, rollup::exported, hosts);
+                ? Pipelines.start(config, resource, troubles, own, _ -> {}, hosts)
+                : Pipelines.start(
+                        config, resource, troubles, reader -> rollup.wrap(own.apply(reader)), rollup::exported, hosts);
         this.destinations = config.destinations();
         Tracer tracer = Instrumentation.tracer(pipeline.openTelemetry());
         boolean exports = destinations.traces() && tracer.isEnabled(); // a declarative file may have no processor

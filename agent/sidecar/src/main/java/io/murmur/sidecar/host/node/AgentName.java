@@ -1,13 +1,15 @@
 package io.murmur.sidecar.host.node;
 
+import io.murmur.protocol.roster.Member;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 
 /** Derives an agent's name. */
-final class AgentName {
+public final class AgentName {
     private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
 
     private AgentName() {}
@@ -19,6 +21,12 @@ final class AgentName {
             name = name.substring(0, name.offsetByCodePoints(name.length(), -1));
         }
         return name;
+    }
+
+    /** Returns the host name with the start of an agent's id, for one of several agents on a machine. */
+    public static String unique(long id) {
+        String suffix = "-" + HexFormat.of().toHexDigits(id).substring(0, 8);
+        return of("", Member.NAME_BYTES_MAX - suffix.length()) + suffix;
     }
 
     /** Asks Linux first, because the JDK resolves the name, which stalls and fails where no DNS server knows it. */

@@ -62,7 +62,10 @@ public final class PatternWatch implements Observer {
 
     @Override
     public void event(Event event) {
-        patterns.observe(nanos.getAsLong() / NANOS_PER_MILLI, event);
+        // Jobs that end one after the other are no cascade.
+        if (!(event instanceof Event.MemberChanged change && change.member().ephemeral())) {
+            patterns.observe(nanos.getAsLong() / NANOS_PER_MILLI, event);
+        }
     }
 
     private void began(Pattern pattern) {

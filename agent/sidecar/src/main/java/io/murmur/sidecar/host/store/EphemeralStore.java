@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 public final class EphemeralStore implements Store {
     private final ContentStore contents;
     private final DiscardedStore discarded;
-    private final OwnerKey owner = OwnerKey.generate(new SecureRandom(), new Hasher());
+    private final OwnerKey owner;
     private final ElectionStore elections =
             new StoredElections(new HashMap<>(), new HashMap<>(), _ -> true, () -> {}, this);
     private final StoredDecisions decisions = StoredDecisions.ephemeral();
@@ -24,6 +24,12 @@ public final class EphemeralStore implements Store {
      * @param contentBytesMax the maximum total size of large values
      */
     public EphemeralStore(long contentBytesMax) {
+        this(contentBytesMax, OwnerKey.generate(new SecureRandom(), new Hasher()));
+    }
+
+    /** Creates an empty store for a key pair that no earlier run has used. */
+    public EphemeralStore(long contentBytesMax, OwnerKey owner) {
+        this.owner = owner;
         contents = new ContentStore(contentBytesMax, () -> {});
         discarded = new DiscardedStore(contents, () -> {});
     }

@@ -101,11 +101,11 @@ final class StoredMembers {
         changedNanos = file.hasUnsavedChanges() ? nowNanos : nowNanos - POSTPONED_NANOS;
     }
 
-    /** Writes the addresses of live peers and contacts. Without a live peer, the saved ones stay, except for members that have left. */
+    /** Writes the addresses of live, lasting peers and contacts. Without a live peer, the saved ones stay, except for members that have left. */
     private void write(Roster known, long self, boolean keepsPeers) {
         Set<Address> live = new LinkedHashSet<>();
         known.any(member -> {
-            if (member.status().live() && member.id() != self) {
+            if (member.status().live() && !member.ephemeral() && member.id() != self) {
                 live.add(member.address());
             }
             return live.size() >= PEERS_MAX;

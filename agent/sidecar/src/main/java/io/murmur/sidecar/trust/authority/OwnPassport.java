@@ -8,7 +8,6 @@ import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.PassportAdvice;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import java.lang.System.Logger;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -56,8 +55,13 @@ public final class OwnPassport {
      * @param enrols whether the agent requests its first passport by itself
      */
     public OwnPassport(
-            Path file, Authorities authorities, Bytes self, boolean enrols, Troubles troubles, InstantSource clock) {
-        this.file = new PassportFile(file, authorities);
+            PassportFile file,
+            Authorities authorities,
+            Bytes self,
+            boolean enrols,
+            Troubles troubles,
+            InstantSource clock) {
+        this.file = file.reopen();
         this.spares = List.of(this.file.enrolled(), this.file.previous());
         this.requests = enrols;
         this.authorities = authorities;
@@ -186,7 +190,10 @@ public final class OwnPassport {
         if (passport == null || !covers(passport, nowMillis)) {
             return null;
         }
-        if (Math.max(passport.untilMillis(), successorMillis) - nowMillis <= RENEWAL_WINDOW.toMillis()
+        Credential credential = loaded;
+        if (credential != null
+                && !credential.isEphemeral()
+                && Math.max(passport.untilMillis(), successorMillis) - nowMillis <= RENEWAL_WINDOW.toMillis()
                 && (nowMillis >= nextWarningMillis || nextWarningMillis - nowMillis > WARNING_INTERVAL.toMillis())) {
             nextWarningMillis = nowMillis + WARNING_INTERVAL.toMillis();
             LOG.log(

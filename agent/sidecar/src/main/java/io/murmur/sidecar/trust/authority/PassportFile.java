@@ -6,6 +6,7 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -13,15 +14,30 @@ import org.jspecify.annotations.Nullable;
 public final class PassportFile {
     private final Path path;
     private final Authorities authorities;
-    private @Nullable FileVersion version;
+
+    /** Replaces the disk for an agent without one. */
+    private final @Nullable Map<Path, Credential> memory;
+
+    private @Nullable Object version;
     private List<Bytes> verifiedWith = List.of();
     private @Nullable Credential credential;
     private String error = "";
     private boolean authentic;
 
     public PassportFile(Path path, Authorities authorities) {
+        this(path, authorities, null);
+    }
+
+    /** @param memory holds the passports instead of the disk, unless it is null. Must be thread-safe */
+    public PassportFile(Path path, Authorities authorities, @Nullable Map<Path, Credential> memory) {
         this.path = path;
         this.authorities = authorities;
+        this.memory = memory;
+    }
+
+    /** Returns another reader of this file, for another thread. */
+    public PassportFile reopen() {
+        return sibling("");
     }
 
     /** Returns the file for the delegated passport, for the time that this one holds a passport of the authority. */
@@ -35,12 +51,12 @@ public final class PassportFile {
     }
 
     private PassportFile sibling(String suffix) {
-        return new PassportFile(path.resolveSibling(path.getFileName() + suffix), authorities);
+        return new PassportFile(path.resolveSibling(path.getFileName() + suffix), authorities, memory);
     }
 
     /** Looks at the file again. Returns whether it has changed since the last call, or this is the first. */
     public boolean poll() {
-        FileVersion now = FileVersion.of(path);
+        Object now = version();
         boolean changed = !Objects.equals(now, version) || (credential == null && error.isEmpty());
         version = now;
         // An unreadable file is always retried, because a change of permissions does not change its version.
@@ -55,12 +71,16 @@ public final class PassportFile {
         return changed;
     }
 
+    private @Nullable Object version() {
+        return memory == null ? FileVersion.of(path) : memory.get(path);
+    }
+
     private void read() {
         verifiedWith = List.of();
         authentic = false;
         try {
-            credential = SwarmFile.CREDENTIAL.read(path);
-            error = "";
+            credential = memory == null ? SwarmFile.CREDENTIAL.read(path) : memory.get(path);
+            error = credential == null ? "the agent has no passport yet" : "";
         } catch (SwarmFileException e) {
             credential = null;
             error = String.valueOf(e.getMessage());
@@ -99,8 +119,12 @@ public final class PassportFile {
 
     /** Replaces the file atomically. */
     public void write(Credential next) throws SwarmFileException {
-        SwarmFile.CREDENTIAL.replace(path, next);
-        version = FileVersion.of(path);
+        if (memory == null) {
+            SwarmFile.CREDENTIAL.replace(path, next);
+        } else {
+            memory.put(path, next);
+        }
+        version = version();
         read();
         var _ = poll();
     }

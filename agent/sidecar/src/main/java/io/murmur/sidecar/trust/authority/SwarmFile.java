@@ -109,6 +109,13 @@ public final class SwarmFile<T> {
             RevocationList::encode,
             RevocationList::read);
 
+    /** The public key of a new swarm's ephemeral token. It follows an issuer's token in the same file. */
+    public static final SwarmFile<Bytes> EPHEMERAL_KEY = new SwarmFile<>(
+            "EPHEMERAL KEY",
+            "The public key by which the issuer recognises ephemeral.token",
+            bytes -> bytes,
+            (bytes, hasher) -> bytes);
+
     /** The capacity of a new swarm. It follows an issuer's token in the same file. */
     public static final SwarmFile<InitialCapacity> CAPACITY = new SwarmFile<>(
             "CAPACITY",

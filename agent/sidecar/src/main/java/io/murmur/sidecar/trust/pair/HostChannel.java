@@ -71,6 +71,11 @@ public final class HostChannel {
         onBoth(channel -> channel.evictIf(evicted));
     }
 
+    /** Frees all state of the peers that match, and have sent nothing since the last call. They can greet again. */
+    public void removeIdle(Predicate<Credentials> gone) {
+        onBoth(channel -> channel.removeIdle(gone));
+    }
+
     /** Precedes the next datagram to each peer with a greeting, which presents the agent's current credential. */
     public void greetAgain() {
         onBoth(SecureChannel::greetAgain);

@@ -4,6 +4,7 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.trust.security.PairKey;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,6 +45,7 @@ final class PairTable {
         int capabilities;
 
         private boolean suspended;
+        private boolean idle;
         private int unanswered;
         private long unansweredSinceNanos;
 
@@ -90,7 +92,9 @@ final class PairTable {
     /** Records an authentic datagram of a session, and returns its sender. */
     long onReceived(long session) {
         Session found = Objects.requireNonNull(sessions.get(session));
-        Objects.requireNonNull(pairs.get(found.address)).unanswered = 0;
+        Pair pair = Objects.requireNonNull(pairs.get(found.address));
+        pair.unanswered = 0;
+        pair.idle = false;
         return found.key.peer();
     }
 
@@ -120,6 +124,7 @@ final class PairTable {
         pair.sessions.addFirst(session);
         pair.establishedNanos = nowNanos;
         pair.suspended = false;
+        pair.idle = false;
         pair.unanswered = 0;
         if (role == PairKey.Role.RESPONDER) {
             pair.confirmedCookieNanos = cookie.nanos();
@@ -131,10 +136,26 @@ final class PairTable {
             release(pair.sessions.removeLast());
         }
         if (pairs.size() > addressesMax) {
-            Pair eldest = pairs.pollFirstEntry().getValue();
-            eldest.sessions.forEach(this::release);
-            evictedNanos = Math.max(evictedNanos, eldest.establishedNanos);
+            drop(pairs.pollFirstEntry().getValue());
         }
+    }
+
+    /** Removes the addresses that have sent nothing since the last call and whose peers all match, and returns them. */
+    List<Address> removeIdle(Predicate<Credentials> gone) {
+        List<Address> removed = new ArrayList<>();
+        pairs.forEach((address, pair) -> {
+            if (pair.idle && pair.sessions.stream().allMatch(session -> gone.test(session.peer))) {
+                removed.add(address);
+            }
+            pair.idle = true;
+        });
+        removed.forEach(address -> drop(Objects.requireNonNull(pairs.remove(address))));
+        return removed;
+    }
+
+    private void drop(Pair pair) {
+        pair.sessions.forEach(this::release);
+        evictedNanos = Math.max(evictedNanos, pair.establishedNanos);
     }
 
     /** Stops sending under a pair key to an address, until the next handshake. */

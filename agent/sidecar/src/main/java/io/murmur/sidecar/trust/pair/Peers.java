@@ -109,6 +109,10 @@ final class Peers {
         }
     }
 
+    void remove(Address address) {
+        peers.invalidate(address);
+    }
+
     Set<Address> seeds() {
         return seeds.keySet();
     }

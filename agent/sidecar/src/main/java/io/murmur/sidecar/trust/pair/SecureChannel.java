@@ -430,6 +430,10 @@ public final class SecureChannel {
         table.evictIf(evicted);
     }
 
+    void removeIdle(Predicate<Credentials> gone) {
+        table.removeIdle(gone).forEach(peers::remove);
+    }
+
     void greetAgain() {
         table.suspendAll();
     }

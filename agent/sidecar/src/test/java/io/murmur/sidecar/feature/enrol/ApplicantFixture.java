@@ -10,6 +10,7 @@ import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.OwnPassport;
+import io.murmur.sidecar.trust.authority.PassportFile;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import java.io.IOException;
@@ -58,13 +59,27 @@ abstract class ApplicantFixture {
         file = folder.resolve("agent.passport");
         clock = () -> world.clock.instant().plus(skew);
         trust = new Trust(world.trust.authorities(), world.trust.revoked(), world.trust.signatures(), clock);
-        applicant = new Applicant(key, "ada", file, trust, troubles, new Network(), new Random(1));
-        own = new OwnPassport(file, trust.authorities(), key.publicKey(), true, new Troubles(), clock);
+        applicant = new Applicant(
+                key, "ada", new PassportFile(file, trust.authorities()), trust, troubles, new Network(), new Random(1));
+        own = new OwnPassport(
+                new PassportFile(file, trust.authorities()),
+                trust.authorities(),
+                key.publicKey(),
+                true,
+                new Troubles(),
+                clock);
     }
 
     void restart() {
-        applicant = new Applicant(key, "ada", file, trust, troubles, new Network(), new Random(1));
-        own = new OwnPassport(file, trust.authorities(), key.publicKey(), invited, troubles, clock);
+        applicant = new Applicant(
+                key, "ada", new PassportFile(file, trust.authorities()), trust, troubles, new Network(), new Random(1));
+        own = new OwnPassport(
+                new PassportFile(file, trust.authorities()),
+                trust.authorities(),
+                key.publicKey(),
+                invited,
+                troubles,
+                clock);
     }
 
     static Address address(int port) {

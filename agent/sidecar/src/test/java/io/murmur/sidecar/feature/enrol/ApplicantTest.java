@@ -12,6 +12,7 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.trust.authority.Authority;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.OwnPassport;
+import io.murmur.sidecar.trust.authority.PassportFile;
 import io.murmur.sidecar.trust.authority.PassportRequest;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.security.OwnerKey;
@@ -100,8 +101,9 @@ class ApplicantTest extends ApplicantFixture {
 
     @Test
     void anAgentWithTheWrongAuthorityKeyTakesNoUseOfTheToken() {
-        Applicant mistaken =
-                new Applicant(key, "ada", file, new TestIssuer.World().trust, troubles, new Network(), new Random(1));
+        Trust other = new TestIssuer.World().trust;
+        Applicant mistaken = new Applicant(
+                key, "ada", new PassportFile(file, other.authorities()), other, troubles, new Network(), new Random(1));
         mistaken.tick();
         mistaken.receive(inFlight.remove());
 

@@ -38,13 +38,24 @@ class OwnPassportTest {
     private Path folder = Path.of("");
 
     private Path file = Path.of("");
-    private OwnPassport own =
-            new OwnPassport(file, Authorities.of(authority.publicKey()), self.publicKey(), false, troubles, clock);
+    private OwnPassport own = new OwnPassport(
+            new PassportFile(file, Authorities.of(authority.publicKey())),
+            Authorities.of(authority.publicKey()),
+            self.publicKey(),
+            false,
+            troubles,
+            clock);
 
     @BeforeEach
     void createTracker() {
         file = folder.resolve("ada.passport");
-        own = new OwnPassport(file, Authorities.of(authority.publicKey()), self.publicKey(), false, troubles, clock);
+        own = new OwnPassport(
+                new PassportFile(file, Authorities.of(authority.publicKey())),
+                Authorities.of(authority.publicKey()),
+                self.publicKey(),
+                false,
+                troubles,
+                clock);
     }
 
     private Passport issue(OwnerKey by, OwnerKey agent) {

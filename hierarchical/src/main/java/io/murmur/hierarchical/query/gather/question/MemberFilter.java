@@ -23,7 +23,7 @@ public record MemberFilter(Zone zone, List<Where> where, String name, List<Long>
     /** Selects all members, live or dead. */
     public static final MemberFilter ALL = new MemberFilter(Zone.NONE, List.of(), "", List.of(), Liveness.ANY);
 
-    /** Selects all dead members. */
+    /** Selects the dead members that may return. */
     public static final MemberFilter DEAD = new MemberFilter(Zone.NONE, List.of(), "", List.of(), Liveness.DEAD);
 
     /** The number of ids that is sure to fit into a request. */
@@ -35,11 +35,11 @@ public record MemberFilter(Zone zone, List<Where> where, String name, List<Long>
         LIVE,
         DEAD;
 
-        boolean matches(Status status) {
+        boolean matches(Member member) {
             return switch (this) {
                 case ANY -> true;
-                case LIVE -> status.live();
-                case DEAD -> status == Status.DEAD;
+                case LIVE -> member.status().live();
+                case DEAD -> member.status() == Status.DEAD && !member.ephemeral();
             };
         }
     }
@@ -83,7 +83,7 @@ public record MemberFilter(Zone zone, List<Where> where, String name, List<Long>
 
     /** Returns whether a member meets all conditions. Unlike {@link #select}, accepts one that has left. */
     public boolean matches(Member member, LongFunction<Map<String, String>> tags) {
-        return liveness.matches(member.status())
+        return liveness.matches(member)
                 && (zone.equals(Zone.NONE) || member.zone().shared(zone) == zone.depth())
                 && (name.isEmpty() || name.equalsIgnoreCase(member.name()))
                 && (ids.isEmpty() || ids.contains(member.id()))

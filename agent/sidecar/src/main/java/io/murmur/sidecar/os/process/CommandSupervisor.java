@@ -1,24 +1,42 @@
-package io.murmur.sidecar.cli.ledger;
+package io.murmur.sidecar.os.process;
 
-import io.murmur.sidecar.os.process.ChildProcess;
-import io.murmur.sidecar.os.process.JobControl;
-import io.murmur.sidecar.os.process.PosixSignal;
-import io.murmur.sidecar.os.process.ProcessGroup;
-import io.murmur.sidecar.os.process.SignalQueue;
-import io.murmur.sidecar.os.process.Watchdog;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
 
 /**
- * Supervises the command of {@code murmur lock}: forwards signals, and stops all its processes before the lease
- * expires.
+ * Supervises the command of {@code murmur lock} or {@code murmur join}: forwards signals, and stops all its processes
+ * before the lease expires.
  */
-final class LockSupervisor {
-    static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+public final class CommandSupervisor {
+    public static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    /** The signals that end the wait before a command starts. */
+    public static final Set<PosixSignal> INTERRUPTING_SIGNALS =
+            Set.of(PosixSignal.HUP, PosixSignal.INT, PosixSignal.QUIT, PosixSignal.ALRM, PosixSignal.TERM);
+
+    /** How long a command may run. Times are {@link System#nanoTime} values. */
+    public interface Lease {
+        /** Returns how long the processes that the command leaves behind have to stop. */
+        long ttlNanos();
+
+        /** Returns when the command must be killed, unless the lease is renewed. */
+        long killNanos();
+
+        /** Returns why the command must stop, or empty if it may run. */
+        default Optional<String> loss(long nowNanos) {
+            return Optional.empty();
+        }
+
+        default boolean hasExpired(long nowNanos) {
+            return false;
+        }
+    }
 
     private final ChildProcess child;
     private final ProcessGroup group;
-    private final SessionLease lease;
+    private final Lease lease;
     private final Watchdog watchdog;
     private long watchdogNanos;
     private boolean watchdogGone;
@@ -33,7 +51,7 @@ final class LockSupervisor {
 
     private long leftoversNanos;
 
-    LockSupervisor(ChildProcess child, SessionLease lease, Watchdog watchdog) {
+    public CommandSupervisor(ChildProcess child, Lease lease, Watchdog watchdog) {
         this.child = child;
         this.group = child.group();
         this.lease = lease;
@@ -41,7 +59,7 @@ final class LockSupervisor {
     }
 
     /** Returns when no process is left, or when the lease has expired although some could not be killed. */
-    void run(SignalQueue signals) throws InterruptedException {
+    public void run(SignalQueue signals) throws InterruptedException {
         updateWatchdog();
         try (JobControl job = new JobControl(child)) {
             while (!child.hasExited() || group.isAlive()) {

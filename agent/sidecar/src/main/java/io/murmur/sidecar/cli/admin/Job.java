@@ -1,0 +1,94 @@
+package io.murmur.sidecar.cli.admin;
+
+import io.murmur.config.Config;
+import io.murmur.protocol.host.Lifecycle;
+import io.murmur.sidecar.api.http.ApiServer;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.feature.enrol.JoinToken;
+import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.os.process.ChildProcess;
+import io.murmur.sidecar.os.process.CommandSupervisor;
+import io.murmur.sidecar.os.process.JobControl;
+import io.murmur.sidecar.os.process.PosixSignal;
+import io.murmur.sidecar.os.process.SignalQueue;
+import io.murmur.sidecar.os.process.Watchdog;
+import io.murmur.sidecar.os.transport.Addresses;
+import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.run.Supervisor;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * A command that runs beside an agent of its own.
+ *
+ * @param timeout the longest wait for the agent to be ready; zero for no limit
+ */
+public record Job(List<String> command, Duration timeout) {
+    private static final Duration READY_POLL = Duration.ofMillis(5);
+    private static final Duration LEFTOVERS_GRACE = Duration.ofSeconds(15);
+    private static final Duration FOREVER = Duration.ofDays(36_500);
+
+    private record Unlimited(long ttlNanos, long killNanos) implements CommandSupervisor.Lease {}
+
+    /** Starts the command once the agent is ready. Returns its exit code, or that of a signal that came earlier. */
+    int run(Sidecar sidecar, SignalQueue signals, Supervisor supervisor) throws IOException, InterruptedException {
+        Map<String, String> environment = ChildProcess.environment();
+        environment.remove(JoinToken.VARIABLE);
+        environment.put("MURMUR_API", address(sidecar));
+        Optional<PosixSignal> interruption = awaitReady(sidecar.node(), signals);
+        if (interruption.isPresent()) {
+            return interruption.get().exitCode();
+        }
+        supervisor.ready();
+        try (Watchdog watchdog = Watchdog.start()) {
+            ChildProcess child = ChildProcess.start(command, environment, ChildProcess.Streams.INHERIT);
+            Unlimited lease = new Unlimited(LEFTOVERS_GRACE.toNanos(), System.nanoTime() + FOREVER.toNanos());
+            new CommandSupervisor(child, lease, watchdog).run(signals);
+            return child.exitCode();
+        }
+    }
+
+    private static String address(Sidecar sidecar) {
+        Config.Api api = sidecar.node().config().api();
+        ApiServer server = sidecar.api();
+        if (server == null && api.socket().isEmpty()) {
+            throw new Failure(Failure.MISUSE, "the command needs the API: set api.enabled or api.socket");
+        }
+        if (server == null) {
+            return "unix:" + api.socket();
+        }
+        InetSocketAddress bound = server.bound();
+        return (api.certificate().isEmpty() ? "http://" : "https://")
+                + Addresses.text(
+                        bound.getAddress().isAnyLocalAddress()
+                                ? new InetSocketAddress(InetAddress.getLoopbackAddress(), bound.getPort())
+                                : bound);
+    }
+
+    private Optional<PosixSignal> awaitReady(Node node, SignalQueue signals) throws InterruptedException {
+        long startNanos = System.nanoTime();
+        while (node.view().stage() != Lifecycle.READY || !node.troubles().ready()) {
+            Optional<PosixSignal> signal = signals.poll(READY_POLL);
+            if (signal.filter(CommandSupervisor.INTERRUPTING_SIGNALS::contains).isPresent()) {
+                return signal;
+            }
+            signal.filter(PosixSignal.TSTP::equals).ifPresent(JobControl::stopThisProcess);
+            if (!timeout.isZero() && System.nanoTime() - startNanos >= timeout.toNanos()) {
+                throw new Failure(
+                        Failure.UNREACHABLE,
+                        "the agent was not ready within --timeout, so the command has not run"
+                                + node.troubles().active().stream()
+                                        .limit(1)
+                                        .map(report -> ": " + report.reason())
+                                        .collect(Collectors.joining()));
+            }
+        }
+        return Optional.empty();
+    }
+}
