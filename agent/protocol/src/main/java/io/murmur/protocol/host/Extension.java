@@ -58,6 +58,9 @@ public interface Extension {
      */
     default void dropped(Entry entry) {}
 
+    /** Called when the roster gains a dead member that it did not list before. */
+    default void onDeadInherited() {}
+
     /** Called for every datagram before the agent handles it. Returns true if nothing in it is left to handle. */
     default boolean intercepts(DatagramReader datagram, Endpoint from) {
         return false;

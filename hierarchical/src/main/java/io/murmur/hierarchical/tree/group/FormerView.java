@@ -27,6 +27,9 @@ public final class FormerView {
     /** How many dead members a leader verifies in a report interval, at least. */
     private static final int VERIFIED = 4;
 
+    /** The report intervals that a leader gets to search for a dead member, while a follower keeps naming it. */
+    private static final int SEARCH_INTERVALS = 20;
+
     private static final int RECHECKS_MAX = 64;
 
     private final AgentContext local;
@@ -42,6 +45,9 @@ public final class FormerView {
 
     /** The report intervals until the leader has learned of the members that this agent has listed as dead. */
     private int handover;
+
+    /** The report intervals for which this agent still names the dead members that it has inherited to its leader. */
+    private int unreported;
 
     private boolean accounting;
     private boolean restarted;
@@ -122,6 +128,14 @@ public final class FormerView {
         AwaitedMembers.of(local).add(member.aliveAfter(member.incarnation()));
     }
 
+    /**
+     * Has the leader told of the dead members. Only it keeps searching other groups for them, and then corrects whoever
+     * names them. A false death would otherwise circulate among the followers that never knew the member.
+     */
+    public void onInherited() {
+        unreported = SEARCH_INTERVALS + local.roster().dead() / VERIFIED;
+    }
+
     /** Runs once per report interval. */
     void tick(int reach) {
         LocalGroup own = groups.at(0);
@@ -152,7 +166,9 @@ public final class FormerView {
         } else if (sinceListed > 0) {
             sinceListed = (sinceListed + 1) % (RECHECKS_MAX + 1);
         }
-        if (handover > 0) {
+        unreported = own.leads() || local.roster().dead() == 0 ? 0 : unreported;
+        if (handover > 0 || unreported > 0) {
+            unreported = Math.max(0, unreported - 1);
             local.probe(own.election().leader()); // a ping carries dead members
         }
         accounting = isPending()
