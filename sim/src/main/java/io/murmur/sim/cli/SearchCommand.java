@@ -98,6 +98,9 @@ final class SearchCommand implements Callable<Integer> {
             description = "Draws only deep trees of tiny groups, and queries them while they recover.")
     boolean deep;
 
+    @Option(names = "--jobs", description = "Draws only small swarms beside which jobs start, leave and are killed.")
+    boolean jobs;
+
     @Option(
             names = "--config",
             paramLabel = "FILE",
@@ -203,12 +206,15 @@ final class SearchCommand implements Callable<Integer> {
         with.forEach((key, value) -> overrides.put(KeyOverrides.path(key.strip()), value.strip()));
         require(!data || (!late && config == null), "--data excludes --late and --config");
         require(!deep || (!data && !late && config == null), "--deep excludes --data, --late and --config");
+        require(
+                !jobs || (!data && !deep && !late && config == null),
+                "--jobs excludes --data, --deep, --late and --config");
         if (config == null) {
             // a program may need more room than those agents have
-            boolean mixed = !data && !deep && program.type == null;
+            boolean mixed = !data && !deep && !jobs && program.type == null;
             return mixed
-                    ? new Space(agentsMin, agentsMax, null, late, null, null, null, overrides)
-                    : new Space(agentsMin, agentsMax, null, late, data, deep, null, overrides);
+                    ? new Space(agentsMin, agentsMax, null, late, null, null, null, null, overrides)
+                    : new Space(agentsMin, agentsMax, null, late, data, deep, jobs, null, overrides);
         }
         try {
             Config read = ConfigReader.read(config, Map.of(), Map.of());
@@ -223,7 +229,7 @@ final class SearchCommand implements Callable<Integer> {
                 settings.put("groupMax", read.hierarchy().formation().groupMax());
             }
             require(!late || read.hierarchical(), "--late draws only trees, but --config has a flat swarm");
-            return new Space(agentsMin, agentsMax, read.hierarchical(), late, false, false, settings, overrides);
+            return new Space(agentsMin, agentsMax, read.hierarchical(), late, false, false, false, settings, overrides);
         } catch (ConfigException e) {
             throw new ParameterException(command(), "--config: " + e.getMessage(), e);
         }

@@ -129,7 +129,9 @@ final class Truth {
             }
             suspended.set(index, swarm.suspended(index));
             upRounds[index] = fresh || (up && !live.get(index)) ? round : upRounds[index];
-            downRounds[index] = !up && live.get(index) ? round : downRounds[index];
+            // a job may end before it has learned that it is a member
+            boolean joins = !up && agent != null && swarm.isJob(index) && isJoining(index);
+            downRounds[index] = joins || (!up && live.get(index)) ? round : downRounds[index];
             live.set(index, up);
         }
         buried.and(live);

@@ -403,7 +403,7 @@ public record Scenario(
      * datagrams are lost or delayed, if half of all agents crash, or if members are Byzantine.
      */
     public boolean degradesLocalHealth() {
-        double crashes = faults.stream().mapToDouble(this::crashes).sum() + jobs.killed() * jobs.peak();
+        double crashes = faults.stream().mapToDouble(this::crashes).sum() + jobs.killed() * jobs.count();
         return network.lossMax() > 0
                 || machines.isSet()
                 || network.bandwidth() > 0

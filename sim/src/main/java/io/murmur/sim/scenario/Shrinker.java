@@ -72,6 +72,7 @@ public final class Shrinker {
         while (smaller && !timedOut.getAsBoolean()) {
             smaller = shrinker.fewerAgents();
             smaller |= shrinker.fewerFaults();
+            smaller |= shrinker.fewerJobs();
             smaller |= shrinker.fewerRounds();
             smaller |= shrinker.fewerKeys(shrinker.tree, List.of());
             smaller |= shrinker.lowerNumbers(shrinker.tree, List.of());
@@ -129,6 +130,16 @@ public final class Shrinker {
             while (smallest.agents() - fewer >= AGENTS_MIN && tryChange(changed -> remove(changed, fewer))) {
                 shrunk = true;
             }
+        }
+        return shrunk;
+    }
+
+    private boolean fewerJobs() {
+        boolean shrunk = false;
+        while (smallest.jobs().count() > 1
+                && tryChange(changed -> changed.withObjectProperty(JobKeys.JOBS.name())
+                        .put("perRound", smallest.jobs().perRound() / 2))) {
+            shrunk = true;
         }
         return shrunk;
     }

@@ -31,11 +31,8 @@ final class DeepScenario {
             List.of("agents", "leaders", "leaders", "group", "leave", "join", "partition", "loss", "pause", "powerCut");
 
     private final Draws draws;
-    private final List<Map<String, Object>> faults = new ArrayList<>();
+    private final FaultList faults = new FaultList();
     private final int agents;
-
-    /** The first round after all faults. */
-    private int end;
 
     /** Whether agents stop. They return all together, or are forgotten. */
     private boolean stops;
@@ -65,9 +62,9 @@ final class DeepScenario {
         }
         root.put("operations", questions());
         if (stops) {
-            at("forget", end + FORGET_AFTER_ROUNDS);
+            faults.at("forget", faults.end() + FORGET_AFTER_ROUNDS);
         }
-        root.putAll(keys("faults", faults, "roundsMax", end + TAIL_ROUNDS + END_ROUNDS));
+        root.putAll(keys("faults", faults.list(), "roundsMax", faults.end() + TAIL_ROUNDS + END_ROUNDS));
         Map<String, Object> expectations = keys("heldByAllLive", false, "dataIsSafe", true);
         expectations.putAll(keys("healthyWithinRounds", TAIL_ROUNDS, "omittedRoundsMax", OMITTED_ROUNDS));
         root.put("expectations", expectations);
@@ -80,26 +77,26 @@ final class DeepScenario {
             case "agents", "leaders" -> crash(from, to, "of", kind, "share", share);
             case "group" -> crash(from, to, "of", kind);
             case "powerCut" -> {
-                at("crash", from, "share", 1);
-                at("restart", to, "kept", true);
+                faults.at("crash", from, "share", 1);
+                faults.at("restart", to, "kept", true);
             }
             case "leave" -> {
-                at(kind, from, "share", draws.oneOf(20, 50, 70) / 100.0);
+                faults.at(kind, from, "share", draws.oneOf(20, 50, 70) / 100.0);
                 stops = true;
             }
             case "join" -> {
-                during(kind, from, from + Math.max(1, (int) (share * agents)));
+                faults.during(kind, from, from + Math.max(1, (int) (share * agents)));
                 joins = true;
             }
-            case "partition" -> during(kind, from, to, "share", share, "oneWay", draws.chance(0.3));
-            default -> during(kind, from, to, "share", share);
+            case "partition" -> faults.during(kind, from, to, "share", share, "oneWay", draws.chance(0.3));
+            default -> faults.during(kind, from, to, "share", share);
         }
     }
 
     private void crash(int from, int to, Object... victims) {
-        at("crash", from, victims);
+        faults.at("crash", from, victims);
         if (draws.chance(0.5)) {
-            at("restart", to, "kept", true);
+            faults.at("restart", to, "kept", true);
         } else {
             stops = true;
         }
@@ -110,34 +107,26 @@ final class DeepScenario {
         List<Map<String, Object>> questions = new ArrayList<>();
         for (String kind : List.of("members", "count", "aggregate")) {
             List<Integer> rounds = IntStream.iterate(
-                            FORM_ROUNDS, round -> round < end + RECOVERY_ROUNDS, round -> round + 4 + draws.below(8))
+                            FORM_ROUNDS,
+                            round -> round < faults.end() + RECOVERY_ROUNDS,
+                            round -> round + 4 + draws.below(8))
                     .boxed()
                     .toList();
             questions.add(keys("kind", kind, "at", rounds));
         }
         if (draws.chance(0.3)) {
             Map<String, Object> rollup = keys("kind", "rollup", "at", FORM_ROUNDS, "every", 10);
-            rollup.putAll(
-                    keys("rounds", end + RECOVERY_ROUNDS - FORM_ROUNDS, "by", draws.oneOf(List.of("group", "unit"))));
+            rollup.putAll(keys(
+                    "rounds",
+                    faults.end() + RECOVERY_ROUNDS - FORM_ROUNDS,
+                    "by",
+                    draws.oneOf(List.of("group", "unit"))));
             questions.add(rollup);
         }
         if (!joins && draws.chance(0.2)) {
-            questions.add(keys("kind", "census", "at", end + draws.below(RECOVERY_ROUNDS), "openMillis", 10_000));
+            questions.add(
+                    keys("kind", "census", "at", faults.end() + draws.below(RECOVERY_ROUNDS), "openMillis", 10_000));
         }
         return questions;
-    }
-
-    private void at(String kind, int round, Object... more) {
-        add(keys("kind", kind, "at", round), round + 1, more);
-    }
-
-    private void during(String kind, int from, int to, Object... more) {
-        add(keys("kind", kind, "from", from, "to", to), to, more);
-    }
-
-    private void add(Map<String, Object> fault, int to, Object... more) {
-        fault.putAll(keys(more));
-        faults.add(fault);
-        end = Math.max(end, to);
     }
 }

@@ -80,10 +80,22 @@ public final class RandomScenario {
 
     /** Returns the scenario of a seed. */
     public static Scenario of(long seed, Space space) {
-        Map<String, Object> keys = isData(seed, space)
-                ? data(seed, space)
-                : isDeep(seed, space) ? DeepScenario.draw(seed, space) : new RandomScenario(seed, space).draw(space);
-        return ScenarioReader.of("seed-" + seed, keys, space.overrides());
+        return ScenarioReader.of("seed-" + seed, draw(seed, space), space.overrides());
+    }
+
+    private static Map<String, Object> draw(long seed, Space space) {
+        if (hasJobs(seed, space)) {
+            return JobScenario.draw(seed, space);
+        }
+        if (isData(seed, space)) {
+            return data(seed, space);
+        }
+        if (isDeep(seed, space)) {
+            return DeepScenario.draw(seed, space);
+        }
+        return isPowerCut(seed, space)
+                ? PowerCutScenario.draw(seed, space)
+                : new RandomScenario(seed, space).draw(space);
     }
 
     private static Map<String, Object> data(long seed, Space space) {
@@ -95,6 +107,18 @@ public final class RandomScenario {
     /** Options may contradict what a special kind of scenario needs. */
     private static boolean isFree(Space space) {
         return !space.late() && space.settings() == null && space.overrides().isEmpty();
+    }
+
+    private static boolean hasJobs(long seed, Space space) {
+        return Boolean.TRUE.equals(space.jobs());
+    }
+
+    /** Like the other special kinds, it is drawn only if no option selects a kind. */
+    private static boolean isPowerCut(long seed, Space space) {
+        return isFree(space)
+                && space.deep() == null
+                && space.agentsMax() >= PowerCutScenario.AGENTS_MIN
+                && new Draws(seed ^ 0x90E2).chance(0.02);
     }
 
     private static boolean isDeep(long seed, Space space) {

@@ -2,7 +2,6 @@ package io.murmur.sim.search;
 
 import static io.murmur.sim.search.Draws.keys;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -24,7 +23,7 @@ final class ReplacementScenario {
 
     private final Draws draws;
     private final Map<String, Object> settings = keys();
-    private final List<Map<String, Object>> faults = new ArrayList<>();
+    private final FaultList faults = new FaultList();
     private final boolean tree;
     private final int agents;
 
@@ -32,7 +31,6 @@ final class ReplacementScenario {
     private final int start;
 
     private int written;
-    private int end;
 
     private ReplacementScenario(long seed, Space space) {
         draws = new Draws(seed ^ 0xB17E5);
@@ -60,8 +58,8 @@ final class ReplacementScenario {
         network.put("bandwidth", draws.oneOf(0, 1_250_000, 1_250_000, 250_000));
         Map<String, Object> root = keys("seed", seed, "agents", agents, "topology", tree ? "hierarchical" : "flat");
         root.putAll(keys("bootstrap", "seeds", "fanout", 0, "timing", "network", "network", network));
-        root.putAll(keys("roundsMax", end + TAIL_ROUNDS + END_ROUNDS, "settings", settings, "workload", workload));
-        root.put("faults", faults);
+        root.putAll(keys("roundsMax", end() + TAIL_ROUNDS + END_ROUNDS, "settings", settings, "workload", workload));
+        root.put("faults", faults.list());
         root.put("expectations", keys("heldByAllLive", false, "dataIsSafe", true, "healthyWithinRounds", TAIL_ROUNDS));
         return root;
     }
@@ -73,7 +71,6 @@ final class ReplacementScenario {
         int rounds = bursts ? draws.oneOf(1, 2) : draws.oneOf(10, 30, 60);
         int pause = bursts ? draws.oneOf(0, 30) : draws.oneOf(0, 2);
         written = start + (rounds - 1) * (1 + pause);
-        end = written;
         int keys = draws.oneOf(0, 0, 1, 5, 25);
         int least = draws.oneOf(8_000, 17_000, 17_000);
         int most = draws.oneOf(20_000, 60_000, 60_000);
@@ -104,20 +101,32 @@ final class ReplacementScenario {
         if (replaces) {
             int from = round();
             int count = agents * draws.oneOf(1, 1, 2);
-            during("replace", from, from + count * draws.oneOf(1, 1, 10, 30), "count", count)
-                    .put("atOnce", draws.oneOf(1, 1, 2));
+            faults.during(
+                    "replace",
+                    from,
+                    from + count * draws.oneOf(1, 1, 10, 30),
+                    "count",
+                    count,
+                    "atOnce",
+                    draws.oneOf(1, 1, 2));
         }
         if (!replaces || draws.chance(0.2)) {
-            at("leave", round(), "count", Math.min(agents - 2, draws.oneOf(1, 2)));
+            faults.at("leave", round(), "count", Math.min(agents - 2, draws.oneOf(1, 2)));
         }
         if (draws.chance(replaces ? 0.2 : 0.6)) {
             int from = round();
-            at("crash", from, "count", draws.oneOf(1, 1, agents / 2));
-            at("restart", from + draws.oneOf(1, 20, 100), "kept", true, "valuesLost", draws.oneOf(0, 30, 100) / 100.0);
+            faults.at("crash", from, "count", draws.oneOf(1, 1, agents / 2));
+            faults.at(
+                    "restart",
+                    from + draws.oneOf(1, 20, 100),
+                    "kept",
+                    true,
+                    "valuesLost",
+                    draws.oneOf(0, 30, 100) / 100.0);
         }
         if (draws.chance(0.3)) {
             int from = round() - draws.oneOf(0, 5);
-            during(
+            faults.during(
                     draws.oneOf(List.of("loss", "partition")),
                     from,
                     from + draws.oneOf(10, 50, 100),
@@ -125,8 +134,8 @@ final class ReplacementScenario {
                     draws.oneOf(20, 40) / 100.0);
         }
         // a group stays lost if another fault conceals that its members have left
-        if (tree && faults.stream().anyMatch(fault -> CONCEALING.contains(fault.get("kind")))) {
-            at("forget", end + FORGET_AFTER_ROUNDS);
+        if (tree && faults.list().stream().anyMatch(fault -> CONCEALING.contains(fault.get("kind")))) {
+            faults.at("forget", end() + FORGET_AFTER_ROUNDS);
         }
     }
 
@@ -135,18 +144,7 @@ final class ReplacementScenario {
         return draws.oneOf(start + 1 + draws.below(written - start + 1), written + 1, written + 1, written + 50);
     }
 
-    private void at(String kind, int round, Object... more) {
-        add(keys("kind", kind, "at", round), round + 1, more);
-    }
-
-    private Map<String, Object> during(String kind, int from, int to, Object... more) {
-        return add(keys("kind", kind, "from", from, "to", to), to, more);
-    }
-
-    private Map<String, Object> add(Map<String, Object> fault, int to, Object... more) {
-        fault.putAll(keys(more));
-        faults.add(fault);
-        end = Math.max(end, to);
-        return fault;
+    private int end() {
+        return Math.max(written, faults.end());
     }
 }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param late whether all scenarios are trees with late agents, pauses and lost disks
  * @param data whether all scenarios are small swarms whose data is at risk, or none is; null for some
  * @param deep whether all scenarios are deep trees of tiny groups, or none is; null for some
+ * @param jobs whether all scenarios have jobs, or none has; null for some
  * @param settings the keys under {@code settings} that all scenarios have, or null to draw them
  * @param overrides values that replace drawn ones, by their paths
  */
@@ -20,11 +21,13 @@ public record Space(
         boolean late,
         @Nullable Boolean data,
         @Nullable Boolean deep,
+        @Nullable Boolean jobs,
         @Nullable Map<String, Object> settings,
         Map<String, String> overrides) {
     public static final int AGENTS_MIN = 3;
     public static final int AGENTS_MAX = 400;
 
     /** The space without any option. */
-    public static final Space DEFAULT = new Space(AGENTS_MIN, AGENTS_MAX, null, false, null, null, null, Map.of());
+    public static final Space DEFAULT =
+            new Space(AGENTS_MIN, AGENTS_MAX, null, false, null, null, null, null, Map.of());
 }
