@@ -448,6 +448,9 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
             new KnownTerm(local, groups).observeElection(); // before any view can show that term
         }
         bridged(FlatBridge::afterInput);
+        if (keeper != null) {
+            keeper.afterInput();
+        }
         if (queries != null && !queries.afterInput()) {
             queries = null;
         }

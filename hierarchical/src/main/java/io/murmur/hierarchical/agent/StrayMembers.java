@@ -36,7 +36,7 @@ final class StrayMembers {
     StrayMembers(AgentContext local, Gather gather) {
         List<Long> dead = new ArrayList<>();
         local.roster().forEach(member -> {
-            if (member.status() == Status.DEAD) {
+            if (member.isAbsent()) {
                 dead.add(member.id());
             }
         });

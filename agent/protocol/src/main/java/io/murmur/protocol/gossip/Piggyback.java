@@ -19,6 +19,9 @@ public interface Piggyback {
     /** Called after each round, with the number of peers that it contacted. */
     void onRoundSent(int contacts);
 
+    /** Asks a peer for all members, dead ones included, at a limited rate. */
+    void requestRoster();
+
     /** Returns how long a dead member is remembered. */
     long forgetNanos();
 }

@@ -21,6 +21,7 @@ import java.util.Set;
  * Counts the replicas of an entry; a newer entry for the same key also counts. A peer is counted only on evidence: a
  * matching root, or the tail of the entry's encoding, which is requested like any other fragment. For a large value the
  * peer must also return the tail of the value. Agents of other groups are queried if the group is too small.
+ * Ephemeral peers do not count beside lasting members.
  */
 public final class ReplicaCounter {
     /** The maximum number of entries tracked at once. The oldest is evicted. */
@@ -75,17 +76,22 @@ public final class ReplicaCounter {
         for (long peer : tally.withEntry) {
             Member member = local.roster().find(peer);
             boolean live = tally.outsiders.contains(peer)
-                    || (member != null && member.status().live());
+                    || (member != null && counts(member));
             known += live && tally.isConfirmedBy(peer) ? 1 : 0;
         }
         if (tally.hasLargeValue() && entry.referenceBytes() > eagerBytesMax) {
             requestCopies(tally, Math.min(wanted - known, QUERIES_MAX));
         }
         query(tally, Math.min(wanted - known, QUERIES_MAX));
-        if (known < wanted && wanted > local.roster().live() && entry.scope() == Scope.SWARM) {
-            queryOutsiders(tally, wanted - local.roster().live());
+        int members = local.roster().live() - (local.roster().isMixed() ? local.roster().ephemeral() : 0);
+        if (known < wanted && wanted > members && entry.scope() == Scope.SWARM) {
+            queryOutsiders(tally, wanted - members);
         }
         return known;
+    }
+
+    private boolean counts(Member peer) {
+        return peer.status().live() && !(peer.ephemeral() && local.roster().isMixed());
     }
 
     /** Asks members to store a value that none would fetch by itself. */
@@ -95,7 +101,7 @@ public final class ReplicaCounter {
         Member peer = null;
         for (int visited = 0, asked = 0; asked < peers && visited < local.peers(); visited++) {
             peer = Holders.next(local, entry.reference(), peer == null ? 0 : peer.id());
-            if (peer != null && !tally.isConfirmedBy(peer.id())) {
+            if (peer != null && counts(peer) && !tally.isConfirmedBy(peer.id())) {
                 asked++;
                 local.send(peer.address(), request);
                 query(tally, peer.id(), peer.address(), Scope.GROUP);
@@ -132,7 +138,7 @@ public final class ReplicaCounter {
     private void query(Tally tally, int peers) {
         Set<Long> queried = new LinkedHashSet<>();
         for (int draw = 0; queried.size() < peers && draw < DRAWS_MAX; draw++) {
-            Member peer = local.randomPeer();
+            Member peer = local.randomLastingPeer();
             if (peer != null && !tally.isConfirmedBy(peer.id()) && queried.add(peer.id())) {
                 query(tally, peer.id(), peer.address(), Scope.GROUP);
             }

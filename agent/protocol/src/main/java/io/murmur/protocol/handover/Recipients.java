@@ -1,5 +1,6 @@
 package io.murmur.protocol.handover;
 
+import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.gossip.Holders;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.AwaitedMembers;
@@ -93,8 +94,8 @@ final class Recipients {
     private List<Recipient> all(Scope scope, List<Recipient> except) {
         List<Recipient> all = new ArrayList<>();
         local.roster().forEach(member -> {
-            if (member.status() != Status.LEFT) {
-                add(all, member.id(), member.address(), member.status().live() ? 0 : DEAD_PENALTY);
+            if (!member.isGone()) {
+                add(all, member.id(), member.address(), penalty(member));
             }
         });
         if (scope == Scope.SWARM || !extension.formsGroups()) {
@@ -112,6 +113,14 @@ final class Recipients {
             all.removeAll(except);
         }
         return all;
+    }
+
+    /** A lasting agent prefers even another group to a member that may be killed next. */
+    private int penalty(Member member) {
+        if (member.isAbsent()) {
+            return DEAD_PENALTY;
+        }
+        return !member.ephemeral() ? 0 : local.self().ephemeral() ? 1 : REMOTE_PENALTY + 1;
     }
 
     private void add(List<Recipient> all, long id, Address address, int penalty) {

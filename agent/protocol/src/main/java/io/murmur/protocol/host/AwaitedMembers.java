@@ -121,14 +121,14 @@ public final class AwaitedMembers {
         return awaited.members;
     }
 
-    /** Returns what a host saves for {@link #restore}: the awaited members and the live peers. */
+    /** Returns what a host saves for {@link #restore}: the awaited members and the lasting live peers. */
     public static List<Member> toSave(long self, Roster roster, List<Member> awaited) {
         Set<Long> ids = awaited.stream().map(Member::id).collect(Collectors.toSet());
         List<Member> saved = new ArrayList<>(awaited);
         int own = roster.slotOf(self);
         for (int i = 1; i <= roster.slots() && saved.size() < MAX; i++) {
             Member member = roster.at((own + i) % roster.slots());
-            if (member != null && member.status().live() && member.id() != self && !ids.contains(member.id())) {
+            if (member != null && member.status().live() && !member.ephemeral() && member.id() != self && !ids.contains(member.id())) {
                 saved.add(member);
             }
         }
@@ -141,11 +141,12 @@ public final class AwaitedMembers {
         waits.values().forEach(wait -> wait.restored = true);
     }
 
-    /** Awaits a member, unless it has left. One that is dead is listed so again without a probe. */
+    /** Awaits a member, unless it has left or is ephemeral. One that is dead is listed so again without a probe. */
     public void add(Member member) {
         if (member.status() == Status.LEFT) {
             onClaim(member);
         } else if (member.id() != local.id()
+                && !member.ephemeral()
                 && waits.size() < MAX
                 && !local.lifecycle().leaving()) {
             waits.put(member.id(), new Wait(member));
@@ -179,7 +180,7 @@ public final class AwaitedMembers {
         members = toSave(
                 local.id(),
                 local.roster(),
-                Stream.concat(list(local).stream(), before.stream()).limit(MAX).toList());
+                Stream.concat(list(local).stream(), before.stream().filter(member -> !member.ephemeral())).limit(MAX).toList());
         waits.clear();
     }
 

@@ -27,7 +27,7 @@ final class CheckQueue implements AwaitedMembers.Checks {
 
     private static final int FEW_DIVISOR = 32;
 
-    /** The datagrams a second for checks of failures: at least this many, and one for every so many members. */
+    /** The datagrams a second for checks of failures: at least this many, and one for every so many members. Ephemeral members fail often, so each adds one. */
     private static final int RATE = 8;
 
     /** The budget holds the datagrams of this many seconds. */
@@ -168,7 +168,7 @@ final class CheckQueue implements AwaitedMembers.Checks {
     private void start(Check check) {
         long datagramNanos = local.backoff()
                 * NANOS_PER_SECOND
-                / Math.max(RATE, local.roster().live() / RATE);
+                / (Math.max(RATE, local.roster().live() / RATE) + local.roster().ephemeral());
         long fullNanos = datagramNanos * (check.usesRelays() ? DATAGRAMS_PER_PROBE : 2);
         check.probing = true;
         check.direct = check.kind != Check.Kind.PRESENCE && (isCrowded() || !budget.holds(local.nowNanos(), fullNanos));

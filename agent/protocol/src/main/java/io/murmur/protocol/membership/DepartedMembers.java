@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks members that died or left, until they are forgotten. A dead member may only be partitioned, and may have
  * entries that no other agent has, so tombstones are not collected while one is remembered. New members must wait for
- * it too, so every ping carries some of the dead, round-robin.
+ * it too, so every ping carries some of the dead, round-robin. Nobody waits for an ephemeral member.
  *
  * <p>A claim about a dead member carries the time of death, in Unix milliseconds, in place of its author, so that all
  * members forget it at the same time. An id is unlikely to be mistaken for such a time: a random one falls within a day
@@ -24,13 +24,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class DepartedMembers {
     /** The maximum number of dead members per ping. */
-    private static final int PIGGYBACKED_MAX = 8;
+    static final int PIGGYBACKED_MAX = 8;
 
     /** The roster retains as many members that left as live ones, and at least this many. */
     private static final int LEFT_RETAINED = 128;
 
     /** For this long after a member has left, older claims about it may be in flight. */
     private static final long RECENT_MILLIS = 60_000;
+
+    /** The same for a surplus ephemeral member. Many of them end in a minute. */
+    private static final long EPHEMERAL_MILLIS_MIN = 10_000;
 
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
@@ -52,7 +55,7 @@ final class DepartedMembers {
 
     /** Returns whether a claim reports a death recent enough to be remembered. */
     static boolean isRecentDeath(Member claimed, long authorOrTime, long nowMillis, MembershipSettings settings) {
-        return claimed.status() == Status.DEAD
+        return claimed.isAbsent()
                 && Math.abs(nowMillis - authorOrTime) < settings.forgetNanos() / NANOS_PER_MILLI;
     }
 
@@ -87,14 +90,14 @@ final class DepartedMembers {
     }
 
     /**
-     * Piggybacks the next few dead members.
+     * Piggybacks the next dead members, up to a limit.
      *
      * @param sink appends a claim, and returns false if it does not fit
      */
-    void piggyback(Predicate<Message> sink) {
+    void piggyback(int limit, Predicate<Message> sink) {
         int appended = 0;
         for (int i = 0;
-                i < all.size() && appended < PIGGYBACKED_MAX && local.roster().dead() > 0;
+                i < all.size() && appended < limit && local.roster().dead() > 0;
                 i++) {
             next = next >= all.size() ? 0 : next;
             Gone gone = all.get(next);
@@ -143,6 +146,13 @@ final class DepartedMembers {
                 .toList();
     }
 
+    /** Returns the ephemeral members that ended last, latest first. */
+    Stream<Member> lastEphemeral() {
+        return all.reversed().stream()
+                .flatMap(gone -> Stream.ofNullable(local.roster().find(gone.id)))
+                .filter(Member::ephemeral);
+    }
+
     private long departedMillis(Gone gone) {
         return gone.sinceMillis + wallAheadMillis();
     }
@@ -153,16 +163,20 @@ final class DepartedMembers {
 
     private @Nullable Member dead(Gone gone) {
         Member member = local.roster().find(gone.id);
-        return member != null && member.status() == Status.DEAD ? member : null;
+        return member != null && member.isAbsent() ? member : null;
     }
 
-    /** Removes members that departed more than {@code forgetNanos} ago, and the oldest if too many have left. */
+    /**
+     * Removes members that departed more than {@code forgetNanos} ago, or a minute ago if they are ephemeral, and the
+     * oldest if too many have left.
+     */
     void forget(long forgetNanos) {
         long before = local.wallMillis() - forgetNanos / NANOS_PER_MILLI;
         all.removeIf(gone -> {
-            boolean old = departedMillis(gone) <= before || isSurplus(gone);
+            Member known = local.roster().find(gone.id);
+            long ageMillis = local.wallMillis() - departedMillis(gone);
+            boolean old = departedMillis(gone) <= before || (known != null && isExpendable(known, ageMillis));
             if (old) {
-                Member known = local.roster().find(gone.id);
                 local.forget(gone.id);
                 local.observe(new Event.MemberForgotten(gone.id, known == null ? "" : known.name()));
             }
@@ -170,10 +184,11 @@ final class DepartedMembers {
         });
     }
 
-    private boolean isSurplus(Gone gone) {
+    private boolean isExpendable(Member member, long ageMillis) {
         Roster roster = local.roster();
-        return roster.size() - roster.live() - roster.dead() > Math.max(LEFT_RETAINED, roster.live())
-                && departedMillis(gone) <= local.wallMillis() - RECENT_MILLIS
-                && dead(gone) == null;
+        boolean surplus = roster.size() - roster.live() - roster.dead() > Math.max(LEFT_RETAINED, roster.live());
+        return member.ephemeral()
+                ? ageMillis >= (surplus ? EPHEMERAL_MILLIS_MIN : RECENT_MILLIS)
+                : surplus && member.isGone() && ageMillis >= RECENT_MILLIS;
     }
 }

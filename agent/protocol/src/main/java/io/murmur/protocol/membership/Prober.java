@@ -259,7 +259,7 @@ public final class Prober {
         }
         membership.claims().fill(datagram, datagram.capacity());
         if (local.roster().dead() > 0) {
-            membership.discovery().piggybackDead(datagram::write);
+            membership.discovery().piggybackDead(DepartedMembers.PIGGYBACKED_MAX, datagram::write);
         }
         probe.throttled |= !send(probe, to, datagram);
     }

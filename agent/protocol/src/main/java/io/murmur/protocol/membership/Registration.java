@@ -1,5 +1,8 @@
 package io.murmur.protocol.membership;
 
+import java.util.stream.Stream;
+import java.util.stream.IntStream;
+import java.util.Comparator;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Timer;
@@ -9,8 +12,8 @@ import io.murmur.protocol.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A new member's request to be announced to its group. All new members register with the live member that has the
- * lowest id, so that it can announce their {@link Arrivals} together. It responds with its roster.
+ * A new member's request to be announced to its group. All new members register with the same
+ * member, so that it can announce their {@link Arrivals} together. It responds with its roster.
  */
 final class Registration {
     private static final int ATTEMPTS_MAX = 3;
@@ -58,16 +61,15 @@ final class Registration {
         return true;
     }
 
-    /** Returns the live peer with this rank in the order of ids, or null. */
     private @Nullable Member peer(int rank) {
-        Roster roster = local.roster();
-        int lower = 0;
-        for (int slot = 0; slot < roster.slots(); slot++) {
-            Member member = roster.at(slot);
-            if (member != null && member.id() != local.id() && member.status().live() && lower++ == rank) {
-                return member;
-            }
-        }
-        return null;
+        return registrars(local.roster()).filter(member -> member.id() != local.id()).skip(rank).findFirst().orElse(null);
+    }
+
+    /** Returns the live members in the order of their ids, with the lasting ones first. */
+    static Stream<Member> registrars(Roster roster) {
+        Stream<Member> live = IntStream.range(0, roster.slots())
+                .mapToObj(roster::at)
+                .filter(member -> member != null && member.status().live());
+        return roster.isMixed() ? live.sorted(Comparator.comparing(Member::ephemeral)) : live;
     }
 }

@@ -13,15 +13,19 @@ import java.util.function.Predicate;
 /** Anti-entropy for membership: compares rosters by bucket checksums, and sends the members that a peer may lack. */
 public final class RosterSync {
     /** The maximum number of members in one response. */
-    private static final int KNOWN_MAX = 4_096;
+    static final int KNOWN_MAX = 4_096;
 
     /** The maximum number of members sent to a joining agent that is not yet in this group. */
     private static final int FIRST_KNOWN_MAX = 16;
+
+    /** The maximum number of ended ephemeral members in one response. A peer that has missed an earlier one probes it. */
+    private static final int ENDED_MAX = 16;
 
     private final AgentContext local;
     private final MembershipSettings settings;
     private final Membership membership;
     private long comparedNanos = Long.MIN_VALUE / 2;
+    private long requestedNanos = Long.MIN_VALUE / 2;
 
     /** Whether a dead member has returned since the last comparison. After a partition, more are about to. */
     private boolean revived;
@@ -59,6 +63,16 @@ public final class RosterSync {
                 : local.memberTimeoutNanos(settings.probeTimeoutNanos() / 2);
     }
 
+    /** The digest omits dead members, so only a join request shows which ones this agent lacks. */
+    void request() {
+        boolean due = local.nowNanos() - requestedNanos >= local.memberTimeoutNanos(settings.probeIntervalNanos() / 2);
+        Member peer = due ? local.randomLastingPeer() : null;
+        if (peer != null) {
+            requestedNanos = local.nowNanos();
+            local.send(peer.address(), new Message.Join(local.self()));
+        }
+    }
+
     void onRevived() {
         revived = true;
     }
@@ -67,41 +81,43 @@ public final class RosterSync {
     public void compare(Message.Rosters message, Reply reply) {
         int bits = message.sums().bits();
         Sums mine = local.roster().sums(bits);
-        sendMembers(
-                reply,
-                randomSlot(),
-                member -> {
-                    int bucket = Roster.bucket(member.id(), bits);
-                    return mine.at(bucket) != message.sums().at(bucket);
-                },
-                KNOWN_MAX);
+        Predicate<Member> differs = member -> {
+            int bucket = Roster.bucket(member.id(), bits);
+            return mine.at(bucket) != message.sums().at(bucket);
+        };
+        sendMembers(reply, member -> differs.test(member) && !hasEnded(member));
+        membership.discovery().lastEphemeral().filter(differs).limit(ENDED_MAX).forEach(member -> reply.add(new Message.Known(member)));
         if (!message.response()) {
             reply.add(new Message.Rosters(true, mine));
         }
     }
 
     /**
-     * Sends a joining group member the full roster. Any other agent gets the live members with the lowest ids, because
+     * Sends a joining group member the roster, which the dead follow. Any other agent gets the first registrars, because
      * it {@linkplain Registration registers} with the first, or with the first of its half if the group splits.
      */
     void introduce(boolean sameGroup, Reply reply) {
         if (sameGroup) {
-            sendMembers(reply, randomSlot(), member -> true, KNOWN_MAX);
+            sendMembers(reply, member -> !member.isAbsent() && !hasEnded(member));
         } else {
-            sendMembers(reply, 0, member -> member.status().live(), FIRST_KNOWN_MAX);
+            Registration.registrars(local.roster())
+                    .limit(FIRST_KNOWN_MAX)
+                    .sorted((one, other) -> Long.compareUnsigned(one.id(), other.id()))
+                    .forEach(member -> reply.add(new Message.Known(member)));
         }
     }
 
-    private int randomSlot() {
-        return local.random().nextInt(local.roster().slots());
+    private static boolean hasEnded(Member member) {
+        return member.ephemeral() && !member.status().live();
     }
 
-    /** Sends up to {@code limit} matching members, starting at a slot. */
-    private void sendMembers(Reply reply, int first, Predicate<Member> filter, int limit) {
+    /** Sends the matching members, starting at a random slot. */
+    private void sendMembers(Reply reply, Predicate<Member> filter) {
         Roster roster = local.roster();
         int slots = roster.slots();
+        int first = local.random().nextInt(slots);
         int sent = 0;
-        for (int i = 0; i < slots && sent < limit && !reply.exhausted(); i++) {
+        for (int i = 0; i < slots && sent < KNOWN_MAX && !reply.exhausted(); i++) {
             Member member = roster.at((first + i) % slots);
             if (member != null && filter.test(member)) {
                 reply.add(new Message.Known(member));

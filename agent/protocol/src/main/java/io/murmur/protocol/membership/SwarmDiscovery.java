@@ -1,5 +1,7 @@
 package io.murmur.protocol.membership;
 
+import io.murmur.protocol.roster.Status;
+import java.util.stream.Stream;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.MutableContext;
@@ -160,14 +162,18 @@ public final class SwarmDiscovery {
      *
      * @param sink appends a claim, and returns false if it does not fit
      */
-    void piggybackDead(Predicate<Message> sink) {
+    void piggybackDead(int limit, Predicate<Message> sink) {
         if (departed != null) {
-            departed.piggyback(sink);
+            departed.piggyback(limit, sink);
         }
     }
 
     boolean mayBeLeaving(Member member) {
         return departed != null && departed.mayBeLeaving(member);
+    }
+
+    Stream<Member> lastEphemeral() {
+        return departed == null ? Stream.empty() : departed.lastEphemeral();
     }
 
     List<Member> justLeft() {
@@ -205,6 +211,12 @@ public final class SwarmDiscovery {
                 sendJoin(dead.remove(local.random().nextInt(dead.size()))
                         .member()
                         .address());
+            }
+            if (local.roster().ephemeral() == local.roster().live()) { // no lasting member joins the sides again
+                lastEphemeral()
+                        .filter(member -> member.status() == Status.DEAD)
+                        .limit(DEAD_PER_ATTEMPT)
+                        .forEach(member -> sendJoin(member.address()));
             }
         }
         if (!extension.formsGroups() && !seeds.isEmpty()) {

@@ -116,7 +116,7 @@ final class Detours {
     private boolean isDead(Address peer) {
         return local.roster().dead() > 0
                 && local.roster()
-                        .any(member -> member.status() == Status.DEAD
+                        .any(member -> member.isAbsent()
                                 && member.address().equals(peer));
     }
 

@@ -31,6 +31,9 @@ final class CascadeDetector {
 
     /** @param before null for a member that is new to this agent, which may have died at any time */
     void changed(long nowMillis, Member member, @Nullable Status before) {
+        if (member.ephemeral()) {
+            return; // their deaths are routine
+        }
         long since = Objects.requireNonNullElse(suspicions.remove(member.id()), nowMillis);
         if (member.status() == Status.SUSPECT && suspicions.size() < DEATHS_MAX) {
             suspicions.put(member.id(), since);

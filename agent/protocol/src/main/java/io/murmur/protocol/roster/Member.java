@@ -81,6 +81,16 @@ public record Member(long id, Address address, long incarnation, Status status, 
         return isEphemeral(incarnation);
     }
 
+    /** Returns whether this member is dead, and may return. */
+    public boolean isAbsent() {
+        return status == Status.DEAD && !ephemeral();
+    }
+
+    /** Returns whether this member has left, or has died and will not return. */
+    public boolean isGone() {
+        return !status.live() && !isAbsent();
+    }
+
     /** Returns the incarnation without the mark of an ephemeral member, as users see it. */
     public long plainIncarnation() {
         return plain(incarnation);

@@ -106,7 +106,23 @@ public final class Roster {
         return totals.live();
     }
 
-    /** Returns the number of dead members, excluding those that left. */
+    /** Returns the number of live members that are ephemeral. */
+    public int ephemeral() {
+        return totals.ephemeral();
+    }
+
+    /** Returns whether some live members are ephemeral, and some are not. */
+    public boolean isMixed() {
+        return ephemeral() > 0 && ephemeral() < live();
+    }
+
+    /** Returns whether a member is live and ephemeral. */
+    public boolean isEphemeral(long id) {
+        Member member = ephemeral() == 0 ? null : find(id);
+        return member != null && member.status().live() && member.ephemeral();
+    }
+
+    /** Returns the number of dead members that may return, which excludes ephemeral ones. */
     public int dead() {
         return totals.dead();
     }

@@ -5,12 +5,13 @@ package io.murmur.protocol.roster;
  *
  * @param size the number of members
  * @param live the number of members that are alive or suspect
- * @param dead the number of dead members
+ * @param ephemeral how many of those are ephemeral
+ * @param dead the number of dead members that may return
  * @param digest the sum of the fingerprints
  * @param claims the sum of {@link Member#mark} over all members
  */
-record Totals(int size, int live, int dead, long digest, long claims) {
-    static final Totals NONE = new Totals(0, 0, 0, 0, 0);
+record Totals(int size, int live, int ephemeral, int dead, long digest, long claims) {
+    static final Totals NONE = new Totals(0, 0, 0, 0, 0, 0);
 
     Totals plus(Member member) {
         return moved(member, 1);
@@ -24,7 +25,8 @@ record Totals(int size, int live, int dead, long digest, long claims) {
         return new Totals(
                 size + by,
                 live + (member.status().live() ? by : 0),
-                dead + (member.status() == Status.DEAD ? by : 0),
+                ephemeral + (member.status().live() && member.ephemeral() ? by : 0),
+ dead + (member.isAbsent() ? by : 0),
                 digest + by * member.fingerprint(),
                 claims + by * member.mark());
     }

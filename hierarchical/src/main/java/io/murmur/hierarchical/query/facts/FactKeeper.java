@@ -67,13 +67,13 @@ public final class FactKeeper {
         return entry.scope() == Scope.GROUP && FactNames.of(entry) != null;
     }
 
-    /** Returns whether an entry is a fact of an agent that the roster does not list, or lists as left. */
+    /** Returns whether an entry is a fact of an agent that the roster does not list, or lists as gone. */
     public static boolean isForeign(AgentContext local, Entry entry) {
         if (entry.scope() != Scope.GROUP || entry.owner() == local.id()) {
             return false;
         }
         Member owner = local.roster().find(entry.owner());
-        return (owner == null || owner.status() == Status.LEFT) && isFact(entry);
+        return (owner == null || owner.isGone()) && isFact(entry);
     }
 
     /** Records a local write, before {@link #onApplied}. */
@@ -124,14 +124,28 @@ public final class FactKeeper {
             arrived |= membership.replaced() == 0; // both halves of a split keep the state
             group = local.group();
         }
-        if (swept != local.roster() && local.lifecycle() != Lifecycle.JOINING) {
-            swept = local.roster();
-            dropForeign();
-        }
+        sweep();
         boolean announces = arrived && local.peers() > 0;
         if ((announces || checked != local.state()) && !local.lifecycle().leaving()) {
             arrived &= !announces;
             checked = rewrite(announces) ? null : local.state(); // a write may be rejected, so check again
+        }
+    }
+
+    /** Drops facts at once while members come and go, because no newcomer could match a state that has them. */
+    @SuppressWarnings("ReferenceEquality") // rosters are immutable
+    public void afterInput() {
+        Roster roster = local.roster();
+        if (swept != roster && (roster.ephemeral() > 0 || (swept != null && swept.ephemeral() > 0))) {
+            sweep();
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // rosters are immutable
+    private void sweep() {
+        if (swept != local.roster() && local.lifecycle() != Lifecycle.JOINING) {
+            swept = local.roster();
+            dropForeign();
         }
     }
 

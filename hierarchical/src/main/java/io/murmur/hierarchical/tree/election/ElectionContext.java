@@ -114,13 +114,18 @@ final class ElectionContext {
 
     /** Returns the priority that others see. A member that should not lead is the last choice as a successor. */
     int priority() {
-        if (standby || leaving) {
+        if (isStandby() || leaving) {
             return 0;
         }
         if (host.isRelayed() || host.isDiskFailing()) {
             return Math.min(PRIORITY_IMPAIRED, priority);
         }
         return priority > 1 && host.isNewcomer() ? priority - 1 : priority;
+    }
+
+    /** An ephemeral member hands over to a lasting one as a retiring member does. */
+    boolean isStandby() {
+        return standby || host.isNonVoter(id);
     }
 
     long term() {
@@ -190,7 +195,7 @@ final class ElectionContext {
 
     /** Returns whether an agent is a peer, by the configuration or by the observed membership. */
     boolean knows(long member) {
-        return member != id && (configuration.contains(member) || wanted.contains(member));
+        return member != id && (configuration.contains(member) || wanted.contains(member) || host.isNonVoter(member));
     }
 
     boolean mayCampaign() {

@@ -173,6 +173,10 @@ final class FollowedLeader {
      * a lease to an earlier term's leader. While its disk fails, it asks to become a {@linkplain Learners learner}.
      */
     private void respond(long to, ElectionMessage.Heartbeat heartbeat) {
+        Ids voters = heartbeat.electorate().members();
+        if (voters.size() > 0 && !voters.contains(context.id) && context.host.isNonVoter(context.id)) {
+            return; // it counts towards no quorum
+        }
         if (context.host.isDiskFailing()) {
             context.send(leader, new ElectionMessage.Removal(context.group, heartbeat.term(), heartbeat.number()));
         }

@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.tree.election;
 
+import java.util.stream.LongStream;
 import io.murmur.hierarchical.tree.wire.ElectionMessage;
 import io.murmur.hierarchical.tree.wire.Electorate;
 import io.murmur.hierarchical.tree.wire.Ids;
@@ -103,6 +104,37 @@ final class HeartbeatRounds {
         context.send(member, heartbeat(latest(), Slice.NONE, false));
     }
 
+    /** Sends each non-voter every other round's heartbeat, and the first of a term. */
+    void sendToNonVoters() {
+        nonVoters().filter(member -> count == 1 || (member + count) % 2 == 0).forEach(this::sendToNonVoter);
+    }
+
+    private LongStream nonVoters() {
+        return context.host.nonVoters().filter(member -> !context.configuration().contains(member));
+    }
+
+    /**
+     * Grants the longest lease, and lists the voters, so that the leader needs no acknowledgement and no state. It
+     * bypasses the queue, in which it would delay the voters' heartbeats.
+     */
+    void sendToNonVoter(long member) {
+        if (count > 0) {
+            Configuration voters = latest().configuration;
+            context.transmit(
+                    member,
+                    new ElectionMessage.Heartbeat(
+                            context.group,
+                            context.term(),
+                            context.id,
+                            Slice.NONE,
+                            count,
+                            context.settings.leaseNanosMax(),
+                            voters.stamp().number(),
+                            Ids.NONE,
+                            voters.electorate()));
+        }
+    }
+
     /** Returns the number of the current round, or 0 before the first. */
     int count() {
         return count;
@@ -195,11 +227,15 @@ final class HeartbeatRounds {
             List<Long> others = slice.stream().map(follower -> follower.id).toList();
             sendTransfer(context.configuration().slice(others, relay), relay, successor);
         }
+        nonVoters().forEach(member -> context.transmit(member, transfer(Slice.NONE, successor)));
     }
 
     private void sendTransfer(Slice slice, long to, long successor) {
+        context.send(to, transfer(slice, successor));
+    }
+
+    private ElectionMessage transfer(Slice slice, long successor) {
         int number = context.configuration().stamp().number();
-        context.send(
-                to, new ElectionMessage.Transfer(context.group, context.term(), context.id, slice, number, successor));
+        return new ElectionMessage.Transfer(context.group, context.term(), context.id, slice, number, successor);
     }
 }

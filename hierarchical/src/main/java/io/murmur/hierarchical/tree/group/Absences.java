@@ -185,7 +185,7 @@ public final class Absences {
     /** An agent that knows only a group's id records nothing: to clear its record would clear those of others too. */
     private void markSeparated(Descriptor group, long sinceMillis) {
         Contact last = group.node(0);
-        if (last != null) {
+        if (last != null && !group.isEphemeral()) {
             losses().record(new Loss(group.group(), Loss.State.SEPARATED, sinceMillis, last));
         }
     }

@@ -61,7 +61,7 @@ final class GroupMembers {
      */
     static Ids withSeats(Ids members, LocalGroup membership, KnownTree tree, Ids holders, boolean isNew) {
         Directory directory = tree.directory(membership.level());
-        if (directory != null && directory.size() >= TieBreakers.VOTERS_MIN) {
+        if (directory != null && directory.voters() >= TieBreakers.VOTERS_MIN) {
             return members;
         }
         LongStream more;

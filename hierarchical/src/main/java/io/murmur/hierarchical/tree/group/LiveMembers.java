@@ -8,7 +8,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The observed membership of a level-0 group: the live members of one roster. Instances are equal if their roster is
+ * The observed membership of a level-0 group: the live members of one roster, or only its lasting ones if it has any. Instances are equal if their roster is
  * the same object, so the agents of a host that intern them scan each roster once.
  */
 final class LiveMembers {
@@ -40,7 +40,7 @@ final class LiveMembers {
         int count = 0;
         for (int at = 0; at < roster.slots() && count < live.length; at++) {
             Member member = roster.at(at);
-            if (member != null && member.status().live()) {
+            if (member != null && member.status().live() && !(roster.isMixed() && member.ephemeral())) {
                 live[count++] = member.id();
             }
         }

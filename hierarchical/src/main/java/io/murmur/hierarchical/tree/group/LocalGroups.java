@@ -409,21 +409,32 @@ public final class LocalGroups extends TreeKnowledge {
                     members, membership, tree(), holders, membership.isNewLeader(settings.formation()));
         }
         if (members.size() > 0) {
-            membership.election().members(local.nowNanos(), members);
+            membership.members(members);
         }
     }
 
-    /** Returns the observed membership at a level, including this agent. */
+    /** Returns the observed members at a level that may vote. */
     public Ids members(int level) {
         LocalGroup membership = at(level);
         return level == 0
                 ? liveMembers()
-                : intern(GroupMembers.ofUnit(
+                : intern(new EphemeralMembers(local, this, level).voters(GroupMembers.ofUnit(
                         level,
                         local.id(),
                         tree(),
                         membership,
-                        membership != null && membership.isNewLeader(settings.formation())));
+                        membership != null && membership.isNewLeader(settings.formation()))));
+    }
+
+    /** Returns whether a member at a level is ephemeral. */
+    public boolean isEphemeral(int level, long member) {
+        return new EphemeralMembers(local, this, level).contains(member);
+    }
+
+    /** Returns the number of groups of a unit whose leaders may vote. */
+    public int votingGroups(int level) {
+        Directory directory = tree().directory(level);
+        return directory == null ? 0 : directory.voters();
     }
 
     private Ids liveMembers() {

@@ -39,7 +39,8 @@ final class LostGroupResolver {
     private final RecentGroups<Descriptor> unlisted = new RecentGroups<>(UNLISTED_MAX);
     private final Map<Long, LossProbe> probes = new LinkedHashMap<>(0);
 
-    private record FormerGroup(long leftMillis, Configuration voters) {}
+    /** @param nonVoters the ephemeral members that this agent still saw, and that so did not stay with the voters */
+    private record FormerGroup(long leftMillis, Configuration voters, long nonVoters) {}
 
     private record FormerUnit(long leftMillis, Directory groups) {}
 
@@ -60,7 +61,7 @@ final class LostGroupResolver {
     void remember(LocalGroup group) {
         rosters.put(
                 group.group(),
-                new FormerGroup(local.wallMillis(), group.election().configuration()));
+                new FormerGroup(local.wallMillis(), group.election().configuration(), group.nonVoters().count()));
     }
 
     void remember(Directory directory) {
@@ -86,7 +87,7 @@ final class LostGroupResolver {
     private void dismissVoters(long group) {
         FormerGroup former = Objects.requireNonNull(rosters.get(group));
         deadVoters(former).forEach(member -> local.claim(member.with(Status.LEFT)));
-        rosters.put(group, new FormerGroup(former.leftMillis, Configuration.NONE));
+        rosters.put(group, new FormerGroup(former.leftMillis, Configuration.NONE, 0));
     }
 
     /** The leader that a record names knows at least as much as the record's writer, however long ago that was. */
@@ -116,14 +117,14 @@ final class LostGroupResolver {
         return away > 0
                 && away >= group.voters.quorum()
                 && (loss.state() == Loss.State.SEPARATED
-                        || 3 * away > 2L * group.voters.members().size());
+                        || 3 * away > 2 * (group.voters.members().size() + group.nonVoters));
     }
 
     private Stream<Member> deadVoters(FormerGroup group) {
         return Arrays.stream(group.voters.members().toArray())
                 .boxed()
                 .flatMap(id -> Stream.ofNullable(local.roster().find(id)))
-                .filter(member -> member.status() == Status.DEAD);
+                .filter(Member::isAbsent);
     }
 
     /**
@@ -143,7 +144,7 @@ final class LostGroupResolver {
 
         for (int i = 0; i < unit.groups.size(); i++) {
             Descriptor group = unit.groups.at(i);
-            if (!losses.isGone(group.group())) {
+            if (!losses.isGone(group.group()) && !group.isEphemeral()) {
                 losses.merge(new Loss(group.group(), loss.state(), loss.atMillis(), group.node(0)));
             }
         }

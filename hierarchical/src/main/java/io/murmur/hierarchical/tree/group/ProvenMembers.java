@@ -55,7 +55,7 @@ final class ProvenMembers {
         return local.roster().live() - unproven.size();
     }
 
-    /** Returns up to {@link Ids#MAX} of them. */
+    /** Returns up to {@link Ids#MAX} of them, and only lasting ones if there are any. */
     Ids ids() {
         update();
         return ids;
@@ -99,7 +99,9 @@ final class ProvenMembers {
                 unproven.add(member);
             }
         });
-        ids = Ids.of(live.build().limit(Ids.MAX).toArray());
+        long[] all = live.build().toArray();
+        long[] lasting = Arrays.stream(all).filter(id -> !current.isEphemeral(id)).toArray();
+        ids = Ids.of(Arrays.stream(lasting.length == 0 ? all : lasting).limit(Ids.MAX).toArray());
         if (proven.size() > 2 * Ids.MAX) {
             proven.removeIf(member -> current.find(member) == null);
         }

@@ -42,6 +42,7 @@ public final class TieBreakers {
         if (level == 0
                 || !isAncestor(level, unit)
                 || groups.of(unit) != null
+                || (local.self().ephemeral() && !isEphemeral(level))
                 || groups.store().isFailing()
                 || local.lifecycle().leaving()) {
             return false;
@@ -55,6 +56,11 @@ public final class TieBreakers {
         held.put(unit, seat);
         updateMembers(seat);
         return true;
+    }
+
+    private boolean isEphemeral(int level) {
+        Descriptor unit = groups.tree().unit(level);
+        return unit != null && unit.isEphemeral();
     }
 
     private boolean isAncestor(int level, long unit) {

@@ -204,7 +204,7 @@ public final class GroupMoves {
     private List<Address> sampleContacts() {
         Set<Address> known = new LinkedHashSet<>();
         for (int i = 0; i < FORMER_MAX; i++) {
-            Member peer = local.randomPeer();
+            Member peer = local.randomLastingPeer();
             Contact neighbour = neighbour();
             if (peer != null) {
                 known.add(peer.address());
@@ -310,7 +310,7 @@ public final class GroupMoves {
     private void refound(List<Member> survivors) {
         local.observe(new TreeEvent.Abandoned(0, local.group()));
         local.roster().forEach(member -> {
-            if (member.status() == Status.DEAD
+            if (member.isAbsent()
                     || (member.status() == Status.SUSPECT && !GreetingBudget.covers(local, member))) {
                 // behind a one-way partition, it would otherwise only hear from others that this agent has left
                 local.send(member.address(), TreeCodec.wrap(new TreeMessage.Left(local.group())));
@@ -362,7 +362,7 @@ public final class GroupMoves {
     private List<Address> others() {
         List<Address> others = new ArrayList<>(finder().contacts());
         local.roster().forEach(member -> {
-            if (member.status() == Status.LEFT) {
+            if (member.status() == Status.LEFT && !member.ephemeral()) {
                 others.add(member.address());
             }
         });
@@ -418,7 +418,7 @@ public final class GroupMoves {
             // if a large group ends by overload, greeting all its members would prolong that
             local.roster().forEach(member -> {
                 if (member.id() != local.id()
-                        && member.status() != Status.LEFT
+                        && !member.isGone()
                         && !GreetingBudget.covers(local, member)) {
                     announceDeparture(member.address());
                 }

@@ -106,7 +106,7 @@ final class Refounding {
     private boolean seemsCutOff() {
         int voters = group.election().configuration().members().size();
         return (local.patienceNanos() > 0 || heard.isEmpty())
-                && Math.max(voters, local.roster().live()) > SMALL_GROUP;
+                && Math.max(voters, local.roster().live() - group.nonVoters().count()) > SMALL_GROUP;
     }
 
     /** Returns whether this agent is the next to found a group. */
@@ -118,6 +118,9 @@ final class Refounding {
     boolean tick() {
         if (group.isDiskFailing()) {
             return false; // it could not vote for itself
+        }
+        if (local.self().ephemeral() && local.roster().any(peer -> !peer.ephemeral() && !peer.isGone())) {
+            return false; // its tree would cost the lasting members a generation, if only it was cut off
         }
         long leaderlessNanos = group.leaderlessNanos();
         searches = group.isLeaderlessFor(settings.orphanNanos())
@@ -133,6 +136,7 @@ final class Refounding {
     private long rank() {
         boolean few = hearsFew();
         return survivors(local).stream()
+                .filter(peer -> peer.ephemeral() == local.self().ephemeral())
                 .filter(peer -> Long.compareUnsigned(peer.id(), local.id()) < 0 && (!few || heard.contains(peer.id())))
                 .count();
     }

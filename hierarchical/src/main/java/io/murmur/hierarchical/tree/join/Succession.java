@@ -45,11 +45,12 @@ final class Succession {
     }
 
     private void consider(Member member) {
-        if (member.status() == Status.LEFT) {
+        if (member.isGone() || (member.ephemeral() && local.roster().isMixed())) {
             silent.remove(member.id());
         } else if (member.status().live()) {
             silent.add(member.id());
-            founder = Long.compareUnsigned(member.id(), founder.id()) < 0 ? member : founder;
+            boolean yields = founder.ephemeral() && !member.ephemeral();
+            founder = yields || Long.compareUnsigned(member.id(), founder.id()) < 0 ? member : founder;
         }
     }
 

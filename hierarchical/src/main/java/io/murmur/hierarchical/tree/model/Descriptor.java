@@ -18,6 +18,9 @@ public final class Descriptor {
     /** The highest level. */
     public static final int LEVEL_MAX = 7;
 
+    /** The bit of the number that marks an ephemeral leader. Agents that do not know it forward it too. */
+    public static final int EPHEMERAL = 1 << 30;
+
     private final long group;
     private final int level;
     private final long term;
@@ -71,6 +74,11 @@ public final class Descriptor {
 
     public int number() {
         return number;
+    }
+
+    /** Returns whether the leader is ephemeral. It leads only while all members are, so nobody waits for the group. */
+    public boolean isEphemeral() {
+        return (number & EPHEMERAL) != 0;
     }
 
     public List<Contact> nodes() {

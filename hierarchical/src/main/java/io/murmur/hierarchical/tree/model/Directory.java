@@ -1,5 +1,7 @@
 package io.murmur.hierarchical.tree.model;
 
+import java.util.stream.LongStream;
+import java.util.Arrays;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,6 +28,7 @@ public final class Directory {
     private final long digest;
 
     private final boolean partial;
+    private final int ephemeral;
 
     /** The id of each group's leader, or 0, so that a search for one reads no descriptor. */
     private final long[] leaders;
@@ -39,9 +42,12 @@ public final class Directory {
         this.digest = digest;
         this.partial = partial;
         this.leaders = new long[groups.length];
+        int count = 0;
         for (int i = 0; i < groups.length; i++) {
             leaders[i] = groups[i].leader();
+            count += groups[i].isEphemeral() ? 1 : 0;
         }
+        this.ephemeral = count;
     }
 
     public static Directory empty(long unit, int level) {
@@ -71,6 +77,18 @@ public final class Directory {
 
     public int size() {
         return groups.length;
+    }
+
+    /** Returns the number of groups whose leaders vote: the lasting ones, or all if none is. */
+    public int voters() {
+        return ephemeral < size() ? size() - ephemeral : size();
+    }
+
+    /** Returns the leaders of the ephemeral groups. */
+    public LongStream ephemeralLeaders() {
+        return ephemeral == 0
+                ? LongStream.empty()
+                : Arrays.stream(groups).filter(Descriptor::isEphemeral).mapToLong(Descriptor::leader);
     }
 
     /** Returns the group at an index, in the order of ids. */

@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.tree.report;
 
+import java.util.stream.LongStream;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
@@ -35,6 +36,9 @@ public final class LeaderDirectory {
     /** The number of members per interval that can always be sent indexes. */
     private static final int INDEXES_MAX = 6;
 
+    /** Non-voters are nodes only up to this number, which other trees need to confirm a group. */
+    private static final int NODES_MIN = 3;
+
     private final AgentContext local;
     private final LocalGroups groups;
     private final HierarchySettings settings;
@@ -68,12 +72,14 @@ public final class LeaderDirectory {
         boolean same = known != null
                 && known.group() == membership.group()
                 && known.term() == term
+                && known.isEphemeral() == local.self().ephemeral()
                 && known.nodes().equals(nodes)
                 && known.zone().equals(zone);
         if (!same) {
             int number = known != null && known.group() == membership.group() && known.term() == term
                     ? known.number() + 1
                     : 1;
+            number |= local.self().ephemeral() ? Descriptor.EPHEMERAL : 0;
             groups.tree(groups.tree()
                     .with(new Descriptor(membership.group(), membership.level(), term, number, nodes, zone)));
         }
@@ -169,6 +175,11 @@ public final class LeaderDirectory {
             }
         }
         add(nodes, membership.level(), members, max);
+        LongStream previous = known == null ? LongStream.empty() : known.nodes().stream().mapToLong(Contact::id);
+        if (nodes.size() < NODES_MIN) {
+            LongStream.concat(previous.filter(membership::isNonVoter), membership.nonVoters())
+                    .forEach(id -> add(nodes, membership.level(), Ids.of(id), Math.min(max, NODES_MIN)));
+        }
         return nodes;
     }
 

@@ -96,10 +96,10 @@ final class GroupSplit {
 
     private Half half(Side side, List<Contact> members) {
         long turn = 2 * membership.election().term() + (side.upper() ? 1 : 0);
-        Contact first = first(members);
+        Contact first = first(voters(members));
         Stream<Contact> others = members.stream()
                 .filter(member -> member.id() != first.id())
-                .sorted(Comparator.comparing(member -> !knowsPeers(member)));
+                .sorted(Comparator.comparing(this::isEphemeral).thenComparing(member -> !knowsPeers(member)));
         List<Contact> nodes = Stream.concat(Stream.of(first), others)
                 .limit(Descriptor.BRIEF_NODES)
                 .toList();
@@ -109,13 +109,23 @@ final class GroupSplit {
     private TreeMessage.Split order(Side side, Half half, List<Contact> members, Half other) {
         int space = TreeCodec.space(order(side, half, Ids.NONE, other)) - RELAYS_MIN * contactBytes(members);
         Ids founders = Ids.of(LongStream.concat(
-                        LongStream.of(half.first().id()), members.stream().mapToLong(Contact::id))
+                        LongStream.of(half.first().id()), voters(members).stream().mapToLong(Contact::id))
                 .distinct()
                 .limit(Math.min(TreeMessage.FOUNDERS_MAX, space / Long.BYTES))
                 .sorted()
                 .toArray());
         assert founders.contains(half.first().id()) : "the initial leader is no founder";
         return order(side, half, founders, other);
+    }
+
+    /** Returns the lasting members of a half, or all if it has none. */
+    private List<Contact> voters(List<Contact> members) {
+        List<Contact> lasting = members.stream().filter(member -> !isEphemeral(member)).toList();
+        return lasting.isEmpty() ? members : lasting;
+    }
+
+    private boolean isEphemeral(Contact member) {
+        return groups.isEphemeral(membership.level(), member.id());
     }
 
     private static int contactBytes(List<Contact> members) {

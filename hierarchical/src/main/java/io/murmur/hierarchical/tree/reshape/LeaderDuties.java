@@ -83,7 +83,13 @@ public final class LeaderDuties {
 
     private void expireSilentGroups(int level) {
         for (long group : summaries.expire(level)) {
+            Directory directory = groups.tree().directory(level);
+            Descriptor listed = directory == null ? null : directory.find(group);
             if (summaries.merged(level, group)) {
+                leaderDirectory.remove(level, group);
+            } else if (listed != null && listed.isEphemeral()) {
+                // answers are partial until its survivors have joined other groups, as after a merge
+                summaries.reports(level).merge(group, local.nowNanos() + settings.formation().orphanNanos());
                 leaderDirectory.remove(level, group);
             } else {
                 leaderDirectory.markMissing(level, group);
@@ -258,11 +264,12 @@ public final class LeaderDuties {
 
     /**
      * Orders one group to merge into the other. This agent's own group is always the survivor, so that the unit keeps
-     * its leader.
+     * its leader. Otherwise a lasting group survives an ephemeral one.
      */
     private void merge(LocalGroup membership, Descriptor smallest, Descriptor other) {
-        Descriptor dissolving = isOwn(smallest) ? other : smallest;
-        Descriptor into = isOwn(smallest) ? smallest : other;
+        boolean survives = isOwn(smallest) || (other.isEphemeral() && !smallest.isEphemeral() && !isOwn(other));
+        Descriptor dissolving = survives ? other : smallest;
+        Descriptor into = survives ? smallest : other;
         assert membership.holdsLease() : "orders a merge without a lease";
         assert !isOwn(dissolving) && dissolving.group() != into.group() : "dissolves its own group, or the survivor";
         Contact leader = dissolving.node(0);

@@ -34,7 +34,7 @@ enum MergeStep {
      * The top group of a tree.
      *
      * @param size its members, or 0 if only a follower without its directory has responded
-     * @param weight how many confirmations the tree can provide, or 0 if none are required
+     * @param weight how many confirmations the tree can provide, 0 if none are required, or -1 if it is ephemeral
      */
     record Top(long group, int level, int size, int weight) {
         private boolean precedes(Top other) {

@@ -28,7 +28,8 @@ record OtherTree(
     /** Describes any tree in the same terms as this one. */
     MergeStep.Top topOf(List<Descriptor> chain, int size) {
         Descriptor top = chain.getLast();
-        return new MergeStep.Top(top.group(), top.level(), size, local.host().provesSenders() ? weight(chain) : 0);
+        int weight = local.host().provesSenders() ? weight(chain) : 0;
+        return new MergeStep.Top(top.group(), top.level(), size, top.isEphemeral() ? -1 : weight);
     }
 
     /** Returns whether enough nodes have confirmed this tree for a step of the tree with a chain. Asks them if not. */
@@ -51,9 +52,9 @@ record OtherTree(
         return groups.leaderChecks().confirms(claim, nodes(discovery.chain().subList(0, level + 1)), needed);
     }
 
-    /** Returns how many confirmations a tree can provide, and so requires of another. */
+    /** Returns how many confirmations a tree can provide, and so requires of another. An ephemeral one always yields. */
     private int weight(List<Descriptor> chain) {
-        return Math.min(nodes(chain).size(), confirmationsMax());
+        return Math.min(nodes(chain).size(), chain.getLast().isEphemeral() ? 1 : confirmationsMax());
     }
 
     /** The smallest tree with a unit shows one group's members, and the leader of another. */

@@ -51,7 +51,7 @@ final class SeatOffers {
     /** Renews the offers to the holders, and offers each vacant seat to the next candidate. */
     void tick(LocalGroup membership) {
         assert membership.leads() && membership.level() > 0 : "offers seats without leading a unit";
-        int vacant = TieBreakers.VOTERS_MIN - groups.size(membership.level());
+        int vacant = TieBreakers.VOTERS_MIN - groups.votingGroups(membership.level());
         Map<Long, Offer> next = new LinkedHashMap<>();
         for (Contact candidate : vacant > 0 ? candidates(membership.level()) : List.<Contact>of()) {
             Offer offer = offers.getOrDefault(candidate.id(), new Offer());
@@ -78,6 +78,7 @@ final class SeatOffers {
         }
         Stream<Descriptor> others = IntStream.range(0, directory.size()).mapToObj(directory::at);
         return Stream.concat(tree.chain().subList(0, level).reversed().stream(), others)
+                .filter(group -> !group.isEphemeral() || local.self().ephemeral())
                 .flatMap(group -> group.nodes().stream())
                 .filter(node -> node.id() != local.id() && !directory.isLedBy(node.id()) && !isDown(node.id()))
                 .distinct()
@@ -116,7 +117,7 @@ final class SeatOffers {
         long[] holders = offers.keySet().stream()
                 .mapToLong(Long::longValue)
                 .filter(this::holds)
-                .limit(Math.max(0, TieBreakers.VOTERS_MIN - groups.size(membership.level())))
+                .limit(Math.max(0, TieBreakers.VOTERS_MIN - groups.votingGroups(membership.level())))
                 .toArray();
         groups.seats().fill(unit, Ids.of(holders));
     }

@@ -138,7 +138,7 @@ public final class TopProtocol {
 
     private void fillSeats(LocalGroup unit) {
         SeatOffers open = offers(unit.group());
-        if (open == null && groups.size(unit.level()) < TieBreakers.VOTERS_MIN) {
+        if (open == null && groups.votingGroups(unit.level()) < TieBreakers.VOTERS_MIN) {
             open = new SeatOffers(local, groups, unit.group());
             offers = Stream.concat(offers.stream(), Stream.of(open)).toList();
         }
