@@ -42,6 +42,21 @@ public abstract class MergingExtension implements Extension {
     }
 
     @Override
+    public final void onConnected(long spreadMillis, long waitMillis) {
+        if (merging != null && leadsSwarm()) { // the wait is too short for all agents to take turns
+            merging.onConnected(spreadMillis, waitMillis);
+        }
+    }
+
+    /** Returns whether this agent acts for the swarm. In a flat one, that is the lasting member with the lowest id. */
+    protected boolean leadsSwarm() {
+        return !local.roster()
+                .any(member -> member.status().live()
+                        && !member.ephemeral()
+                        && Long.compareUnsigned(member.id(), local.id()) < 0);
+    }
+
+    @Override
     public final boolean isObsolete(Entry entry) {
         Part part = merging == null ? null : Part.read(entry);
         return part != null

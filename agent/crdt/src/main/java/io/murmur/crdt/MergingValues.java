@@ -31,6 +31,8 @@ public final class MergingValues {
     /** Null until this agent has settled while there is a counter. */
     private @Nullable CounterFolder folder;
 
+    /** Null until this agent meets a short share. */
+    private @Nullable CounterFolder shortFolder;
     /** Null until the agent meets a part of another kind than a counter. */
     private @Nullable Sweeper sweeper;
 
@@ -95,10 +97,17 @@ public final class MergingValues {
     /** Folds counters when it is this agent's turn. See {@link Extension#onSettled}. */
     public void onSettled(long settledMillis, long retentionMillis) {
         if (folder == null && parts().count(ValueKind.COUNTER) > 0) {
-            folder = new CounterFolder(local);
+            folder = new CounterFolder(local, false);
         }
         if (folder != null && folder.isDue(retentionMillis)) {
             folder.fold(parts(), settledMillis, retentionMillis);
+        }
+    }
+
+    /** Folds the shares of ephemeral members when it is this agent's turn. See {@link Extension#onConnected}. */
+    public void onConnected(long spreadMillis, long waitMillis) {
+        if (shortFolder != null && shortFolder.isDue(waitMillis)) {
+            shortFolder.fold(parts(), spreadMillis, waitMillis);
         }
     }
 
@@ -109,6 +118,9 @@ public final class MergingValues {
         }
         Part part = Part.readKey(entry);
         if (part != null && part.kind() == ValueKind.COUNTER) {
+            if (shortFolder == null && CounterFolder.isShort(entry)) {
+                shortFolder = new CounterFolder(local, true);
+            }
             if (Fences.isFenceOrBase(part) && Fences.enforce(local, parts(), part.name(), true) && !fenceTimerSet) {
                 fenceTimerSet = true;
                 long waitNanos = local.random().staggered(FENCE_WAIT_NANOS_MAX);

@@ -487,7 +487,7 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
         if (values != null) {
             values.tick();
         }
-        boolean leadsSwarm = SwarmLeader.holdsLease(local, groups);
+        boolean leadsSwarm = leadsSwarm();
         if (StrayMembers.isDue(local, groups, treeProtocol.reach())) {
             queries().findStrays();
         }
@@ -499,6 +499,11 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
         }
         dissemination.release();
         local.limiter().reserveForElection(!groups.areLed());
+    }
+
+    @Override
+    protected boolean leadsSwarm() {
+        return SwarmLeader.holdsLease(local, groups);
     }
 
     private void scheduleTick(long delayNanos) {

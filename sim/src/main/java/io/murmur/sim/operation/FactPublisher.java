@@ -121,7 +121,8 @@ final class FactPublisher {
 
     private boolean tryWrite(Write write) {
         Bytes key = Bytes.of(write.fact.key(swarm.population().id(write.agent)));
-        boolean withOwner = scope == Scope.SWARM && !write.fact.name().equals(FactNames.KEYS);
+        boolean withOwner = scope == Scope.SWARM
+                && (swarm.isJob(write.agent) || !write.fact.name().equals(FactNames.KEYS));
         EntryDraft draft =
                 new EntryDraft(key, new EntryDraft.Value(write.fact.value()), scope, new Lifetime(0, withOwner));
         return swarm.write(write.agent, draft) instanceof Outcome.Written;

@@ -14,11 +14,16 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A counter in one state: its greatest base, plus the shares that this base does not cover. */
+/** A counter in one state: its greatest base, plus the shares that neither it nor a subtotal covers. */
 public final class Counter {
     private final List<Part> parts = new ArrayList<>();
     private final List<Share> shares = new ArrayList<>();
     private final List<Part> obsolete = new ArrayList<>();
+    /** The greatest subtotal of each period, by its end. */
+    private final Map<Long, Share> subtotals = new LinkedHashMap<>(0);
+
+    private final List<Part> subtotalled = new ArrayList<>();
+    private long subtotalledMillis;
     private Base base = Base.NONE;
     private long foldedMillis;
     private Total total = Total.ZERO;
@@ -29,6 +34,12 @@ public final class Counter {
             if (candidate != null && candidate.compareTo(base) > 0) {
                 base = candidate;
                 foldedMillis = Version.millis(part.entry().version());
+            }
+            Share share = Share.read(part);
+            if (share != null && share.isSubtotal() && !isSubtotalled(share)) {
+                subtotals.put(share.endMillis(), share);
+                subtotalledMillis =
+                        Math.max(subtotalledMillis, Version.millis(part.entry().version()));
             }
         }
         all.forEach(this::include);
@@ -55,7 +66,7 @@ public final class Counter {
                 && first.total().additions() > second.total().additions();
     }
 
-    private static @Nullable Share share(Entry entry) {
+    static @Nullable Share share(Entry entry) {
         Part part = Part.read(entry);
         return part != null && part.kind() == ValueKind.COUNTER ? Share.read(part) : null;
     }
@@ -63,7 +74,9 @@ public final class Counter {
     private void include(Part part) {
         Share share = Share.read(part);
         Base folded = share == null ? Base.read(part) : null;
-        if (share != null && !base.covers(share)) {
+        if (share != null && isSubtotalled(share)) {
+            subtotalled.add(part);
+        } else if (share != null && !base.covers(share)) {
             shares.add(share);
             parts.add(part);
             total = total.plus(share.total());
@@ -75,11 +88,30 @@ public final class Counter {
         }
     }
 
-    /** Returns whether a part is a share that the base covers, or a lesser base. */
+    /** Returns whether a part is a share that is covered, or a lesser base. */
     public boolean ignores(Part part) {
         Share share = Share.read(part);
         Base folded = share == null ? Base.read(part) : null;
-        return share == null ? folded != null && folded.compareTo(base) < 0 : base.covers(share);
+        return share == null ? folded != null && folded.compareTo(base) < 0 : covers(share);
+    }
+
+    boolean covers(Share share) {
+        return base.covers(share) || isSubtotalled(share);
+    }
+
+    private boolean isSubtotalled(Share share) {
+        Share subtotal = subtotals.get(share.endMillis());
+        return subtotal != null && subtotal.covers(share);
+    }
+
+    /** Returns the time up to which a subtotal covers short shares, or 0. */
+    long closedMillis() {
+        return subtotals.values().stream().mapToLong(Share::closeMillis).max().orElse(0);
+    }
+
+    /** Returns the parts that a subtotal covers, once it is older than a time. */
+    List<Part> subtotalledBefore(long millis) {
+        return subtotalledMillis <= millis ? subtotalled : List.of();
     }
 
     public Total total() {
@@ -93,7 +125,7 @@ public final class Counter {
 
     /** Returns all parts. The obsolete ones come first, because they would count again without the base. */
     public Stream<Part> inOrderOfDeletion() {
-        return Stream.concat(obsolete.stream(), parts.stream());
+        return Stream.of(subtotalled, obsolete, parts).flatMap(List::stream);
     }
 
     Base base() {

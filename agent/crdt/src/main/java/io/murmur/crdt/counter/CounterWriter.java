@@ -38,7 +38,11 @@ public final class CounterWriter {
     /** The maximum number of counters with unwritten additions. It bounds the signatures in one input. */
     private static final int UNWRITTEN_MAX = 64;
 
+    /** Short shares close at multiples of this time. */
+    private static final long SHORT_MILLIS = 15_000;
+
     private final AgentContext local;
+    private final long createdNanos;
     private final Map<String, OwnShare> shares = new HashMap<>();
     private final Map<String, OwnShare> unwritten = new LinkedHashMap<>();
     private final Receipts receipts;
@@ -47,6 +51,7 @@ public final class CounterWriter {
     /** Creates the writer, which recovers the receipts of earlier runs from their shares. */
     public CounterWriter(AgentContext local, Parts parts) {
         this.local = local;
+        this.createdNanos = local.nowNanos();
         this.receipts = new Receipts(local);
         for (String name : parts.names(ValueKind.COUNTER, null, Integer.MAX_VALUE)) {
             parts.all(ValueKind.COUNTER, name).forEach(part -> receipts.recover(part, local.id()));
@@ -127,7 +132,15 @@ public final class CounterWriter {
 
     private Share newShare(Agent agent, OwnShare own) {
         long periodMillis = agent.settings().gossip().tombstoneNanos() / 1_000_000;
-        return new Share(own.nextEnd(versionMillis(), periodMillis), local.id(), local.nonce(), Total.ZERO, List.of());
+        long endMillis = own.nextEnd(versionMillis(), periodMillis);
+        // the longer an agent has run, the longer its shares, so that it leaves few tombstones
+        long openMillis = (local.nowNanos() - createdNanos) / 1_000_000 / 4;
+        long closeMillis =
+                ((Math.max(versionMillis(), own.closedMillis()) + openMillis) / SHORT_MILLIS + 1) * SHORT_MILLIS;
+        boolean connected = local.roster().dead() == 0 && agent.sync().isInSync();
+        return local.self().ephemeral() && connected && closeMillis <= endMillis
+                ? Share.closingAt(closeMillis, endMillis, local.nonce())
+                : new Share(endMillis, local.id(), local.nonce(), Total.ZERO, List.of());
     }
 
     /** Counts only one period, so that a counter stays usable while a dead member prevents folding. */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a deletion win over a concurrent fold, whose key it cannot know. It does know the horizon: the end of a deleted
- * share. A <em>fence</em> is a tombstone that forbids bases with one horizon.
+ * share. A <em>fence</em> is a tombstone that forbids bases and subtotals with one horizon.
  *
  * <pre>
  * rest of the key  3, horizon (u64)
@@ -32,7 +32,7 @@ public final class Fences {
     public static List<Bytes> keys(String name, List<Part> deleted, long nowMillis) {
         return deleted.stream()
                 .flatMap(part -> Stream.ofNullable(Share.read(part)))
-                .map(Share::endMillis)
+                .flatMap(share -> Stream.of(share.closeMillis(), share.endMillis()))
                 .filter(end -> end <= nowMillis)
                 .distinct()
                 .map(end -> Bytes.of(key(name, end)))
@@ -44,30 +44,36 @@ public final class Fences {
         return PartKey.of(ValueKind.COUNTER, name, rest);
     }
 
-    /** Returns the fence that forbids a base, or null. */
-    static @Nullable Entry find(AgentContext local, String name, Base base) {
-        byte[] key = key(name, base.horizonMillis());
+    /** Returns the fence that forbids a horizon, or null. */
+    static @Nullable Entry find(AgentContext local, String name, long horizonMillis) {
+        byte[] key = key(name, horizonMillis);
         Entry entry = local.state().get(Scope.SWARM, key, local.tools().hasher());
         return entry != null && entry.isTombstone() ? entry : null;
     }
 
-    /** Returns whether an entry of a counter is a fence or a live base. */
+    /** Returns whether an entry of a counter is a fence, a live base or a live subtotal. */
     public static boolean isFenceOrBase(Part part) {
-        return new RecordReader(part.element()).u8() == (part.entry().isTombstone() ? TYPE : Base.TYPE);
+        return new RecordReader(part.element()).u8() == (part.entry().isTombstone() ? TYPE : Base.TYPE)
+                || Share.isSubtotal(part);
+    }
+
+    /** Returns the horizon of a base or a subtotal, or 0. */
+    private static long horizonMillis(Part part) {
+        Share subtotal = Share.isSubtotal(part) ? Share.read(part) : null;
+        Base base = Base.read(part);
+        return subtotal != null ? subtotal.closeMillis() : base == null ? 0 : base.horizonMillis();
     }
 
     /**
-     * Deletes the fenced bases of a counter, and returns whether any is left.
+     * Deletes the fenced bases and subtotals of a counter, and returns whether any is left.
      *
      * @param ownOnly whether to leave those for which this agent wrote neither the base nor the fence
      */
     public static boolean enforce(AgentContext local, Parts parts, String name, boolean ownOnly) {
         boolean left = false;
-        Bytes afterShares = new RecordWriter().u8(Base.TYPE).toBytes();
-        for (List<Part> element : parts.page(ValueKind.COUNTER, name, afterShares, Integer.MAX_VALUE)) {
-            Part part = element.getFirst();
-            Base base = Base.read(part);
-            Entry fence = base == null ? null : find(local, name, base);
+        for (Part part : parts.all(ValueKind.COUNTER, name)) {
+            long horizonMillis = horizonMillis(part);
+            Entry fence = horizonMillis == 0 ? null : find(local, name, horizonMillis);
             if (fence == null) {
                 continue;
             }

@@ -27,6 +27,8 @@ final class OwnShare {
 
     private Total others = Total.ZERO;
     private Base base = Base.NONE;
+    /** The time up to which a subtotal covers short shares. */
+    private long closedMillis;
 
     OwnShare(String name) {
         this.name = name;
@@ -52,6 +54,7 @@ final class OwnShare {
 
     private void read(Counter counter, boolean isWritten) {
         base = counter.base();
+        closedMillis = counter.closedMillis();
         others = base.total();
         boolean isStored = false;
         for (Share stored : counter.shares()) {
@@ -69,13 +72,21 @@ final class OwnShare {
     }
 
     Total total() {
-        return share == null || base.covers(share) ? others : others.plus(share.total());
+        return share == null || isCovered(share) ? others : others.plus(share.total());
     }
 
     /** Returns the share to add to at a time, or null if a new one is needed. */
     @Nullable
     Share openAt(long millis) {
-        return share != null && millis < share.endMillis() && !base.covers(share) ? share : null;
+        return share != null && millis < share.closeMillis() && !isCovered(share) ? share : null;
+    }
+
+    private boolean isCovered(Share own) {
+        return base.covers(own) || (own.isShort() && own.closeMillis() <= closedMillis);
+    }
+
+    long closedMillis() {
+        return closedMillis;
     }
 
     /** Returns the end of a new share's period. It is beyond the base even if the clock has been set back. */

@@ -43,7 +43,7 @@ final class DatagramHandler {
         }
         if (datagram.hasUpdates()) {
             if (isOfOwnGroup(agent, datagram)) {
-                agent.membership().applyClaims(datagram, from.address(), !agent.sync().isSynchronised());
+                agent.membership().applyClaims(datagram, from.address());
             } else {
                 agent.membership().refuteForeignDeath(datagram);
             }

@@ -25,6 +25,8 @@ final class ExpiryRecordBuilder {
     /** The versions between an ephemeral entry and its record. Its rewrites use them, and later writes exceed them. */
     private static final int SPARE_VERSIONS = 32;
 
+    private static final long KEPT_MILLIS_MIN = 60_000;
+
     private final AgentContext local;
     private final Signer signer;
     private final long retentionMillis;
@@ -65,8 +67,15 @@ final class ExpiryRecordBuilder {
                     entry, Fields.of(entry, lifetime, expiry, loses ? 0 : Version.of(expiry, 0), false), loses);
         }
         local.clock().observe(entry.version() + SPARE_VERSIONS, local.wallNanos());
-        long deletion = Version.of(local.wallMillis() + retentionMillis / 2, 0);
+        long deletion = Version.of(local.wallMillis() + keptMillis(entry), 0);
         return expiryRecord(entry, Fields.of(entry, lifetime, 0, deletion, loses), loses);
+    }
+
+    /** Returns how long an entry stays if its owner dies now. It grows with the entry's age, so renewals become rare. */
+    private long keptMillis(Entry entry) {
+        long ageMillis = local.wallMillis() - Version.millis(entry.version());
+        long wanted = local.self().ephemeral() ? Math.max(KEPT_MILLIS_MIN, ageMillis / 2) : Long.MAX_VALUE;
+        return Math.min(wanted, retentionMillis / 2);
     }
 
     /** Returns the tombstone for an obsolete expiry record. */

@@ -109,6 +109,14 @@ final class Retention {
         if (foldable > 0) {
             gossip.extension().onSettled(Version.millis(step(foldable, retention)), retention / NANOS_PER_MILLI);
         }
+        long waitNanos = settings.driftNanosMax() + Deletions.DETECTION_MILLIS * NANOS_PER_MILLI;
+        if (settlement.isIntactFor(waitNanos)
+                && !gossip.sync().isReturning()
+                && !local.self().ephemeral()) {
+            long waitMillis = waitNanos / NANOS_PER_MILLI;
+            gossip.extension()
+                    .onConnected(Math.min(local.wallMillis(), gossip.sync().completeMillis()) - waitMillis, waitMillis);
+        }
         int collectable = collectable();
         if (pressure != Pressure.NONE && settlement.isRunningFor(settings.tombstoneNanosMin())) {
             long age = pressure == Pressure.NEARLY_FULL ? settings.tombstoneNanosMin() : retention;

@@ -87,7 +87,7 @@ final class Settlement {
 
     /** Returns the time up to which writes are settled, or 0. It is at least a retention period ago. */
     long settledMillis() {
-        if (isIntact()) {
+        if (isIntactFor(retentionNanos())) {
             boolean awaitsLeaver =
                     LeaveMarker.millis(local.state()) > Math.max(0, forgottenMillis() - retentionMillis());
             return (awaitsLeaver ? waitedMillis() : local.wallMillis()) - retentionMillis();
@@ -99,6 +99,15 @@ final class Settlement {
     long foldableMillis() {
         long gapMillis = gossip.sync().gapAfter(forgottenMillis() - retentionMillis());
         return Math.min(settledMillis(), Math.max(forgottenMillis(), gapMillis) - retentionMillis());
+    }
+
+    /** Returns whether no lasting member has been absent for some time, so that none has an older write to itself. */
+    boolean isIntactFor(long nanos) {
+        return isRunningFor(nanos)
+                && !sawAbsence
+                && !gossip.sync().isAbsenceKnown()
+                && local.nowNanos() - intactSinceNanos >= nanos
+                && gossip.sync().isInSync();
     }
 
     /** An agent that is alone matches no peer, so it suffices that its room is short. */
@@ -120,13 +129,5 @@ final class Settlement {
         ClockSkew skew = local.clockSkewOrNull();
         return runningSinceNanos != NOT_STARTED
                 && local.nowNanos() - Math.max(runningSinceNanos, skew == null ? 0 : skew.steppedNanos()) >= nanos;
-    }
-
-    private boolean isIntact() {
-        return isRunningFor(retentionNanos())
-                && !sawAbsence
-                && !gossip.sync().isAbsenceKnown()
-                && local.nowNanos() - intactSinceNanos >= retentionNanos()
-                && gossip.sync().isInSync();
     }
 }

@@ -75,15 +75,15 @@ public final class ReplicaCounter {
         int known = 1;
         for (long peer : tally.withEntry) {
             Member member = local.roster().find(peer);
-            boolean live = tally.outsiders.contains(peer)
-                    || (member != null && counts(member));
+            boolean live = tally.outsiders.contains(peer) || (member != null && counts(member));
             known += live && tally.isConfirmedBy(peer) ? 1 : 0;
         }
         if (tally.hasLargeValue() && entry.referenceBytes() > eagerBytesMax) {
             requestCopies(tally, Math.min(wanted - known, QUERIES_MAX));
         }
         query(tally, Math.min(wanted - known, QUERIES_MAX));
-        int members = local.roster().live() - (local.roster().isMixed() ? local.roster().ephemeral() : 0);
+        int members = local.roster().live()
+                - (local.roster().isMixed() ? local.roster().ephemeral() : 0);
         if (known < wanted && wanted > members && entry.scope() == Scope.SWARM) {
             queryOutsiders(tally, wanted - members);
         }

@@ -1,13 +1,12 @@
 package io.murmur.protocol.handover;
 
-import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.gossip.Holders;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.AwaitedMembers;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.TreeLinks.Peer;
 import io.murmur.protocol.roster.Address;
-import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import java.util.ArrayList;

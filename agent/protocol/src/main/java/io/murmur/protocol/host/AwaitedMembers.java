@@ -128,7 +128,11 @@ public final class AwaitedMembers {
         int own = roster.slotOf(self);
         for (int i = 1; i <= roster.slots() && saved.size() < MAX; i++) {
             Member member = roster.at((own + i) % roster.slots());
-            if (member != null && member.status().live() && !member.ephemeral() && member.id() != self && !ids.contains(member.id())) {
+            if (member != null
+                    && member.status().live()
+                    && !member.ephemeral()
+                    && member.id() != self
+                    && !ids.contains(member.id())) {
                 saved.add(member);
             }
         }
@@ -180,7 +184,9 @@ public final class AwaitedMembers {
         members = toSave(
                 local.id(),
                 local.roster(),
-                Stream.concat(list(local).stream(), before.stream().filter(member -> !member.ephemeral())).limit(MAX).toList());
+                Stream.concat(list(local).stream(), before.stream().filter(member -> !member.ephemeral()))
+                        .limit(MAX)
+                        .toList());
         waits.clear();
     }
 

@@ -144,6 +144,14 @@ public interface Extension {
      */
     default void onSettled(long settledMillis, long retentionMillis) {}
 
+    /**
+     * Called in every gossip round in which a lasting agent has every write that any lasting member had some time ago.
+     *
+     * @param spreadMillis that time, in Unix milliseconds
+     * @param waitMillis how long ago it is, at least
+     */
+    default void onConnected(long spreadMillis, long waitMillis) {}
+
     /** Returns whether this protocol forms groups, so that most agents share only the swarm-scoped entries. */
     default boolean formsGroups() {
         return false;

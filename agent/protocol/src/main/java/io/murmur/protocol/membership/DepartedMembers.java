@@ -55,8 +55,7 @@ final class DepartedMembers {
 
     /** Returns whether a claim reports a death recent enough to be remembered. */
     static boolean isRecentDeath(Member claimed, long authorOrTime, long nowMillis, MembershipSettings settings) {
-        return claimed.isAbsent()
-                && Math.abs(nowMillis - authorOrTime) < settings.forgetNanos() / NANOS_PER_MILLI;
+        return claimed.isAbsent() && Math.abs(nowMillis - authorOrTime) < settings.forgetNanos() / NANOS_PER_MILLI;
     }
 
     /**
@@ -96,9 +95,7 @@ final class DepartedMembers {
      */
     void piggyback(int limit, Predicate<Message> sink) {
         int appended = 0;
-        for (int i = 0;
-                i < all.size() && appended < limit && local.roster().dead() > 0;
-                i++) {
+        for (int i = 0; i < all.size() && appended < limit && local.roster().dead() > 0; i++) {
             next = next >= all.size() ? 0 : next;
             Gone gone = all.get(next);
             Member dead = dead(gone);

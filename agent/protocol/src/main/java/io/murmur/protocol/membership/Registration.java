@@ -1,14 +1,14 @@
 package io.murmur.protocol.membership;
 
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
-import java.util.Comparator;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.wire.Message;
+import java.util.Comparator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +62,11 @@ final class Registration {
     }
 
     private @Nullable Member peer(int rank) {
-        return registrars(local.roster()).filter(member -> member.id() != local.id()).skip(rank).findFirst().orElse(null);
+        return registrars(local.roster())
+                .filter(member -> member.id() != local.id())
+                .skip(rank)
+                .findFirst()
+                .orElse(null);
     }
 
     /** Returns the live members in the order of their ids, with the lasting ones first. */

@@ -25,6 +25,9 @@ public final class RosterSync {
     private final MembershipSettings settings;
     private final Membership membership;
     private long comparedNanos = Long.MIN_VALUE / 2;
+    /** The agent that was last asked for its roster, and when. */
+    private long requested;
+
     private long requestedNanos = Long.MIN_VALUE / 2;
 
     /** Whether a dead member has returned since the last comparison. After a partition, more are about to. */
@@ -68,9 +71,21 @@ public final class RosterSync {
         boolean due = local.nowNanos() - requestedNanos >= local.memberTimeoutNanos(settings.probeIntervalNanos() / 2);
         Member peer = due ? local.randomLastingPeer() : null;
         if (peer != null) {
-            requestedNanos = local.nowNanos();
+            onRequested(peer.id());
             local.send(peer.address(), new Message.Join(local.self()));
         }
+    }
+
+    /** Records the agent that responds to a join request. */
+    void onRequested(long peer) {
+        requested = peer;
+        requestedNanos = local.nowNanos();
+    }
+
+    /** Returns whether a datagram of an agent may be a part of that response. */
+    boolean awaits(long sender) {
+        return sender == requested
+                && local.nowNanos() - requestedNanos < local.memberTimeoutNanos(settings.probeIntervalNanos());
     }
 
     void onRevived() {
@@ -86,7 +101,12 @@ public final class RosterSync {
             return mine.at(bucket) != message.sums().at(bucket);
         };
         sendMembers(reply, member -> differs.test(member) && !hasEnded(member));
-        membership.discovery().lastEphemeral().filter(differs).limit(ENDED_MAX).forEach(member -> reply.add(new Message.Known(member)));
+        membership
+                .discovery()
+                .lastEphemeral()
+                .filter(differs)
+                .limit(ENDED_MAX)
+                .forEach(member -> reply.add(new Message.Known(member)));
         if (!message.response()) {
             reply.add(new Message.Rosters(true, mine));
         }

@@ -1,7 +1,5 @@
 package io.murmur.protocol.membership;
 
-import io.murmur.protocol.roster.Status;
-import java.util.stream.Stream;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.MutableContext;
@@ -9,9 +7,11 @@ import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.Message;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,7 +4,6 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.path.PathMessage.Request;
 import io.murmur.protocol.roster.Address;
-import io.murmur.protocol.roster.Status;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
@@ -116,8 +115,7 @@ final class Detours {
     private boolean isDead(Address peer) {
         return local.roster().dead() > 0
                 && local.roster()
-                        .any(member -> member.isAbsent()
-                                && member.address().equals(peer));
+                        .any(member -> member.isAbsent() && member.address().equals(peer));
     }
 
     /** Records that something has arrived directly. */

@@ -26,7 +26,7 @@ record Totals(int size, int live, int ephemeral, int dead, long digest, long cla
                 size + by,
                 live + (member.status().live() ? by : 0),
                 ephemeral + (member.status().live() && member.ephemeral() ? by : 0),
- dead + (member.isAbsent() ? by : 0),
+                dead + (member.isAbsent() ? by : 0),
                 digest + by * member.fingerprint(),
                 claims + by * member.mark());
     }

@@ -8,7 +8,6 @@ import io.murmur.protocol.host.MutableContext;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
-import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.Origin;

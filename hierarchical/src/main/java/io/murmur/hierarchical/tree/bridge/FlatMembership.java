@@ -95,7 +95,7 @@ final class FlatMembership implements Host {
     /** Handles the membership messages of a datagram from group 0. */
     void receive(DatagramReader datagram, Address from) {
         flat.now(local.nowNanos());
-        membership.applyClaims(datagram, from, false);
+        membership.applyClaims(datagram, from);
         Reply reply = local.tools().reply().reset(flat, from, Scope.SWARM);
         for (int i = 0; i < datagram.size(); i++) {
             if (handles(datagram.message(i), datagram)) {

@@ -1,6 +1,5 @@
 package io.murmur.hierarchical.tree.election;
 
-import java.util.stream.LongStream;
 import io.murmur.hierarchical.tree.wire.ElectionMessage;
 import io.murmur.hierarchical.tree.wire.Electorate;
 import io.murmur.hierarchical.tree.wire.Ids;
@@ -8,6 +7,7 @@ import io.murmur.hierarchical.tree.wire.Slice;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,7 +110,9 @@ final class HeartbeatRounds {
     }
 
     private LongStream nonVoters() {
-        return context.host.nonVoters().filter(member -> !context.configuration().contains(member));
+        return context.host
+                .nonVoters()
+                .filter(member -> !context.configuration().contains(member));
     }
 
     /**

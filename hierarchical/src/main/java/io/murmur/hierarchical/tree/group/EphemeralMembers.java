@@ -20,7 +20,9 @@ record EphemeralMembers(AgentContext local, LocalGroups groups, int level) {
 
     /** Returns whether there is any, without reading the members. */
     boolean exist() {
-        return level == 0 ? local.roster().ephemeral() > 0 : local.self().ephemeral() || ids().findAny().isPresent();
+        return level == 0
+                ? local.roster().ephemeral() > 0
+                : local.self().ephemeral() || ids().findAny().isPresent();
     }
 
     LongStream ids() {
@@ -28,7 +30,9 @@ record EphemeralMembers(AgentContext local, LocalGroups groups, int level) {
         if (level == 0) {
             return IntStream.range(0, roster.slots())
                     .mapToObj(roster::at)
-                    .filter(member -> member != null && member.ephemeral() && member.status().live())
+                    .filter(member -> member != null
+                            && member.ephemeral()
+                            && member.status().live())
                     .mapToLong(Member::id);
         }
         Directory directory = groups.tree().directory(level);
@@ -37,7 +41,9 @@ record EphemeralMembers(AgentContext local, LocalGroups groups, int level) {
 
     /** Returns those of some members that may vote. */
     Ids voters(Ids members) {
-        long[] lasting = exist() ? Arrays.stream(members.toArray()).filter(id -> !contains(id)).toArray() : new long[0];
+        long[] lasting = exist()
+                ? Arrays.stream(members.toArray()).filter(id -> !contains(id)).toArray()
+                : new long[0];
         return lasting.length == 0 ? members : Ids.of(lasting);
     }
 }

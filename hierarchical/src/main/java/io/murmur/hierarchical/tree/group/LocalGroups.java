@@ -418,12 +418,13 @@ public final class LocalGroups extends TreeKnowledge {
         LocalGroup membership = at(level);
         return level == 0
                 ? liveMembers()
-                : intern(new EphemeralMembers(local, this, level).voters(GroupMembers.ofUnit(
-                        level,
-                        local.id(),
-                        tree(),
-                        membership,
-                        membership != null && membership.isNewLeader(settings.formation()))));
+                : intern(new EphemeralMembers(local, this, level)
+                        .voters(GroupMembers.ofUnit(
+                                level,
+                                local.id(),
+                                tree(),
+                                membership,
+                                membership != null && membership.isNewLeader(settings.formation()))));
     }
 
     /** Returns whether a member at a level is ephemeral. */

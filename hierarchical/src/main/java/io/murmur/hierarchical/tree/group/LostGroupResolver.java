@@ -61,7 +61,10 @@ final class LostGroupResolver {
     void remember(LocalGroup group) {
         rosters.put(
                 group.group(),
-                new FormerGroup(local.wallMillis(), group.election().configuration(), group.nonVoters().count()));
+                new FormerGroup(
+                        local.wallMillis(),
+                        group.election().configuration(),
+                        group.nonVoters().count()));
     }
 
     void remember(Directory directory) {

@@ -100,8 +100,11 @@ final class ProvenMembers {
             }
         });
         long[] all = live.build().toArray();
-        long[] lasting = Arrays.stream(all).filter(id -> !current.isEphemeral(id)).toArray();
-        ids = Ids.of(Arrays.stream(lasting.length == 0 ? all : lasting).limit(Ids.MAX).toArray());
+        long[] lasting =
+                Arrays.stream(all).filter(id -> !current.isEphemeral(id)).toArray();
+        ids = Ids.of(Arrays.stream(lasting.length == 0 ? all : lasting)
+                .limit(Ids.MAX)
+                .toArray());
         if (proven.size() > 2 * Ids.MAX) {
             proven.removeIf(member -> current.find(member) == null);
         }

@@ -310,8 +310,7 @@ public final class GroupMoves {
     private void refound(List<Member> survivors) {
         local.observe(new TreeEvent.Abandoned(0, local.group()));
         local.roster().forEach(member -> {
-            if (member.isAbsent()
-                    || (member.status() == Status.SUSPECT && !GreetingBudget.covers(local, member))) {
+            if (member.isAbsent() || (member.status() == Status.SUSPECT && !GreetingBudget.covers(local, member))) {
                 // behind a one-way partition, it would otherwise only hear from others that this agent has left
                 local.send(member.address(), TreeCodec.wrap(new TreeMessage.Left(local.group())));
             }
@@ -417,9 +416,7 @@ public final class GroupMoves {
                 || local.roster().live() < settings.formation().groupMin()) {
             // if a large group ends by overload, greeting all its members would prolong that
             local.roster().forEach(member -> {
-                if (member.id() != local.id()
-                        && !member.isGone()
-                        && !GreetingBudget.covers(local, member)) {
+                if (member.id() != local.id() && !member.isGone() && !GreetingBudget.covers(local, member)) {
                     announceDeparture(member.address());
                 }
             });

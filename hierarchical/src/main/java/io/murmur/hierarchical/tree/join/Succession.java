@@ -5,7 +5,6 @@ import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.roster.Member;
-import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.Message;
 import java.util.LinkedHashSet;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package io.murmur.hierarchical.tree.model;
 
-import java.util.stream.LongStream;
-import java.util.Arrays;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**

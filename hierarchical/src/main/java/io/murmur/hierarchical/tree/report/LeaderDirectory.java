@@ -1,6 +1,5 @@
 package io.murmur.hierarchical.tree.report;
 
-import java.util.stream.LongStream;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -175,7 +175,8 @@ public final class LeaderDirectory {
             }
         }
         add(nodes, membership.level(), members, max);
-        LongStream previous = known == null ? LongStream.empty() : known.nodes().stream().mapToLong(Contact::id);
+        LongStream previous =
+                known == null ? LongStream.empty() : known.nodes().stream().mapToLong(Contact::id);
         if (nodes.size() < NODES_MIN) {
             LongStream.concat(previous.filter(membership::isNonVoter), membership.nonVoters())
                     .forEach(id -> add(nodes, membership.level(), Ids.of(id), Math.min(max, NODES_MIN)));

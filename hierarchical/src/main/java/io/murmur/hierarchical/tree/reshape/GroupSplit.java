@@ -109,7 +109,8 @@ final class GroupSplit {
     private TreeMessage.Split order(Side side, Half half, List<Contact> members, Half other) {
         int space = TreeCodec.space(order(side, half, Ids.NONE, other)) - RELAYS_MIN * contactBytes(members);
         Ids founders = Ids.of(LongStream.concat(
-                        LongStream.of(half.first().id()), voters(members).stream().mapToLong(Contact::id))
+                        LongStream.of(half.first().id()),
+                        voters(members).stream().mapToLong(Contact::id))
                 .distinct()
                 .limit(Math.min(TreeMessage.FOUNDERS_MAX, space / Long.BYTES))
                 .sorted()
@@ -120,7 +121,8 @@ final class GroupSplit {
 
     /** Returns the lasting members of a half, or all if it has none. */
     private List<Contact> voters(List<Contact> members) {
-        List<Contact> lasting = members.stream().filter(member -> !isEphemeral(member)).toList();
+        List<Contact> lasting =
+                members.stream().filter(member -> !isEphemeral(member)).toList();
         return lasting.isEmpty() ? members : lasting;
     }
 

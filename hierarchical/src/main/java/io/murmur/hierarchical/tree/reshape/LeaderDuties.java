@@ -89,7 +89,9 @@ public final class LeaderDuties {
                 leaderDirectory.remove(level, group);
             } else if (listed != null && listed.isEphemeral()) {
                 // answers are partial until its survivors have joined other groups, as after a merge
-                summaries.reports(level).merge(group, local.nowNanos() + settings.formation().orphanNanos());
+                summaries
+                        .reports(level)
+                        .merge(group, local.nowNanos() + settings.formation().orphanNanos());
                 leaderDirectory.remove(level, group);
             } else {
                 leaderDirectory.markMissing(level, group);

@@ -19,12 +19,14 @@ public final class FactPublisher {
     private static final Lifetime WITH_OWNER = new Lifetime(0, true);
 
     private final boolean hierarchical;
+    private final boolean returns;
     private final Publisher publisher;
     /** For the other scope, which may have entries from another topology or release. */
     private final Publisher other;
 
     public FactPublisher(Node node) {
         this.hierarchical = node.config().hierarchical();
+        this.returns = !node.config().ephemeral();
         this.publisher = new Publisher(node, hierarchical ? Scope.GROUP : Scope.SWARM);
         this.other = new Publisher(node, hierarchical ? Scope.SWARM : Scope.GROUP);
     }
@@ -34,7 +36,8 @@ public final class FactPublisher {
         if (hierarchical) {
             return publisher.publish(name, value, Lifetime.FOREVER);
         }
-        var written = publisher.publish(name, value, name.equals(FactNames.KEYS) ? Lifetime.FOREVER : WITH_OWNER);
+        var written =
+                publisher.publish(name, value, returns && name.equals(FactNames.KEYS) ? Lifetime.FOREVER : WITH_OWNER);
         var _ = other.withdraw(name);
         return written;
     }
