@@ -74,12 +74,12 @@ class Member:
     is_self: bool
     tags: dict[str, str]
     group: str | None
+    ephemeral: bool = False
 
     @classmethod
     def _read(cls, d: Document) -> Self:
-        return cls(
-            d["id"], d["name"], d["zone"], d["address"], d["status"], d["self"], d.get("tags", {}), d.get("group")
-        )
+        optional = d.get("tags", {}), d.get("group"), d.get("ephemeral", False)
+        return cls(d["id"], d["name"], d["zone"], d["address"], d["status"], d["self"], *optional)
 
 
 @dataclass(frozen=True, slots=True)

@@ -31,6 +31,7 @@ from cluster import CHART, GAP, PATIENCE, ROOT, ClusterTest, Pod, bearer, networ
 from measure.system import request, stop, write
 from support import NATIVE, folder_in, program, until
 
+SIDECAR_METRICS = "--set metrics=true,sidecar.config.telemetry.ephemeralMetrics=true"
 SIDECARS = "--selector=murmur/sidecar"
 # Beside starting all sidecars at once. A Deployment replaces at least a quarter of its pods at a time.
 ROLLOUT_RATIO_MAX = 4
@@ -275,7 +276,7 @@ class RolloutsTest(ClusterTest):
             print("a lost group forgotten; ", end="")
 
     def test_twenty_sidecars_roll_without_a_lost_write_a_false_death_or_an_alert(self) -> None:
-        issuer, *_ = self.install_sidecars(0, "--set metrics=true")
+        issuer, *_ = self.install_sidecars(0, SIDECAR_METRICS)
         self.start_prometheus()
         with repeating(self.discover, 3), repeating(self.put, 0.5):
             control = self.roll_out(20, "scale", "deployment", "--all", "--replicas=10")
@@ -327,7 +328,7 @@ class RolloutsTest(ClusterTest):
         print(f"{len(responses)} calls; ", end="")
 
     def test_sidecars_with_a_tenth_of_a_core_cause_no_false_death_and_no_alert(self) -> None:
-        self.install_sidecars(0, "--set metrics=true,agent.resources.limits.cpu=100m")
+        self.install_sidecars(0, f"{SIDECAR_METRICS},agent.resources.limits.cpu=100m")
         unlimited = [{"op": "remove", "path": "/spec/template/spec/initContainers/0/resources/limits/cpu"}]
         self.kubectl("patch", "deployment", "stock", "--type=json", "--patch", json.dumps(unlimited))
         control = mean(self.start_one_by_one("stock", 3))
@@ -418,7 +419,7 @@ class RolloutsTest(ClusterTest):
 
         with timed("a revoked issuer"), network_of(first.pid()):
             self.add_volume("data-murmur-issuer-1")
-            (token,) = first.get("join-tokens")["tokens"]
+            (token,) = (each for each in first.get("join-tokens")["tokens"] if "ephemeral" not in each)
             for command in self.manual("A stolen issuer"):
                 if "NEW_ID" in command:
                     command = command.replace("NEW_ID", self.pods()[1].get("version")["agent"])

@@ -275,6 +275,16 @@ class ChartTest(WorkspaceTest):
         words = "patch", "--local", "--filename=-", "--output=json", "--patch", patch
         return dict(json.loads(run(program("kubectl"), *words, stdin=json.dumps(workload))))
 
+    def test_sidecars_are_ephemeral_only_on_request_and_then_need_no_data_volume(self) -> None:
+        job = application("batch", 1) | {"apiVersion": "batch/v1", "kind": "Job"}
+        for values, token in ({}, "join.token"), ({"sidecar": {"ephemeral": True}}, "ephemeral.token"):
+            pod = self.patched(job, self.sidecar_patches(values)["kubectl-patch"])["spec"]["template"]
+            (sidecar,) = pod["spec"]["initContainers"]
+            self.assertEqual("Always", sidecar["restartPolicy"])  # it does not keep the pod from completing
+            self.assertEqual(token, sidecar["env"][0]["valueFrom"]["secretKeyRef"]["key"])
+            self.assertEqual(not values, "murmur-data" in json.dumps(pod))
+            self.assertEqual(bool(values), "bind: 127.0.0.1:7947" in pod["metadata"]["annotations"]["murmur/config"])
+
     def test_patching_again_equals_patching_once_and_keeps_what_the_workload_has(self) -> None:
         bare, rich = application("shop", 1), application("shop", 1)
         own = {name: [{"name": "own"}] for name in ("initContainers", "volumes", "imagePullSecrets")}

@@ -110,13 +110,14 @@ class TourTest(WorkspaceTest):
         """Returns those that had their default in every agent that ran."""
 
         def settings(command: str) -> dict[str, Any]:
-            merged: dict[str, dict[str, Any]] = {}  # --print-config takes only one file
+            merged: dict[str, Any] = {}  # --print-config takes only one file
             for file in re.findall(r" -c (\S+)", command):
                 for name, section in yaml.load(Path(file).read_text(), yaml.BaseLoader).items():
-                    merged.setdefault(name, {}).update(section)
+                    merged[name] = merged.get(name, {}) | section if isinstance(section, dict) else section
             command = re.sub(r" -c \S+", "", command) + " -c /dev/stdin --print-config"
             sections = yaml.safe_load(run("bash", "-c", command, env=self.env, stdin=json.dumps(merged)))
-            return {f"{name}.{key}": value for name, section in sections.items() for key, value in section.items()}
+            top = {"ephemeral": sections.pop("ephemeral")}
+            return top | {f"{name}.{key}": value for name, each in sections.items() for key, value in each.items()}
 
         defaults = settings("murmur agent")
         agents = [settings(step.split(" ", 2)[2]) for step in steps if re.match("& .*murmur agent", step)]

@@ -303,9 +303,13 @@ public class TestSwarm implements AutoCloseable {
         try {
             ObjectNode merged = YAML.readValue(defaults, ObjectNode.class);
             for (String yaml : documents) {
-                YAML.readTree(yaml)
-                        .forEachEntry((section, keys) ->
-                                merged.withObjectProperty(section).setAll((ObjectNode) keys));
+                YAML.readTree(yaml).forEachEntry((name, value) -> {
+                    if (value instanceof ObjectNode keys) {
+                        merged.withObjectProperty(name).setAll(keys);
+                    } else {
+                        merged.set(name, value);
+                    }
+                });
             }
             return ConfigReader.read("test.yaml", merged.toString(), variables);
         } catch (IOException | ConfigException e) {

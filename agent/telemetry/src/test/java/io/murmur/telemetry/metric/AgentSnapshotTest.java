@@ -63,6 +63,16 @@ public class AgentSnapshotTest {
     }
 
     @Test
+    void anEphemeralMemberIsNeitherReportedNorAReporter() {
+        long marked = Member.following(0, true);
+        Roster roster = roster(6, List.of(6L))
+                .with(member(1, Status.ALIVE).with(marked, Status.ALIVE))
+                .with(member(2, Status.DEAD).with(marked, Status.DEAD));
+        assertEquals(List.of(3L, 4L, 5L), reporters(roster));
+        assertEquals(List.of(member(6, Status.DEAD)), of(3, roster, null, 0).dead());
+    }
+
+    @Test
     void aLeaderReportsTheDeadWhileItsLeaseIsValid() {
         Roster roster = roster(6, List.of(2L));
         AgentSnapshot leads = of(6, roster, leading(LEASE_ENDS), LEASE_ENDS - 1);

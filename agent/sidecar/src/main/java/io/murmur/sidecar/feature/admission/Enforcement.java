@@ -9,7 +9,6 @@ import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.View;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.pair.HostChannel;
-import io.murmur.sidecar.trust.security.OwnerKey;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -88,7 +87,7 @@ public final class Enforcement implements Feature {
         admission.forgetEphemeral(roster::isLive);
         node.channel().removeIdle(peer -> {
             Credential credential = Credential.read(peer.credential());
-            return credential != null && credential.isEphemeral() && !roster.isLive(OwnerKey.idOf(peer.publicKey()));
+            return credential != null && credential.isEphemeral() && !roster.isLive(peer.id());
         });
     }
 

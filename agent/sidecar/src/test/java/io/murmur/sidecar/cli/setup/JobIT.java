@@ -127,6 +127,7 @@ class JobIT {
     }
 
     @Test
+    @Tag("thorough")
     void aKilledJobEndsItsCommandAndAlarmsNobody() throws Exception {
         Program job = job("ephemeral", Map.of(), WAIT, "--name=job", "--zone=lab");
         awaitApi(job);
@@ -179,6 +180,30 @@ class JobIT {
 
         assertEquals(1, lasting.awaitExit(), lasting.log());
         assertTrue(lasting.log().contains("no peer has confirmed 1 key (colour)"), lasting.log());
+    }
+
+    @Test
+    void aPlainEphemeralAgentEnrolsWithoutAFile() throws Exception {
+        Config ada = issuer().node().config();
+        Config config = ConfigReader.read(
+                folder.resolve("ada/murmur.yaml"),
+                Map.of(
+                        "MURMUR_EPHEMERAL", "true",
+                        "MURMUR_AGENT_NAME", "plain",
+                        "MURMUR_AGENT_BIND", "127.0.0.1:0",
+                        "MURMUR_API_SOCKET", "",
+                        "MURMUR_SECURITY_DELEGATION", "",
+                        "MURMUR_SECURITY_PASSPORT", at("home/passport"),
+                        "MURMUR_SECURITY_JOIN_TOKEN", token("ephemeral")));
+        List<String> keys = new KeyFile(Path.of(ada.security().keyFile())).read();
+
+        Sidecar plain =
+                running.start(ConfigSource.of(config, Keyring.of(ada.swarm().id(), keys)));
+
+        Eventually.read(
+                () -> CommandRun.at(plain, "doctor").out(),
+                out -> out.contains("all is well: plain is in a swarm of 2"));
+        assertFalse(Files.exists(folder.resolve("home/passport")));
     }
 
     @Test

@@ -57,6 +57,15 @@ class SwarmLogTest {
     }
 
     @Test
+    void theDeathOfAnEphemeralMemberIsNoWarning() {
+        Address address = new Address(0, 0xFFFF_0A00_0002L, 7946);
+        Member job = new Member(2, address, Member.following(0, true), Status.DEAD, "job");
+        log.event(new Event.MemberChanged(job, Status.SUSPECT));
+        log.close();
+        assertEquals(List.of("INFO job at 10.0.0.2:7946 ended without leaving"), lines.seen());
+    }
+
+    @Test
     void theLastLinesOfAnAgentThatLeavesAreWrittenBeforeItExits() {
         log.event(new Event.LifecycleChanged(Lifecycle.LEAVING));
         log.event(new Event.LifecycleChanged(Lifecycle.LEFT));

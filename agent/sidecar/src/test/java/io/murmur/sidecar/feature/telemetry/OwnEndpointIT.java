@@ -8,6 +8,7 @@ import io.murmur.protocol.testing.Ports;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.PlainHttp;
+import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.telemetry.metric.MetricSet;
 import java.net.URI;
 import java.nio.file.Files;
@@ -54,6 +55,19 @@ class OwnEndpointIT {
             agent.node().troubles().raise(Trouble.STORE, "the disk is full");
             scraped = PlainHttp.get(metrics, "text/plain");
             assertEquals("1.0", store(scraped), scraped);
+        }
+    }
+
+    @Test
+    void anEphemeralAgentHasSeriesOnlyOnRequest() throws Exception {
+        for (boolean wanted : List.of(false, true)) {
+            String address = "127.0.0.1:" + Ports.free();
+            try (TestSwarm swarm = new TestSwarm()) {
+                swarm.start("{ephemeral: true, telemetry: {prometheus: '" + address + "', ephemeralMetrics: " + wanted
+                        + "}}");
+                String scraped = PlainHttp.get(URI.create("http://" + address + "/metrics"), "text/plain");
+                assertEquals(wanted, !scraped.isBlank(), scraped);
+            }
         }
     }
 

@@ -365,6 +365,12 @@ class DiskStoreTest {
         assertEquals(List.of(), savePeers(peer.with(Status.LEFT), false));
     }
 
+    @Test
+    void anEphemeralMemberIsNotSavedAsAPeer() throws StoreException {
+        Member job = new Member(5, new Address(0, 5, 1), Member.following(0, true), Status.ALIVE, "job");
+        assertEquals(List.of(), savePeers(job, false));
+    }
+
     /** Saves a roster, and returns the peers that the next run finds. */
     private List<Address> savePeers(Member peer, boolean keepsPeers) throws StoreException {
         try (DiskStore store = open()) {

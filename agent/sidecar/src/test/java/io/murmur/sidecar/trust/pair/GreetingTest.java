@@ -211,6 +211,25 @@ class GreetingTest {
     }
 
     @Test
+    void onlyASilentPeerIsRemovedAndItCanReturn() {
+        End eve = wire.start(3, 3, Wire.newKey(), new Tickets(TICKET));
+        assertTrue(eve.reaches(ada) && bob.reaches(ada));
+        ada.channel.removeIdle(_ -> true);
+        assertTrue(bob.reaches(ada));
+        ada.channel.removeIdle(_ -> false);
+        assertEquals(2, ada.channel.peers().size());
+        assertTrue(bob.reaches(ada));
+
+        ada.channel.removeIdle(_ -> true);
+
+        assertEquals(
+                List.of(bob.owner.id()),
+                ada.channel.peers().stream().map(Credentials::id).toList());
+        wire.pass(Wire.SECOND);
+        assertTrue(eve.reaches(ada));
+    }
+
+    @Test
     void anEvictedPeerMustPassTheCheckAgain() {
         Tickets tickets = new Tickets(TICKET);
         End eve = wire.start(3, 3, Wire.newKey(), tickets);
