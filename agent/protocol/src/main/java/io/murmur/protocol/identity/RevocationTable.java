@@ -60,6 +60,13 @@ public final class RevocationTable {
         return true;
     }
 
+    void remove(long id) {
+        Revocation known = byId.remove(id);
+        if (known != null) {
+            ends.remove(new End(known.untilMillis(), id));
+        }
+    }
+
     /** The later one wins a tie, so that the order of arrival does not matter. */
     static boolean isWider(Revocation one, Revocation other) {
         return one.fromMillis() != other.fromMillis()

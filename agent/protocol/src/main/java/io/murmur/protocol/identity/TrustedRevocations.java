@@ -53,6 +53,11 @@ public final class TrustedRevocations {
         return false;
     }
 
+    /** Forgets the revocations of the agent with an id. */
+    public void remove(long id) {
+        tables.values().forEach(table -> table.remove(id));
+    }
+
     /** Returns the widest revocation of the agent with an id, or null. The current authority's wins a tie. */
     public @Nullable Revocation get(long id) {
         Revocation widest = null;

@@ -353,7 +353,8 @@ final class Features {
         }
         add(new OwnCredentials(node, store, admission, revocationEntries));
         add(new AuthorityFollower(voting, store, admission, authorityEntries));
-        if (telemetry != null && !node.config().security().passport().isEmpty()) {
+        // An ephemeral passport always ends soon, which must raise no alert.
+ if (telemetry != null && !node.config().ephemeral() && !node.config().security().passport().isEmpty()) {
             telemetry.observePassport(admission::secondsLeft);
         }
         QuestionHandlers questions = add(handlers.questions());

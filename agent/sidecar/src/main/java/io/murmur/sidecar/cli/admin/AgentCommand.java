@@ -1,5 +1,7 @@
 package io.murmur.sidecar.cli.admin;
 
+import java.util.HashMap;
+import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.ConfigTemplate;
@@ -289,7 +291,13 @@ public final class AgentCommand implements Callable<Integer> {
         for (Path file : files) {
             documents.add(ConfigReader.Document.of(file));
         }
-        return ConfigReader.read(documents, options, System.getenv());
+        Config config = ConfigReader.read(documents, options, System.getenv());
+        if (config.ephemeral() || !JoinToken.enrolsEphemeral(config.security())) {
+            return config;
+        }
+        Map<String, Setting> ephemeral = new HashMap<>(options);
+        ephemeral.put("ephemeral", new Setting("the join token", "true"));
+        return ConfigReader.read(documents, ephemeral, System.getenv());
     }
 
     /** Validates a configuration against this machine, and returns the line to print. */

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,11 +22,14 @@ import picocli.CommandLine.Parameters;
         name = "expel",
         description = {
             "Shut a machine out for good.",
-            "Revokes the member, deletes its join token, revokes every other agent of that token that is not live, and replaces the swarm's key. Run it at an issuer, and again after an interruption. Exits with 1 if the machine may have a way back."
+            "Revokes the member, deletes its join token, revokes every other lasting agent of that token that is not live, and replaces the swarm's key. Run it at an issuer, and again after an interruption. Exits with 1 if the machine may have a way back."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  murmur expel ben --dry-run", "  murmur expel ben --key authority.key"})
 public final class ExpelCommand extends RotatingCommand {
+    /** Outlasts a passport from an issuer, and the time in which it can be renewed. */
+    private static final Duration SPARE_LIFETIME = Duration.ofDays(400);
+
     @Parameters(
             paramLabel = "MEMBER",
             arity = "1..*",
@@ -63,7 +65,7 @@ public final class ExpelCommand extends RotatingCommand {
         }
         Expulsion plan = plan(moreTokens.stream().map(Enrolments::tokenId).toList());
         for (String id : plan.ids()) {
-            revoke(id, "agent " + id);
+            revoke(id, "agent " + id, RevokeCommand.lifetime(plan.isEphemeral(id)));
         }
         plan.tokens().forEach(this::delete);
         Admissions now = Enrolments.read(client(), "", _ -> {});
@@ -82,6 +84,9 @@ public final class ExpelCommand extends RotatingCommand {
         if (!plan.staying(now).isEmpty()) {
             warn("these agents of the same token stay, so expel any that you do not know: "
                     + Enrolments.names(plan.staying(now)));
+        }
+        if (plan.ids().stream().anyMatch(plan::isEphemeral)) {
+            warn("the token's other ephemeral members end within an hour; new jobs need `murmur invite --ephemeral`");
         }
         if (!plan.doubt().isEmpty()) {
             throw new Failure(Failure.NEGATIVE, "the machine may have a way back, because " + plan.doubt());
@@ -124,14 +129,14 @@ public final class ExpelCommand extends RotatingCommand {
     /** Returns whether there are any. */
     private boolean revokeSpares(List<EnrolmentDocument> spares) throws IOException, InterruptedException {
         for (EnrolmentDocument spare : spares) {
-            revoke(spare.agentId(), "the absent agent " + Enrolments.names(List.of(spare)));
+            revoke(spare.agentId(), "the absent agent " + Enrolments.names(List.of(spare)), SPARE_LIFETIME);
         }
         return !spares.isEmpty();
     }
 
-    private void revoke(String id, String label) throws IOException, InterruptedException {
+    private void revoke(String id, String label, Duration lifetime) throws IOException, InterruptedException {
         if (!dryRun) {
-            byte[] revocation = RevokeCommand.sign(SigningCommand.authority(key), HexFormat.fromHexDigitsToLong(id));
+            byte[] revocation = RevokeCommand.sign(SigningCommand.authority(key), id, lifetime);
             await(() -> {
                 var _ = client().post("/v1/revocations", revocation);
                 return "";

@@ -35,6 +35,7 @@ record SetupCheck(List<String> findings, List<String> notes) {
             check.countIssuers(client, partial && !needsPassport);
         }
         if (ready) {
+            check.findDroppedEnrolments(client);
             check.compareNames(client, hasTrouble(health, Set.of("ledger")));
         }
         return check;
@@ -70,6 +71,15 @@ record SetupCheck(List<String> findings, List<String> notes) {
                 .filter(each -> !partial && !each.live() && !known.isRetired(each.id()))
                 .forEach(each -> notes.add("issuers: " + Admissions.name(each)
                         + " is not live. If it is gone for good, run at an issuer: " + Admissions.retirement(each)));
+    }
+
+    private void findDroppedEnrolments(Client client) {
+        List<String> tokens = Enrolments.incompleteTokens(client);
+        if (!tokens.isEmpty()) {
+            notes.add("issuers: a full log has dropped enrolments of the join token " + tokens.getFirst()
+                    + (tokens.size() > 1 ? " and " + (tokens.size() - 1) + " more" : "")
+                    + ", so expelling one of its agents takes a new authority. Give jobs an ephemeral token");
+        }
     }
 
     /** Reads one page, which has the agent's whole group. */

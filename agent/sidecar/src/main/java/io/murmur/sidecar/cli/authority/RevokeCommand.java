@@ -3,8 +3,10 @@ package io.murmur.sidecar.cli.authority;
 import io.murmur.protocol.identity.Revocation;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.enrol.Admissions;
 import io.murmur.sidecar.cli.enrol.Enrolments;
 import io.murmur.sidecar.feature.admission.AdmissionDocuments.RevocationDocument;
+import io.murmur.sidecar.feature.admission.Revocations;
 import io.murmur.sidecar.trust.authority.Authority;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import java.io.IOException;
@@ -57,7 +59,10 @@ public final class RevokeCommand extends ApiCommand {
         List<byte[]> all =
                 new ArrayList<>(files.stream().map(ApiCommand::content).toList());
         for (String member : members) {
-            all.add(sign(SigningCommand.authority(key), id(member)));
+            Authority authority = SigningCommand.authority(key);
+            Admissions known = Enrolments.read(client(), Enrolments.only(member), this::warnIfPartial);
+            String id = known.find(member, ". `murmur ca revoke --id` revokes an agent that is not a member");
+            all.add(sign(authority, id, lifetime(known.isEphemeral(id))));
         }
         for (byte[] revocation : all) {
             show(
@@ -71,14 +76,14 @@ public final class RevokeCommand extends ApiCommand {
         return 0;
     }
 
-    /** Returns the file that revokes all passports of an agent. */
-    public static byte[] sign(Authority authority, long id) {
-        Revocation signed = authority.revoke(id, Duration.ofDays(PassportCommands.DAYS_MAX));
-        return SwarmFile.REVOCATION.text(signed).getBytes(StandardCharsets.UTF_8);
+    /** Returns how long the passports of a member can last. */
+    public static Duration lifetime(boolean ephemeral) {
+        return ephemeral ? Revocations.EPHEMERAL : Duration.ofDays(PassportCommands.DAYS_MAX);
     }
 
-    private long id(String member) {
-        return HexFormat.fromHexDigitsToLong(Enrolments.read(client(), Enrolments.only(member), this::warnIfPartial)
-                .find(member, ". `murmur ca revoke --id` revokes an agent that is not a member"));
+    /** Returns the file that revokes all passports of an agent. */
+    public static byte[] sign(Authority authority, String id, Duration lifetime) {
+        Revocation signed = authority.revoke(HexFormat.fromHexDigitsToLong(id), lifetime);
+        return SwarmFile.REVOCATION.text(signed).getBytes(StandardCharsets.UTF_8);
     }
 }

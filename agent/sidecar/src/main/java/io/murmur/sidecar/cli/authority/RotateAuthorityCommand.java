@@ -12,7 +12,6 @@ import io.murmur.sidecar.feature.admission.AdmissionDocuments.RevocationsDocumen
 import io.murmur.sidecar.feature.authority.AuthorityDocuments.AuthorityDocument;
 import io.murmur.sidecar.feature.authority.AuthorityDocuments.AuthoritySetDocument;
 import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuerDocument;
-import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
 import io.murmur.sidecar.trust.authority.Authority;
 import io.murmur.sidecar.trust.authority.AuthorityPlan;
 import io.murmur.sidecar.trust.authority.SwarmFile;
@@ -267,15 +266,17 @@ public final class RotateAuthorityCommand extends ApiCommand {
                         ? "the old key " + id(former) + " is still trusted. To retire it, repeat without --keep-old"
                         : "the old key " + id(former)
                                 + " is retired. An agent that was off needs `murmur join --again`, or a new passport");
-        MembersDocument dead = new MemberPages(client(), "&status=dead", Duration.ZERO).readAll(DEAD_MAX);
-        if (!dead.members().isEmpty()) {
-            out.println("dead agents that may have missed it: "
-                    + dead.members().stream()
-                            .limit(DEAD_MAX)
-                            .map(each -> Display.line(each.name()))
-                            .collect(Collectors.joining(", ")));
+        String dead = new MemberPages(client(), "&status=dead", Duration.ZERO)
+                .readAll(DEAD_MAX).members().stream()
+                        .filter(each -> !each.isEphemeral())
+                        .limit(DEAD_MAX)
+                        .map(each -> Display.line(each.name()))
+                        .collect(Collectors.joining(", "));
+        if (!dead.isEmpty()) {
+            out.println("dead agents that may have missed it: " + dead);
         }
-        out.println("join tokens have ended: create new ones with `murmur invite`. Sign rolls and attestations again");
+        out.println(
+                "join tokens and their ephemeral members have ended: create new ones with `murmur invite`. Sign rolls and attestations again");
         String saved = Stream.<@Nullable Path>of(
                         formerFile, formerFile(former, ".pub"), formerFile(former, ".revocations"))
                 .filter(file -> file != null && Files.exists(file))

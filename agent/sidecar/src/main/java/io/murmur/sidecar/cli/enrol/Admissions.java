@@ -64,9 +64,10 @@ public record Admissions(List<MemberDocument> members, IssuersDocument listed, E
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the unrevoked agents that some tokens have enrolled. */
+    /** Returns the unrevoked lasting agents that some tokens have enrolled. */
     List<EnrolmentDocument> enrolledBy(Set<String> tokens, Predicate<String> ids) {
         return log.enrolments().stream()
+                .filter(each -> !each.isEphemeral())
                 .filter(each -> tokens.contains(each.tokenId()) && !each.revoked() && ids.test(each.agentId()))
                 .toList();
     }
@@ -77,6 +78,23 @@ public record Admissions(List<MemberDocument> members, IssuersDocument listed, E
                 .filter(each -> each.agentId().equals(id))
                 .map(EnrolmentDocument::tokenId)
                 .toList();
+    }
+
+    /** Returns whether only ephemeral tokens have enrolled an agent. Its own claim to be ephemeral proves nothing. */
+    public boolean isEphemeral(String id) {
+        List<EnrolmentDocument> own = log.enrolments().stream()
+                .filter(each -> each.agentId().equals(id))
+                .toList();
+        return !own.isEmpty() && own.stream().allMatch(EnrolmentDocument::isEphemeral);
+    }
+
+    /** Returns whether a full log may have dropped enrolments of a token. */
+    boolean isIncomplete(String token) {
+        return log.truncated()
+                && (log.incompleteTokenIds() == null
+                        || log.incompleteTokenIds().contains(token)
+                        || log.enrolments().stream()
+                                .noneMatch(each -> each.tokenId().equals(token)));
     }
 
     /** Returns the present and former issuers. */
@@ -124,7 +142,7 @@ public record Admissions(List<MemberDocument> members, IssuersDocument listed, E
     /** Signs an issuer's retirement, which closes its log at the last enrolment that is known here. */
     public Delegation retire(String id, Authority authority) throws SwarmFileException {
         long lastMillis = log.enrolments().stream()
-                .filter(each -> each.issuerId().equals(id))
+                .filter(each -> each.issuerId().equals(id) && !each.isEphemeral())
                 .mapToLong(EnrolmentDocument::atMillis)
                 .reduce(1, Math::max);
         for (IssuerDocument issuer : issuers().toList()) {

@@ -10,6 +10,8 @@ import io.murmur.sidecar.cli.base.MemberPages;
 import io.murmur.sidecar.feature.enrol.IssuerDocuments.IssuersDocument;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.EnrolmentDocument;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.EnrolmentsDocument;
+import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokenDocument;
+import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.JoinTokensDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.MembersDocument;
 import java.time.Duration;
@@ -28,7 +30,7 @@ public final class Enrolments {
 
     private static final int NAMED_MAX = 10;
     private static final IssuersDocument NO_ISSUERS = new IssuersDocument(List.of(), false, null);
-    private static final EnrolmentsDocument NO_LOG = new EnrolmentsDocument(List.of(), false, null, null);
+    private static final EnrolmentsDocument NO_LOG = new EnrolmentsDocument(List.of(), false, null, null, null);
 
     private Enrolments() {}
 
@@ -49,6 +51,25 @@ public final class Enrolments {
     public static Admissions issuers(Client client) {
         IssuersDocument listed = orElse(() -> Json.read(client.get("/v1/issuers"), IssuersDocument.class), NO_ISSUERS);
         return new Admissions(List.of(), listed, NO_LOG);
+    }
+
+    static Admissions of(EnrolmentsDocument log) {
+        return new Admissions(List.of(), NO_ISSUERS, log);
+    }
+
+    /** Returns the tokens, not deleted, whose enrolments a full log has dropped. There are none without the admin role. */
+    public static List<String> incompleteTokens(Client client) {
+        try {
+            List<String> ids = log(client).incompleteTokenIds();
+            return ids == null
+                    ? List.of()
+                    : Json.read(client.get("/v1/join-tokens"), JoinTokensDocument.class).tokens().stream()
+                            .map(JoinTokenDocument::id)
+                            .filter(ids::contains)
+                            .toList();
+        } catch (Failure e) {
+            return List.of(); // or the agent is no issuer
+        }
     }
 
     private static <T> T orElse(Supplier<T> request, T none) {

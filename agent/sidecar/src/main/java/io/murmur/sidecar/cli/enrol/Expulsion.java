@@ -17,7 +17,7 @@ import java.util.TreeSet;
  * returns, except those {@link #staying}. An absent one needs the new key, which issuers give only for a token or a
  * passport. The tokens are deleted, and each logged identity is revoked. An unlogged one would come from an issuer that
  * is live (but its log is complete), gone (but it never had the tokens), retired (but all issuers refuse it the key) or
- * revoked (but so are its passports).
+ * revoked (but so are its passports). An ephemeral passport earns no key, so absent ephemeral members need no revocation.
  */
 public final class Expulsion {
     /** More would use up much of the agents' room for revocations. */
@@ -26,12 +26,15 @@ public final class Expulsion {
     private static final String ABSENT = " is not live, and may still redeem its token: wait for it";
     private static final String UNSHARED = " has a token that this one lacks: renew its delegation";
     private static final String UNAWARE = " has not confirmed a retirement: start or upgrade it";
+    private static final String OLD = " lacks the ephemeral token, and may give keys to its members: upgrade it";
     private static final String ROTATE =
             ": run `murmur ca rotate`, which ends all tokens and absent agents, and then `murmur keys rotate`";
 
     private final Set<String> ids = new LinkedHashSet<>();
     private final Set<String> tokens = new TreeSet<>();
     private final Set<String> kept = new HashSet<>();
+    private final Set<String> ephemeral = new HashSet<>();
+    private final Set<String> ephemeralTokens = new HashSet<>();
     private String doubt = "";
 
     /** Plans the expulsion of some names or ids, or throws a {@link Failure}. The {@code trusted} ids stay. */
@@ -48,8 +51,15 @@ public final class Expulsion {
             }
             ids.add(id);
             tokens.addAll(before.tokensOf(id));
-            if (before.tokensOf(id).isEmpty()) {
-                doubt = "no issuer of this principal has logged the enrolment of " + id + ROTATE;
+            if (before.isEphemeral(id)) {
+                ephemeral.add(id);
+                ephemeralTokens.addAll(before.tokensOf(id));
+            } else if (before.tokensOf(id).isEmpty()) {
+                doubt = before.members().stream().anyMatch(each -> each.id().equals(id) && each.isEphemeral())
+                        ? "this issuer does not know the token of " + id
+                                + ": run this command at the issuer whose `murmur invite enrolled` lists it. If none does"
+                                + ROTATE
+                        : "no issuer of this principal has logged the enrolment of " + id + ROTATE;
             }
         }
         for (String id : trusted) {
@@ -65,6 +75,10 @@ public final class Expulsion {
     /** Returns the agents to revoke: the named ones, and the spares so far. */
     public Set<String> ids() {
         return ids;
+    }
+
+    public boolean isEphemeral(String id) {
+        return ephemeral.contains(id);
     }
 
     public Set<String> tokens() {
@@ -98,16 +112,31 @@ public final class Expulsion {
     }
 
     private void examine(Admissions now) {
-        if (now.log().truncated()) {
-            doubt = "an issuer's log of enrolments is full" + ROTATE;
-        }
+        tokens.stream()
+                .filter(now::isIncomplete)
+                .findFirst()
+                .ifPresent(token -> doubt = "a full log has dropped enrolments of the token " + token + ROTATE);
         for (IssuerDocument issuer : now.issuers().toList()) {
             if (now.isRetired(issuer.id())) {
                 now.unawareOf(issuer.id()).forEach(other -> blame(other, UNAWARE));
             } else if (mayRedeem(now, issuer)) {
                 blame(issuer, issuer.live() ? UNSHARED : ABSENT);
+            } else if (issuer.live() && now.listed().issuers().contains(issuer) && lacksEphemeralToken(now, issuer)) {
+                blame(issuer, OLD);
             }
         }
+    }
+
+    /** An issuer of release 0.7 ignores such a token, but takes its passports for lasting ones. */
+    private boolean lacksEphemeralToken(Admissions now, IssuerDocument issuer) {
+        List<String> shared = now.knowledge()
+                .limit(1)
+                .flatMap(own -> own.tokenIds().stream())
+                .filter(ephemeralTokens::contains)
+                .toList();
+        return now.knowledge()
+                .anyMatch(known -> known.issuerId().equals(issuer.id())
+                        && !known.tokenIds().containsAll(shared));
     }
 
     private boolean mayRedeem(Admissions now, IssuerDocument issuer) {

@@ -123,7 +123,8 @@ public final class InviteCommand extends ApiCommand {
 
     @Command(
             name = "delete",
-            description = "Delete a join token at all issuers. The agents that it has enrolled keep their passports.")
+            description =
+                    "Delete a join token at all issuers. The agents that it has enrolled keep their passports, which for an ephemeral token last an hour.")
     static final class Delete extends ApiCommand {
         @Parameters(paramLabel = "ID", description = "The token's id, as `murmur invite list` shows it.")
         private String id = "";
@@ -177,8 +178,8 @@ public final class InviteCommand extends ApiCommand {
                     .filter(each -> token == null || each.tokenId().equals(token))
                     .toList();
             if (json()) {
-                out().println(Json.text(
-                        new EnrolmentsDocument(chosen, all.truncated(), all.pendingMillis(), all.issuers())));
+                out().println(Json.text(new EnrolmentsDocument(
+                        chosen, all.truncated(), all.incompleteTokenIds(), all.pendingMillis(), all.issuers())));
                 return 0;
             }
             Set<String> live = Enrolments.members(client(), Enrolments.LIVE, this::warnIfPartial)
@@ -196,7 +197,7 @@ public final class InviteCommand extends ApiCommand {
             }
             table.print(out());
             Enrolments.warnIfPending(all.pendingMillis(), this::warn);
-            if (all.truncated()) {
+            if (token == null ? all.truncated() : Enrolments.of(all).isIncomplete(token)) {
                 warn("an issuer's log is full, so earlier enrolments may be missing");
             }
             return 0;

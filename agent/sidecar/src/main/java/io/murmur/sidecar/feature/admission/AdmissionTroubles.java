@@ -67,7 +67,10 @@ final class AdmissionTroubles {
     private String explain(Refusal reason) {
         return switch (reason) {
             case NO_PASSPORT -> "it has no passport. " + remedy();
-            case EXPIRED_PASSPORT -> "its passport and the grace period have expired. " + remedy();
+            case EXPIRED_PASSPORT ->
+                admission.isEphemeral()
+                        ? "its ephemeral passport has expired, and no issuer has renewed it for the join token"
+                        : "its passport and the grace period have expired. " + remedy();
             case REVOKED ->
                 admission.isIssuerRevoked()
                         ? "the issuer of its passport is revoked. To enrol it at another, " + advice.enrolAgain()

@@ -6,13 +6,17 @@ import io.murmur.protocol.identity.TrustedRevocations;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.trust.authority.Authority;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.OwnPassport;
 import io.murmur.sidecar.trust.security.VoteSignatures;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * publisher of an entry can delete it. Thread-safe.
  */
 public final class Revocations {
+    /** How long the revocation of an ephemeral member lasts. No other is as short, and only these are dropped at their end. */
+    public static final Duration EPHEMERAL = Credential.EPHEMERAL_LIFETIME.plus(Authority.CLOCK_SKEW);
+
     /** No authority's voting records have this prefix. */
     private static final String RECORD = "authority/revoked/";
 
@@ -32,6 +39,11 @@ public final class Revocations {
     /** By agent id, the saved revocations of authorities that are no longer trusted. They revoke nothing. */
     private final Map<Long, Revocation> retired = new HashMap<>();
 
+    /** The ids of the ephemeral members in the table. */
+    private final Set<Long> ending = new HashSet<>();
+
+    private long tickMillis;
+
     /** Loads the saved revocations. {@code onAdded} runs after each new one, on the thread that added it. */
     Revocations(List<Bytes> authorities, RecordStore store, int capacity, Runnable onAdded) {
         this.store = store;
@@ -41,6 +53,8 @@ public final class Revocations {
             Revocation saved = name.startsWith(RECORD) ? Revocation.read(bytes) : null;
             if (saved != null && !table.add(saved)) {
                 retired.put(saved.id(hasher), saved);
+            } else if (saved != null && isEphemeral(saved)) {
+                ending.add(saved.id(hasher));
             }
         });
     }
@@ -81,8 +95,12 @@ public final class Revocations {
 
     private synchronized boolean insert(Revocation revocation) {
         Revocation first = table.nextToDrop();
-        if (!table.add(revocation)) {
+        // Agents of release 0.7 keep publishing one that has ended.
+        if (hasEnded(revocation) || !table.add(revocation)) {
             return false;
+        }
+        if (isEphemeral(revocation)) {
+            ending.add(revocation.id(hasher));
         }
         if (first != null && table.get(first.id(hasher)) == null) {
             store.persistAsync(Map.of(name(first), Bytes.NONE));
@@ -90,6 +108,27 @@ public final class Revocations {
         Revocation widest = Objects.requireNonNull(table.get(revocation.id(hasher)));
         store.persistAsync(Map.of(name(widest), widest.encode()));
         return true;
+    }
+
+    private static boolean isEphemeral(Revocation revocation) {
+        return revocation.untilMillis() - revocation.atMillis() == EPHEMERAL.toMillis();
+    }
+
+    private boolean hasEnded(Revocation revocation) {
+        return isEphemeral(revocation) && tickMillis >= revocation.untilMillis();
+    }
+
+    /** Drops the revocations of ephemeral members whose passports have expired. */
+    synchronized void dropEnded(long nowMillis) {
+        tickMillis = nowMillis;
+        ending.removeIf(id -> {
+            Revocation known = table.get(id);
+            if (known != null && hasEnded(known)) {
+                table.remove(id);
+                store.persistAsync(Map.of(name(known), Bytes.NONE));
+            }
+            return table.get(id) == null;
+        });
     }
 
     private String name(Revocation revocation) {

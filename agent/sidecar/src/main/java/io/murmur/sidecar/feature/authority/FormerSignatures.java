@@ -31,7 +31,8 @@ record FormerSignatures(Voting voting, PassportAdmission admission) {
         List<String> pending = new ArrayList<>();
         if (admission.authorities().all().size() > 1) {
             Credential own = Credential.read(admission.credential());
-            if (own != null && !isCurrent(own)) {
+            // An ephemeral passport ends with its token, and that with the former authority.
+            if (own != null && !own.isEphemeral() && !isCurrent(own)) {
                 pending.add("passport");
             }
             if (!admission.revocations().uncarried(false).isEmpty()) {

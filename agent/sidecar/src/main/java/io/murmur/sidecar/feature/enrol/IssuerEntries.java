@@ -22,6 +22,7 @@ public final class IssuerEntries implements Observer {
     static final String TOKEN = OwnedName.RESERVED + "join-token/";
     static final String OFFER = OwnedName.RESERVED + "delegation/";
     static final String ENROLLED = OwnedName.RESERVED + "enrolled/";
+    static final String GAPS = OwnedName.RESERVED + "unlogged";
     static final String KNOWN = OwnedName.RESERVED + "known-issuer/";
     static final String RETIRED = OwnedName.RESERVED + "retired/";
 
@@ -29,7 +30,9 @@ public final class IssuerEntries implements Observer {
     private static final int SWEEP_SECONDS = 60;
 
     private final PublishedIndex<Hash> index = new PublishedIndex<>(
-            name -> name.equals(LISTING) || WITH_ID.stream().anyMatch(prefix -> hasId(name, prefix)),
+            name -> name.equals(LISTING)
+                    || name.equals(GAPS)
+                    || WITH_ID.stream().anyMatch(prefix -> hasId(name, prefix)),
             (_, entry) -> entry.key(),
             (_, _, _) -> {});
 

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.enrol;
 
+import java.nio.file.Files;
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
 import io.murmur.config.text.ConfigException;
@@ -182,6 +183,15 @@ public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<
         } catch (JoinException e) {
             throw new IOException(
                     (!file.isEmpty() ? file : inherits ? VARIABLE : "security.joinToken") + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns whether an agent has no passport yet, and will enrol with an ephemeral token. */
+    public static boolean enrolsEphemeral(Config.Security security) {
+        try {
+            return !security.passport().isEmpty() && Files.notExists(Path.of(security.passport())) && configured(security).ephemeral();
+        } catch (IOException e) {
+            return false; // the agent reports it when it enrols
         }
     }
 

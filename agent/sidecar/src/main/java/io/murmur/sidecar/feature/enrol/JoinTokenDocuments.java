@@ -1,6 +1,7 @@
 package io.murmur.sidecar.feature.enrol;
 
 import io.murmur.sidecar.api.http.Encodings;
+import io.murmur.sidecar.os.transport.Addresses;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -56,11 +57,12 @@ public final class JoinTokenDocuments {
      *
      * @param agentId the agent's id
      * @param agentName the name that it gave
-     * @param address the source of its request
+     * @param address the source of its request; empty for an ephemeral member of another issuer
      * @param tokenId the id of the join token
      * @param issuerId the id of the issuer
      * @param atMillis when it enrolled, in milliseconds since 1970
      * @param revoked whether it has been revoked
+     * @param ephemeral true if its token is ephemeral; absent otherwise
      */
     public record EnrolmentDocument(
             String agentId,
@@ -69,19 +71,38 @@ public final class JoinTokenDocuments {
             String tokenId,
             String issuerId,
             long atMillis,
-            boolean revoked) {}
+            boolean revoked,
+            @Nullable Boolean ephemeral) {
+        static EnrolmentDocument of(Enrollee each, long issuer, boolean revoked, boolean ephemeral) {
+            return new EnrolmentDocument(
+                    Encodings.hex(each.id()),
+                    each.name(),
+                    Addresses.text(each.from()),
+                    Encodings.hex(each.token()),
+                    Encodings.hex(issuer),
+                    each.millis(),
+                    revoked,
+                    ephemeral ? true : null);
+        }
+
+        public boolean isEphemeral() {
+            return ephemeral != null;
+        }
+    }
 
     /**
-     * The enrolments of the last 400 days, at the issuers of this one's principal. Any other agent lists all.
+     * The enrolments of the last 400 days, at the issuers of this one's principal. Any other agent lists all. Of ephemeral members, an agent lists only those that it has enrolled lately, or has a pair key with.
      *
      * @param enrolments the oldest first
      * @param truncated whether an issuer's log is full, so that earlier ones may be missing
+     * @param incompleteTokenIds if truncated: those of the listed or known tokens whose enrolments may be missing
      * @param pendingMillis if another issuer may have enrolled agents that it has not published yet: how long to wait for them
      * @param issuers this agent, and then the present and former issuers whose logs these are
      */
     public record EnrolmentsDocument(
             List<EnrolmentDocument> enrolments,
             boolean truncated,
+            @Nullable List<String> incompleteTokenIds,
             @Nullable Long pendingMillis,
             @Nullable List<IssuerKnowledgeDocument> issuers) {}
 

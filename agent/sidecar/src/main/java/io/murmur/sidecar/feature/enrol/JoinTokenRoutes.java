@@ -89,7 +89,7 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
                 Route.delete(PATH + "/{id}", this::delete)
                         .role(AccessRole.ADMIN)
                         .summary(
-                                "Deletes a join token at all issuers. The passports that it was exchanged for stay valid.")
+                                "Deletes a join token at all issuers. The passports that it was exchanged for stay valid, ephemeral ones for up to an hour.")
                         .responds(JoinTokenDocument.class)
                         .problems(ProblemKind.NOT_AN_ISSUER, ProblemKind.NOT_FOUND, ProblemKind.NOT_SAVED));
     }
@@ -119,9 +119,10 @@ record JoinTokenRoutes(Node node, @Nullable Issuing issuing) implements Feature 
             if (added == null) {
                 throw new ApiException(
                         ProblemKind.FULL,
-                        "an issuer keeps at most " + JoinTokens.TOKENS_MAX + " join tokens, with " + JoinTokens.USES_MAX
+                        "an issuer keeps at most " + JoinTokens.TOKENS_MAX + " usable join tokens, with "
+                                + JoinTokens.USES_MAX
                                 + " uses in all; delete one. It also remembers at most " + JoinTokens.RECORDS_MAX
-                                + " unexpired tokens, including deleted ones; replacing the authority ends those");
+                                + " deleted tokens until they expire; replacing the authority ends those");
             }
             own.share();
             return ApiResponse.json(200, JoinTokenDocument.of(added, token.text()))

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,17 +27,17 @@ import org.jspecify.annotations.Nullable;
  * The join tokens that an issuer redeems: its own, and those that other issuers report. Every change is on disk before
  * its method returns. Thread-safe.
  *
- * <p>Any old report can return, so a deletion is kept and reported for as long as its token would be valid.
+ * <p>Any old report can return, so a deletion is kept for as long as its token would be valid.
  */
 public final class JoinTokens {
     /** The directory of the tokens within the data directory. */
     static final String DIRECTORY = "join-tokens";
 
-    /** The limit for the valid tokens from one issuer. */
+    /** The limit for the tokens from one issuer that can still enrol an agent. */
     static final int TOKENS_MAX = 256;
 
-    /** The limit for all tokens, including the deleted and expired ones. */
-    static final int RECORDS_MAX = 1_024;
+    /** The limit for all tokens, including those that have ended. Only a deletion never makes room. */
+    static final int RECORDS_MAX = 4_096;
 
     /** The limit for an issuer's valid tokens together. Each use takes about 80 bytes of memory. */
     static final int USES_MAX = 100_000;
@@ -63,8 +64,24 @@ public final class JoinTokens {
     /** By token, the agents that issuers report as recent. */
     private Map<Long, Set<Long>> reported = Map.of();
 
+    /** The tokens that some report has at an earlier stage. */
+    private Set<Long> disputed = Set.of();
+
     /** Whether the authority has revoked the agent with an id. */
     private LongPredicate revoked = _ -> false;
+
+    private enum Stage {
+        VALID(RECORDS_MAX),
+        SPENT(TOKENS_MAX),
+        DELETED(1_024);
+
+        /** How many such tokens are reported, besides the disputed ones. All agents store the reports. */
+        final int reportedMax;
+
+        Stage(int reportedMax) {
+            this.reportedMax = reportedMax;
+        }
+    }
 
     /**
      * What the issuer knows of a token.
@@ -128,7 +145,7 @@ public final class JoinTokens {
         }
     }
 
-    private long authorityId() {
+    long authorityId() {
         return OwnerKey.idOf(authority.get());
     }
 
@@ -159,7 +176,7 @@ public final class JoinTokens {
     private Stream<TokenTerms> validFrom(long source, long nowMillis) {
         return tokens.values().stream()
                 .map(StoredToken::record)
-                .filter(token -> source(token) == source && !token.isDeleted())
+                .filter(token -> source(token) == source && stage(token) == Stage.VALID)
                 .map(TokenRecord::terms)
                 .filter(terms -> nowMillis < terms.untilMillis());
     }
@@ -168,9 +185,9 @@ public final class JoinTokens {
         return token.sources().isEmpty() ? self : token.sources().getLast();
     }
 
-    /** Only an expired or untrusted token makes room: a deleted one could return. */
+    /** An expired, untrusted or spent token makes room, the first to expire first. A deleted one could return. */
     private boolean insert(TokenRecord token, long nowMillis) throws IOException {
-        if (!token.isDeleted() && validFrom(source(token), nowMillis).count() >= TOKENS_MAX) {
+        if (stage(token) == Stage.VALID && validFrom(source(token), nowMillis).count() >= TOKENS_MAX) {
             return false;
         }
         if (tokens.size() >= RECORDS_MAX) {
@@ -179,8 +196,9 @@ public final class JoinTokens {
                 return false; // or two such tokens would displace each other at every merge
             }
             StoredToken first = tokens.values().stream()
-                    .filter(each ->
-                            nowMillis >= each.record().terms().untilMillis() || isUntrusted(each.record(), current))
+                    .filter(each -> nowMillis >= each.record().terms().untilMillis()
+                            || isUntrusted(each.record(), current)
+                            || (stage(token) != Stage.SPENT && isForgettable(each.record())))
                     .min(Comparator.comparingLong(each -> each.record().terms().untilMillis()))
                     .orElse(null);
             if (first == null) {
@@ -192,6 +210,11 @@ public final class JoinTokens {
         return true;
     }
 
+    /** A report that takes a spent token for valid would bring it back. */
+    private boolean isForgettable(TokenRecord token) {
+        return stage(token) == Stage.SPENT && !disputed.contains(token.terms().id());
+    }
+
     private void erase(StoredToken token) throws IOException {
         token.erase();
         tokens.remove(token.record().terms().id());
@@ -201,6 +224,14 @@ public final class JoinTokens {
     synchronized @Nullable Status find(long id) {
         StoredToken token = tokens.get(id);
         return token == null ? null : status(token.record());
+    }
+
+    /** Returns whether a token is known, of the current authority, and does not count its uses. */
+    synchronized boolean isUnlimited(long id) {
+        StoredToken token = tokens.get(id);
+        return token != null
+                && !token.record().terms().isLimited()
+                && token.record().terms().authority() == authorityId();
     }
 
     private Status status(TokenRecord token) {
@@ -296,12 +327,20 @@ public final class JoinTokens {
                         report -> report.token().sources().size()))
                 .toList();
         Map<Long, Set<Long>> recent = new HashMap<>();
+        Set<Long> behind = new HashSet<>();
         for (TokenReport report : accepted) {
             merge(report, current, nowMillis);
             recent.computeIfAbsent(report.token().terms().id(), _ -> new HashSet<>())
                     .addAll(report.recent());
         }
+        for (TokenReport report : accepted) {
+            StoredToken known = tokens.get(report.token().terms().id());
+            if (known != null && stage(report.token()).compareTo(stage(known.record())) < 0) {
+                behind.add(known.record().terms().id());
+            }
+        }
         reported = recent;
+        disputed = behind;
         for (StoredToken token : new ArrayList<>(tokens.values())) {
             TokenRecord record = token.record();
             if (!isKept(record, current, nowMillis)) {
@@ -312,6 +351,10 @@ public final class JoinTokens {
                 token.update(record.asLongLived());
             }
         }
+    }
+
+    private static Stage stage(TokenRecord token) {
+        return token.isDeleted() ? Stage.DELETED : token.isSpent() ? Stage.SPENT : Stage.VALID;
     }
 
     private void merge(TokenReport report, long current, long nowMillis) throws IOException {
@@ -367,13 +410,23 @@ public final class JoinTokens {
                 .toList();
     }
 
-    /** Returns what to publish: the confirmed tokens that have not expired. */
+    /** Returns what to publish: the confirmed tokens that have not expired. Of those that have ended, the last to expire count most. */
     synchronized List<TokenReport> reports(long nowMillis) {
-        return tokens.entrySet().stream()
-                .filter(each -> !unconfirmed.contains(each.getKey()))
-                .map(Map.Entry::getValue)
-                .filter(token -> nowMillis < token.record().terms().untilMillis())
-                .map(token -> new TokenReport(self, token.record(), token.recent()))
-                .toList();
+        Map<Stage, Integer> counts = new EnumMap<>(Stage.class);
+        List<TokenReport> reports = new ArrayList<>();
+        List<Map.Entry<Long, StoredToken>> all = new ArrayList<>(tokens.entrySet());
+        all.sort(Comparator.<Map.Entry<Long, StoredToken>>comparingLong(
+                        each -> -each.getValue().record().terms().untilMillis())
+                .thenComparing(Map.Entry::getKey));
+        for (Map.Entry<Long, StoredToken> each : all) {
+            TokenRecord token = each.getValue().record();
+            if (!unconfirmed.contains(each.getKey())
+                    && nowMillis < token.terms().untilMillis()
+                    && (counts.merge(stage(token), 1, Integer::sum) <= stage(token).reportedMax
+                            || disputed.contains(each.getKey()))) {
+                reports.add(new TokenReport(self, token, each.getValue().recent()));
+            }
+        }
+        return reports;
     }
 }

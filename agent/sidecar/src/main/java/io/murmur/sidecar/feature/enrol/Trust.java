@@ -8,7 +8,6 @@ import io.murmur.sidecar.feature.admission.Revocations;
 import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.Delegation;
-import io.murmur.sidecar.trust.authority.OwnPassport;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.VoteSignatures;
 import java.time.Duration;
@@ -83,16 +82,16 @@ record Trust(Authorities authorities, Predicate<Bytes> revoked, SignatureCheck s
 
     /** Returns whether a passport and its grace period have ended. */
     boolean hasLapsed(Credential credential) {
-        return clock.millis() - credential.passport().untilMillis() >= OwnPassport.GRACE.toMillis();
+        return credential.hasLapsed(clock.millis());
     }
 
     /**
      * Returns why no issuer renews a passport, or null if one of its principal does. One that is not valid yet is
-     * renewed, because a clock that was ahead leaves such passports behind.
+     * renewed, because a clock that was ahead leaves such passports behind. An ephemeral one takes its token instead.
      */
     @Nullable
     Denial checkRenewal(Credential credential, Duration returnWithin) {
-        if (!isAuthentic(credential)) {
+        if (credential.isEphemeral() || !isAuthentic(credential)) {
             return Denial.INVALID_PASSPORT;
         }
         if (isRevoked(credential)) {

@@ -96,11 +96,15 @@ public record Credential(Passport passport, @Nullable Delegation delegation, Lis
         return token().isPresent();
     }
 
-    /** Returns when agents stop admitting the passport. An issuer of release 0.7 may have extended an ephemeral one. */
-    public long admittedUntilMillis() {
+    /**
+     * Returns whether the passport and its grace period have ended. An ephemeral one has no grace period, and never
+     * counts if an issuer of release 0.7 has renewed it for longer.
+     */
+    public boolean hasLapsed(long nowMillis) {
         return isEphemeral()
-                ? Math.min(passport.untilMillis(), issuedMillis() + EPHEMERAL_LIFETIME.toMillis())
-                : Math.min(passport.untilMillis(), Long.MAX_VALUE / 2) + OwnPassport.GRACE.toMillis();
+                ? nowMillis >= passport.untilMillis()
+                        || passport.untilMillis() - issuedMillis() > EPHEMERAL_LIFETIME.toMillis()
+                : nowMillis - OwnPassport.GRACE.toMillis() >= passport.untilMillis();
     }
 
     /** Returns when the passport was issued, in milliseconds since 1970. Its start is backdated. */

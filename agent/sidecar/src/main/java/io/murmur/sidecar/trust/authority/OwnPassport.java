@@ -105,7 +105,11 @@ public final class OwnPassport {
         } else {
             Stream.concat(Stream.ofNullable(file.credentialOf(self)), others.stream())
                     .forEach(other -> standIn(other, nowMillis));
-            reject(explain(error, passport), nowMillis);
+            reject(
+                    credential.isEphemeral() && error == Passport.ValidationError.EXPIRED
+                            ? "the ephemeral passport expired at " + time(passport.untilMillis())
+                            : explain(error, passport),
+                    nowMillis);
         }
     }
 
@@ -186,13 +190,12 @@ public final class OwnPassport {
     }
 
     private @Nullable Passport current(long nowMillis) {
-        Passport passport = passport();
-        if (passport == null || !covers(passport, nowMillis)) {
+        Credential credential = loaded;
+        if (credential == null || !covers(credential.passport(), nowMillis)) {
             return null;
         }
-        Credential credential = loaded;
-        if (credential != null
-                && !credential.isEphemeral()
+        Passport passport = credential.passport();
+        if (!credential.isEphemeral()
                 && Math.max(passport.untilMillis(), successorMillis) - nowMillis <= RENEWAL_WINDOW.toMillis()
                 && (nowMillis >= nextWarningMillis || nextWarningMillis - nowMillis > WARNING_INTERVAL.toMillis())) {
             nextWarningMillis = nowMillis + WARNING_INTERVAL.toMillis();

@@ -227,6 +227,37 @@ class PassportAdmissionTest {
     }
 
     @Test
+    void anEphemeralPassportHasNoGracePeriod() throws IOException {
+        PassportAdmission admission = start("passport");
+        OwnerKey issuer = OwnerKey.generate(random, hasher);
+        Delegation delegation = authority.delegate(issuer.publicKey(), "blue", MONTH, MONTH);
+        Bytes passport = Credential.issueEphemeral(issuer, delegation, ada.publicKey(), "ada", 7, clock.millis())
+                .encode();
+        now = now.plus(Duration.ofMinutes(59));
+        assertNull(admission.check(ada.publicKey(), passport));
+        now = now.plus(Duration.ofMinutes(1));
+        assertEquals(Refusal.EXPIRED_PASSPORT, admission.check(ada.publicKey(), passport));
+    }
+
+    @Test
+    void onlyTheRevocationOfAnEphemeralMemberIsDroppedAtItsEnd() throws IOException {
+        Revocation brief = authority.revoke(1, Revocations.EPHEMERAL);
+        PassportAdmission before = start("passport");
+        before.revocations().add(brief);
+        before.revocations().add(authority.revoke(2, Duration.ofDays(1)));
+        PassportAdmission admission = start("passport");
+        now = now.plus(Duration.ofMinutes(119));
+        admission.tick();
+        assertEquals(Set.of(1L, 2L), admission.revocations().all().keySet());
+
+        now = now.plus(MONTH);
+        admission.tick();
+        admission.revocations().add(brief);
+        assertEquals(Set.of(2L), admission.revocations().all().keySet());
+        assertEquals(Set.of(2L), start("passport").revocations().all().keySet());
+    }
+
+    @Test
     void aBurstOfRevocationsNotifiesAtOnceAndOnceMoreAtTheNextTick() throws IOException {
         PassportAdmission admission = start("passport");
         AtomicInteger calls = new AtomicInteger();

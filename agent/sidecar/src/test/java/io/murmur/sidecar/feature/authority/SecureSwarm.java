@@ -64,7 +64,7 @@ final class SecureSwarm extends TestSwarm {
     }
 
     /** Starts an agent with the issuer's present keys, and more settings of the section {@code security}. */
-    private void add(String name, String security) throws Exception {
+    private void add(String name, String security, String... more) throws Exception {
         Files.createDirectories(file(name));
         String seed = agents().isEmpty() ? "" : "'" + address(agent("issuer")) + "'";
         if (agents().isEmpty()) {
@@ -76,7 +76,7 @@ final class SecureSwarm extends TestSwarm {
         }
         String own = "{agent: {bind: '127.0.0.1:%d', join: [%s], leave: 100ms}, security: {authority: '%s', %s}}"
                 .formatted(Ports.free(), seed, file(name, "pub"), security);
-        Config config = config(authority.settings(name), own);
+        Config config = config(Stream.concat(Stream.of(authority.settings(name), own), Stream.of(more)).toArray(String[]::new));
         start(new KeyFileSource(config, new KeyFile(file(name, "key"))), deathsSeenBy(name));
     }
 
@@ -94,6 +94,12 @@ final class SecureSwarm extends TestSwarm {
             add(name, "joinTokenFile: '%s'".formatted(file(name + ".token")));
         }
         Eventually.until(() -> Stream.of(names).allMatch(this::isAdmitted));
+    }
+
+    /** Starts an agent with a token, and with the setting {@code ephemeral}. */
+    Node start(String name, String token, boolean ephemeral) throws Exception {
+        add(name, "joinToken: '%s'".formatted(token), "{ephemeral: %s}".formatted(ephemeral));
+        return agent(name).node();
     }
 
     /** Starts an agent with a passport from the authority itself. */

@@ -230,7 +230,8 @@ final class AdmissionWorld implements AutoCloseable {
                                 Encodings.hex(each.token()),
                                 issuer.id(),
                                 each.millis(),
-                                revoked.contains(each.id()))))
+                                revoked.contains(each.id()),
+                                null)))
                 .toList();
     }
 
@@ -247,7 +248,7 @@ final class AdmissionWorld implements AutoCloseable {
         return new Admissions(
                 members,
                 new IssuersDocument(issuers(true), true, issuers(false)),
-                new EnrolmentsDocument(enrolments(), false, null, knowledge));
+                new EnrolmentsDocument(enrolments(), false, null, null, knowledge));
     }
 
     private List<String> unexpired(List<TokenReport> reports) {

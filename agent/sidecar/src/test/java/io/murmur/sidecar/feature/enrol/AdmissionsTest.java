@@ -1,6 +1,7 @@
 package io.murmur.sidecar.feature.enrol;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.cli.enrol.Admissions;
@@ -12,9 +13,11 @@ import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.EnrolmentsDocument;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.IssuerKnowledgeDocument;
 import io.murmur.sidecar.trust.authority.Delegation;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What {@link AdmissionProperties} does not draw: relays, and issuers of release 0.5. */
+/** What {@link AdmissionProperties} does not draw: relays, earlier releases, full logs and ephemeral members. */
 class AdmissionsTest {
     private static final IssuerDocument ADA =
             new IssuerDocument("a", "ada", "", false, "fleet", Delegation.RETIRED, "");
@@ -29,7 +32,11 @@ class AdmissionsTest {
                 List.of(),
                 new IssuersDocument(List.of(BEN, CLEO), true, List.of(ADA)),
                 new EnrolmentsDocument(
-                        List.of(new EnrolmentDocument("e", "eve", "", "t", "a", 1, false)), false, null, knowledge));
+                        List.of(new EnrolmentDocument("e", "eve", "", "t", "a", 1, false, null)),
+                        false,
+                        null,
+                        null,
+                        knowledge));
     }
 
     private static String doubt(Admissions known) {
@@ -40,6 +47,44 @@ class AdmissionsTest {
     void aRelayedIssuerIsNoSpare() {
         assertEquals(List.of(BEN), whereCleoConfirms().admitting());
         assertTrue(whereCleoConfirms().relayed().anyMatch(warning -> warning.contains("cleo is relayed")));
+    }
+
+    private static Admissions of(@Nullable List<String> incomplete, List<String> atCleo, EnrolmentDocument... log) {
+        List<IssuerKnowledgeDocument> knowledge = List.of(
+                new IssuerKnowledgeDocument("b", List.of("t"), List.of()),
+                new IssuerKnowledgeDocument("c", atCleo, List.of()));
+        return new Admissions(
+                List.of(),
+                new IssuersDocument(List.of(BEN, CLEO), true, List.of()),
+                new EnrolmentsDocument(List.of(log), true, incomplete, null, knowledge));
+    }
+
+    private static EnrolmentDocument enrolled(String name, String token, boolean ephemeral) {
+        return new EnrolmentDocument(name, name, "", token, "b", 1, false, ephemeral ? true : null);
+    }
+
+    @Test
+    void aFullLogSpoilsOnlyTheExpulsionsOfTheTokensThatItHasDropped() {
+        EnrolmentDocument eve = enrolled("eve", "t", false);
+        assertEquals("", doubt(of(List.of("u"), List.of("t"), eve)));
+        assertTrue(doubt(of(List.of("t"), List.of("t"), eve)).contains("a full log"));
+        assertTrue(doubt(of(null, List.of("t"), eve)).contains("a full log"), "release 0.7 names no tokens");
+    }
+
+    @Test
+    void anEphemeralMemberIsExpelledAloneOnceAllIssuersKnowItsToken() {
+        EnrolmentDocument[] log = {enrolled("eve", "t", true), enrolled("fay", "t", true)};
+        Admissions known = of(List.of(), List.of("t"), log);
+        Expulsion plan = new Expulsion(known, List.of("eve"), List.of(), List.of());
+        assertEquals(List.of(), plan.addSpares(known));
+        assertEquals(List.of(Set.of("eve"), Set.of("t"), ""), List.of(plan.ids(), plan.tokens(), plan.doubt()));
+        assertTrue(doubt(of(List.of(), List.of(), log)).contains("the issuer c lacks the ephemeral token"));
+    }
+
+    @Test
+    void anAgentThatAlsoHasALastingPassportIsNotEphemeral() {
+        assertFalse(of(List.of(), List.of(), enrolled("eve", "t", true), enrolled("eve", "u", false))
+                .isEphemeral("eve"));
     }
 
     @Test

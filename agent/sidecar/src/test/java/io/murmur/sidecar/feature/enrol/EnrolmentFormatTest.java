@@ -110,6 +110,22 @@ class EnrolmentFormatTest {
     }
 
     @Test
+    void anEphemeralTokenAndItsPassportKeepTheirMarks() throws IOException {
+        String text =
+                "murmur-join2-AEwEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBEF4ZuaBbArsxYWU8Swh3_0AAAG6YNM4AAEACls6OjFdOjc5NDYBhWt_2g";
+        assertEquals(
+                text,
+                JoinToken.of(key(4), trust.authority(), NOW, token.seeds())
+                        .asEphemeral()
+                        .text());
+        assertTrue(JoinToken.parse(text).ephemeral());
+        Credential passport =
+                Credential.issueEphemeral(key(2), delegation, key(3).publicKey(), "ada", 0x3132333435363738L, NOW);
+        assertEquals(List.of(Bytes.utf8("murmur ephemeral token: 12345678")), passport.formerIssuers());
+        assertEquals(NOW + 3_600_000, passport.passport().untilMillis());
+    }
+
+    @Test
     void aTokenThatDeliversKeysAndItsExchangeKeepTheirBytes() throws IOException {
         JoinToken parsed = JoinToken.parse(
                 "murmur-join2-AEsEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBEF4ZuaBbArsxYWU8Swh3_0AAAG6YNM4AAEACls6OjFdOjc5NDZUZt0l");

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.os.health.Trouble;
@@ -294,18 +295,68 @@ class JoinTokensTest {
         revoked.add(2L);
         invite(one, TokenTerms.NEVER, 1);
         hear(one);
-        Set<TokenReport> kept = Set.copyOf(one.reports(now));
+        Set<String> kept = files(1);
         one.merge(flood, revoked::contains, now);
-        assertTrue(kept.containsAll(one.reports(now)), "the displaced deletion displaces no other");
+        assertEquals(kept, files(1), "the displaced deletion displaces no other");
         assertEquals(Denial.DELETED_TOKEN, one.use(own, 101, now));
 
         revoked.clear();
         authority = newKey().publicKey();
         invite(one, TokenTerms.NEVER, 1);
-        assertEquals(JoinTokens.RECORDS_MAX, one.reports(now).size());
+        assertEquals(
+                JoinTokens.RECORDS_MAX,
+                files(1).stream()
+                        .filter(name -> name.endsWith(StoredToken.SNAPSHOT))
+                        .count());
         now += 400 * DAY;
         hear(one);
         assertEquals(2, one.reports(now).size());
+    }
+
+    private Set<String> files(long issuer) {
+        return Set.of(Objects.requireNonNull(directory(issuer).toFile().list()));
+    }
+
+    @Test
+    void spentTokensLeaveRoomAndAreReportedToAnIssuerThatMissedIt() throws IOException {
+        JoinTokens one = issuer(1);
+        JoinTokens cutOff = issuer(2);
+        long first = invite(one, now + DAY, 1);
+        hear(cutOff, one);
+        assertNull(one.use(first, 101, now));
+        for (int agent = 1; agent <= JoinTokens.TOKENS_MAX + 1; agent++) {
+            assertNull(one.use(invite(one, now + DAY + agent, 1), agent, now));
+        }
+        assertEquals(JoinTokens.TOKENS_MAX, one.reports(now).size());
+
+        hear(one, cutOff);
+        hear(cutOff, one);
+        assertEquals(Denial.EXHAUSTED_TOKEN, cutOff.use(first, 102, now));
+    }
+
+    @Test
+    @Tag("thorough")
+    void spentTokensMakeRoomInAFullTable() throws IOException {
+        JoinTokens one = issuer(1);
+        List<TokenReport> spent = Stream.generate(() -> newKey().publicKey())
+                .limit(JoinTokens.RECORDS_MAX)
+                .map(key -> new TokenTerms(key, OwnerKey.idOf(authority), now + DAY, 1, false))
+                .map(terms -> new TokenReport(2, TokenRecord.of(terms).counted(2, 1, 0), List.of()))
+                .toList();
+        one.merge(spent, revoked::contains, now);
+        assertNull(one.use(invite(one, now + DAY, 1), 101, now));
+        assertEquals(JoinTokens.RECORDS_MAX, one.list().size());
+    }
+
+    @Test
+    void anEphemeralTokenHasFormat2AndNoIssuerMakesItLasting() {
+        TokenTerms lasting = new TokenTerms(newKey().publicKey(), 7, 100, 5, true);
+        TokenRecord ephemeral = TokenRecord.of(new TokenTerms(lasting.key(), 7, 100, 5, true, true));
+        byte[] written = TokenRecord.of(lasting).write().toArray();
+        written[0] = 2;
+        assertEquals(Bytes.of(written), ephemeral.write().toBytes());
+        assertEquals(ephemeral, TokenRecord.read(new RecordReader(Bytes.of(written))));
+        assertEquals(ephemeral, TokenRecord.of(lasting).merge(ephemeral));
     }
 
     @Test
