@@ -354,7 +354,9 @@ final class Features {
         add(new OwnCredentials(node, store, admission, revocationEntries));
         add(new AuthorityFollower(voting, store, admission, authorityEntries));
         // An ephemeral passport always ends soon, which must raise no alert.
- if (telemetry != null && !node.config().ephemeral() && !node.config().security().passport().isEmpty()) {
+        if (telemetry != null
+                && !node.config().ephemeral()
+                && !node.config().security().passport().isEmpty()) {
             telemetry.observePassport(admission::secondsLeft);
         }
         QuestionHandlers questions = add(handlers.questions());

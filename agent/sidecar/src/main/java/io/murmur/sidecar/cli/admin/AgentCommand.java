@@ -1,7 +1,5 @@
 package io.murmur.sidecar.cli.admin;
 
-import java.util.HashMap;
-import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.ConfigTemplate;
@@ -11,6 +9,7 @@ import io.murmur.config.text.ConfigException;
 import io.murmur.config.text.TextFile;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.LedgerJar;
+import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.host.store.DiskStore;
 import io.murmur.sidecar.host.store.StoreException;
 import io.murmur.sidecar.run.Preflight;
@@ -20,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

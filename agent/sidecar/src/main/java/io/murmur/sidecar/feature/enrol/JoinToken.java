@@ -1,6 +1,5 @@
 package io.murmur.sidecar.feature.enrol;
 
-import java.nio.file.Files;
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
 import io.murmur.config.text.ConfigException;
@@ -15,6 +14,7 @@ import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.PassportAdvice;
 import io.murmur.sidecar.trust.security.SecretFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -189,7 +189,9 @@ public record JoinToken(OwnerKey key, Bytes fingerprint, long untilMillis, List<
     /** Returns whether an agent has no passport yet, and will enrol with an ephemeral token. */
     public static boolean enrolsEphemeral(Config.Security security) {
         try {
-            return !security.passport().isEmpty() && Files.notExists(Path.of(security.passport())) && configured(security).ephemeral();
+            return !security.passport().isEmpty()
+                    && Files.notExists(Path.of(security.passport()))
+                    && configured(security).ephemeral();
         } catch (IOException e) {
             return false; // the agent reports it when it enrols
         }

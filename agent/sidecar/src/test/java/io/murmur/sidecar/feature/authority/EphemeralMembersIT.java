@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Setting;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.cli.admin.AgentCommand;
 import io.murmur.sidecar.feature.enrol.JoinException;
 import io.murmur.sidecar.feature.enrol.JoinToken;
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import io.murmur.protocol.testing.Eventually;
 
 /** Real agents with an ephemeral token, beside the commands that remove members. */
 @Timeout(180)
@@ -54,9 +54,13 @@ class EphemeralMembersIT {
         assertTrue(swarm.at("issuer", "invite", "enrolled").assertSuccess().contains("finished"));
         assertFalse(Files.exists(swarm.file("issuer").resolve("enrolments")), "no page is written for gossip");
 
-        String output = swarm.at("issuer", "expel", "bad", "--grace=0s", swarm.authority.keyOption()).assertSuccess();
-        assertEquals(1, output.lines().filter(line -> line.startsWith("revoked")).count(), output);
-        assertEquals(JoinException.Reason.DELETED, assertThrows(JoinException.class, () -> enrol("next")).reason());
+        String output = swarm.at("issuer", "expel", "bad", "--grace=0s", swarm.authority.keyOption())
+                .assertSuccess();
+        assertEquals(
+                1, output.lines().filter(line -> line.startsWith("revoked")).count(), output);
+        assertEquals(
+                JoinException.Reason.DELETED,
+                assertThrows(JoinException.class, () -> enrol("next")).reason());
     }
 
     @Test
@@ -83,7 +87,8 @@ class EphemeralMembersIT {
         var _ = swarm.start("running", token, true);
         var _ = swarm.start("killed", token, true);
         Eventually.until(() -> swarm.isAdmitted("running") && swarm.isAdmitted("killed"));
-        Eventually.until(() -> swarm.at("ben", "invite", "enrolled").assertSuccess().contains("running"));
+        Eventually.until(
+                () -> swarm.at("ben", "invite", "enrolled").assertSuccess().contains("running"));
         swarm.kill(List.of(swarm.agent("killed")));
 
         swarm.at("issuer", "keys", "rotate", "--grace=0s").assertSuccess();

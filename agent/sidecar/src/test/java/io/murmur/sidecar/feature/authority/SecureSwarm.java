@@ -76,7 +76,8 @@ final class SecureSwarm extends TestSwarm {
         }
         String own = "{agent: {bind: '127.0.0.1:%d', join: [%s], leave: 100ms}, security: {authority: '%s', %s}}"
                 .formatted(Ports.free(), seed, file(name, "pub"), security);
-        Config config = config(Stream.concat(Stream.of(authority.settings(name), own), Stream.of(more)).toArray(String[]::new));
+        Config config = config(Stream.concat(Stream.of(authority.settings(name), own), Stream.of(more))
+                .toArray(String[]::new));
         start(new KeyFileSource(config, new KeyFile(file(name, "key"))), deathsSeenBy(name));
     }
 
