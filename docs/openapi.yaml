@@ -7125,7 +7125,7 @@ paths:
   /v1/join-tokens/{id}:
     delete:
       operationId: deleteJoin-tokensById
-      summary: Deletes a join token at all issuers. The passports that it was exchanged for stay valid.
+      summary: "Deletes a join token at all issuers. The passports that it was exchanged for stay valid, ephemeral ones for up to an hour."
       parameters:
         - name: id
           in: path
@@ -8161,7 +8161,7 @@ components:
           description: the name that it gave
         address:
           type: string
-          description: the source of its request
+          description: the source of its request; empty for an ephemeral member of another issuer
         tokenId:
           type: string
           description: the id of the join token
@@ -8175,8 +8175,11 @@ components:
         revoked:
           type: boolean
           description: whether it has been revoked
+        ephemeral:
+          type: boolean
+          description: true if its token is ephemeral; absent otherwise
     Enrolments:
-      description: "The enrolments of the last 400 days, at the issuers of this one's principal. Any other agent lists all."
+      description: "The enrolments of the last 400 days, at the issuers of this one's principal. Any other agent lists all. Of ephemeral members, an agent lists only those that it has enrolled lately, or has a pair key with."
       type: object
       required:
         - enrolments
@@ -8190,6 +8193,11 @@ components:
         truncated:
           type: boolean
           description: "whether an issuer's log is full, so that earlier ones may be missing"
+        incompleteTokenIds:
+          type: array
+          items:
+            type: string
+          description: "if truncated: those of the listed or known tokens whose enrolments may be missing"
         pendingMillis:
           type: integer
           format: int64

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -60,13 +61,12 @@ public final class Enrolments {
     /** Returns the tokens, not deleted, whose enrolments a full log has dropped. There are none without the admin role. */
     public static List<String> incompleteTokens(Client client) {
         try {
-            List<String> ids = log(client).incompleteTokenIds();
-            return ids == null
-                    ? List.of()
-                    : Json.read(client.get("/v1/join-tokens"), JoinTokensDocument.class).tokens().stream()
-                            .map(JoinTokenDocument::id)
-                            .filter(ids::contains)
-                            .toList();
+            JoinTokensDocument known = Json.read(client.get("/v1/join-tokens"), JoinTokensDocument.class);
+            List<String> ids = Objects.requireNonNullElse(log(client).incompleteTokenIds(), List.of());
+            return known.tokens().stream()
+                    .map(JoinTokenDocument::id)
+                    .filter(ids::contains)
+                    .toList();
         } catch (Failure e) {
             return List.of(); // or the agent is no issuer
         }

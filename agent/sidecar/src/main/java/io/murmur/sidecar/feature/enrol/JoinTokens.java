@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -327,20 +328,17 @@ public final class JoinTokens {
                         report -> report.token().sources().size()))
                 .toList();
         Map<Long, Set<Long>> recent = new HashMap<>();
-        Set<Long> behind = new HashSet<>();
         for (TokenReport report : accepted) {
             merge(report, current, nowMillis);
             recent.computeIfAbsent(report.token().terms().id(), _ -> new HashSet<>())
                     .addAll(report.recent());
         }
-        for (TokenReport report : accepted) {
-            StoredToken known = tokens.get(report.token().terms().id());
-            if (known != null && stage(report.token()).compareTo(stage(known.record())) < 0) {
-                behind.add(known.record().terms().id());
-            }
-        }
         reported = recent;
-        disputed = behind;
+        disputed = accepted.stream()
+                .map(TokenReport::token)
+                .filter(this::isBehind)
+                .map(token -> token.terms().id())
+                .collect(Collectors.toSet());
         for (StoredToken token : new ArrayList<>(tokens.values())) {
             TokenRecord record = token.record();
             if (!isKept(record, current, nowMillis)) {
@@ -351,6 +349,11 @@ public final class JoinTokens {
                 token.update(record.asLongLived());
             }
         }
+    }
+
+    private boolean isBehind(TokenRecord heard) {
+        StoredToken known = tokens.get(heard.terms().id());
+        return known != null && stage(heard).compareTo(stage(known.record())) < 0;
     }
 
     private static Stage stage(TokenRecord token) {
@@ -410,7 +413,7 @@ public final class JoinTokens {
                 .toList();
     }
 
-    /** Returns what to publish: the confirmed tokens that have not expired. Of those that have ended, the last to expire count most. */
+    /** Returns what to publish: the confirmed tokens that have not expired, in each stage the last to expire. */
     synchronized List<TokenReport> reports(long nowMillis) {
         Map<Stage, Integer> counts = new EnumMap<>(Stage.class);
         List<TokenReport> reports = new ArrayList<>();

@@ -258,6 +258,20 @@ class PassportAdmissionTest {
     }
 
     @Test
+    void aRevokedJobRemembersItsRevocation() throws IOException {
+        OwnerKey issuer = OwnerKey.generate(random, hasher);
+        Delegation delegation = authority.delegate(issuer.publicKey(), "blue", MONTH, MONTH);
+        SwarmFile.CREDENTIAL.replace(
+                file(),
+                Credential.issueEphemeral(issuer, delegation, store.owner().publicKey(), "ada", 7, clock.millis()));
+        PassportAdmission admission = start("passport");
+        admission.revocations().add(authority.revoke(store.owner().id(), Revocations.EPHEMERAL));
+        now = now.plus(MONTH);
+        admission.tick();
+        assertEquals(Refusal.REVOKED, admission.checkSelf());
+    }
+
+    @Test
     void aBurstOfRevocationsNotifiesAtOnceAndOnceMoreAtTheNextTick() throws IOException {
         PassportAdmission admission = start("passport");
         AtomicInteger calls = new AtomicInteger();
