@@ -316,7 +316,7 @@ public final class Sidecar implements AutoCloseable {
         return leave(onWaiting, !node.config().store().dataDir().isEmpty());
     }
 
-    /** @param returns whether the agent is expected to start again, so that writes on its disk are not lost */
+    /** Likewise. If the agent {@code returns}, the writes on its disk do not count as lost. */
     public boolean leave(Runnable onWaiting, boolean returns) {
         long drainNanos = node.config().api().drain().nanos();
         long startNanos = node.nowNanos();

@@ -56,7 +56,7 @@ public final class AgentProcess {
         Config read() throws ConfigException;
     }
 
-    /** @param enrolled null unless an ephemeral agent has enrolled before its start */
+    /** Takes null for {@code enrolled}, unless an ephemeral agent has enrolled before its start. */
     public AgentProcess(PrintWriter out, PrintWriter err, @Nullable Enrolled enrolled) {
         this.enrolled = enrolled;
         this.out = out;

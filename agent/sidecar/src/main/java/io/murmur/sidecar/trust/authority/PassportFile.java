@@ -28,7 +28,7 @@ public final class PassportFile {
         this(path, authorities, null);
     }
 
-    /** @param memory holds the passports instead of the disk, unless it is null. Must be thread-safe */
+    /** Uses the thread-safe {@code memory} instead of the disk, unless that is null. */
     public PassportFile(Path path, Authorities authorities, @Nullable Map<Path, Credential> memory) {
         this.path = path;
         this.authorities = authorities;
