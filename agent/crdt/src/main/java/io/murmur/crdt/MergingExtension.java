@@ -50,10 +50,7 @@ public abstract class MergingExtension implements Extension {
 
     /** Returns whether this agent acts for the swarm. In a flat one, that is the lasting member with the lowest id. */
     protected boolean leadsSwarm() {
-        return !local.roster()
-                .any(member -> member.status().live()
-                        && !member.ephemeral()
-                        && Long.compareUnsigned(member.id(), local.id()) < 0);
+        return local.roster().isFirstLasting(local.id());
     }
 
     @Override

@@ -409,6 +409,11 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
     }
 
     @Override
+    public boolean endsWithOwner(Entry entry) {
+        return FactKeeper.isFact(entry);
+    }
+
+    @Override
     public void onEntryWritten(Entry entry) {
         if (FactKeeper.isFact(entry)) {
             keeper().onWritten(entry);

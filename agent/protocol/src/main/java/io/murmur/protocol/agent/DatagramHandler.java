@@ -1,6 +1,7 @@
 package io.murmur.protocol.agent;
 
 import io.murmur.protocol.gossip.FullRepair;
+import io.murmur.protocol.gossip.StableState;
 import io.murmur.protocol.handover.Handover;
 import io.murmur.protocol.handover.HandoverResponder;
 import io.murmur.protocol.host.AgentContext;
@@ -113,7 +114,8 @@ final class DatagramHandler {
             }
             case DatagramLayout.EXTENSION -> {
                 switch (datagram.family(index)) {
-                    case Family.CALL, Family.ROOM, Family.HANDOVER -> onKernelMessage(agent, index, datagram, reply);
+                    case Family.CALL, Family.ROOM, Family.HANDOVER, Family.STABLE ->
+                        onKernelMessage(agent, index, datagram, reply);
                     default -> agent.extension().receive(index, datagram, reply);
                 }
             }
@@ -157,6 +159,7 @@ final class DatagramHandler {
         boolean valid = switch (datagram.family(index)) {
             case Family.CALL -> agent.calls().receive(datagram.sender(), reply.to(), body);
             case Family.HANDOVER -> onHandover(agent, HandoverMessage.read(body), datagram, reply);
+            case Family.STABLE -> StableState.receive(agent.gossip(), body, datagram, reply);
             default -> agent.deletions().onRoom(FullRepair.room(body));
         };
         if (!valid) {
@@ -193,7 +196,7 @@ final class DatagramHandler {
         }
         AwaitedMembers awaited = AwaitedMembers.orNull(agent.local());
         if (datagram.rosterDigest() != agent.local().roster().digest()) {
-            agent.membership().rosters().differs(datagram, reply);
+            agent.membership().rosters().differs(datagram, reply, !agent.sync().isSynchronised());
         } else if (awaited != null) {
             awaited.onRosterMatched();
         }

@@ -46,6 +46,11 @@ public interface Extension {
         return true;
     }
 
+    /** Returns whether the members drop an entry without a tombstone when its owner is gone. */
+    default boolean endsWithOwner(Entry entry) {
+        return false;
+    }
+
     /** Called for every replicated local write, before {@link #onEntryApplied}. */
     default void onEntryWritten(Entry entry) {}
 

@@ -96,6 +96,10 @@ final class ClaimVerifier {
         boolean live = current.status().live();
         boolean dead = claim.status() == Status.DEAD;
         boolean left = claim.status() == Status.LEFT;
+        if (dead && live && claim.ephemeral() && !credibility.doubts(sender)) {
+            open(Kind.DEPARTURE, claim, authorOrTime, sender); // another timeout would let the dead pile up
+            return;
+        }
         if (dead && live && claim.incarnation() == current.incarnation() && confirmFully(claim.id())) {
             return;
         }
@@ -292,7 +296,7 @@ final class ClaimVerifier {
         if (check.direct && credibility.hasRefutations()) {
             return credibility.isDoubtful() ? PINGS_MAX : PINGS_MAX / 2;
         }
-        return check.kind == Kind.DEPARTURE || credibility.hasRefutations() ? 2 : 1;
+        return (check.kind == Kind.DEPARTURE && !check.claim.ephemeral()) || credibility.hasRefutations() ? 2 : 1;
     }
 
     void onTimer(long turn) {

@@ -33,7 +33,7 @@ final class DepartedMembers {
     private static final long RECENT_MILLIS = 60_000;
 
     /** The same for a surplus ephemeral member. Many of them end in a minute. */
-    private static final long EPHEMERAL_MILLIS_MIN = 10_000;
+    private static final long EPHEMERAL_MILLIS_MIN = 20_000;
 
     private static final long NANOS_PER_MILLI = 1_000_000L;
 

@@ -40,6 +40,9 @@ public final class Prober {
     /** With many dead members it probes more often, so that its pings carry each of them every 16 intervals. */
     private static final int DEAD_INTERVALS = 128;
 
+    /** About the most ephemeral members that the registrar probes in one interval. */
+    private static final int MONITORED_MAX = 64;
+
     private static final int POSTPONEMENTS_MAX = 2;
 
     /** A probe lasts for a direct round trip and a relayed one. */
@@ -83,11 +86,27 @@ public final class Prober {
         if (target != null) {
             start(newProbe(target));
         }
+        if (membership.monitorsEphemeral()) {
+            probeEphemeral();
+        }
         long intervalNanos =
                 Math.max(scaled(membership.settings().probeIntervalNanos()), ROUND_TRIPS * local.memberTimeoutNanos(0));
         scheduleNext(local.random()
                 .jittered(Math.max(
                         intervalNanos, local.backoff() * membership.settings().probeIntervalNanos())));
+    }
+
+    /** Ephemeral members can die faster than the few lasting ones would find them, and end before their own probes do. */
+    private void probeEphemeral() {
+        int intervals =
+                local.backoff() * Math.max(2, Math.ceilDiv(local.roster().ephemeral(), MONITORED_MAX));
+        local.roster().forEach(member -> {
+            if (member.ephemeral()
+                    && member.status() == Status.ALIVE
+                    && Math.floorMod(member.id() + turn, intervals) == 0) {
+                start(newProbe(member));
+            }
+        });
     }
 
     private boolean skipsInterval() {
@@ -313,7 +332,7 @@ public final class Prober {
     private void requestRelays(Probe probe) {
         int wanted = Math.ceilDiv(relays(), local.backoff());
         for (int i = 0; probe.relays.length < wanted && i < DRAWS_PER_RELAY * wanted; i++) {
-            Member relay = GreetingBudget.affordable(local, local.randomPeer());
+            Member relay = GreetingBudget.affordable(local, i == 0 ? local.randomLastingPeer() : local.randomPeer());
             if (relay != null
                     && relay.status() == Status.ALIVE
                     && relay.id() != probe.targetId
@@ -345,7 +364,7 @@ public final class Prober {
         local.observe(
                 new Event.ProbeCompleted(probe.targetId, ProbeOutcome.FAILED, local.nowNanos() - probe.startNanos));
         failed = probe;
-        if (probe.check == null) {
+        if (probe.check == null && (!probe.target.ephemeral() || membership.isLossy())) {
             changeAwareness(localFaults(probe));
         }
     }

@@ -42,13 +42,16 @@ public final class RosterSync {
     /**
      * Starts a comparison with a sender whose roster digest differs. Also notifies it if it is not alive in this
      * roster.
+     *
+     * @param isNew whether this agent is not ready yet. Among ephemeral members, claims are always in flight
      */
-    public void differs(DatagramReader header, Reply reply) {
+    public void differs(DatagramReader header, Reply reply, boolean isNew) {
         Member sender = local.roster().find(header.sender());
         if (sender != null && sender.status() != Status.ALIVE) {
             reply.add(new Message.Update(sender, local.id()));
         }
-        if (local.nowNanos() - comparedNanos >= compareNanos()) {
+        if (local.nowNanos() - comparedNanos
+                >= compareNanos(isNew && local.roster().ephemeral() > 0)) {
             comparedNanos = local.nowNanos();
             revived = false;
             reply.add(new Message.Rosters(false, local.roster().sums(bits())));
@@ -59,9 +62,9 @@ public final class RosterSync {
      * Returns the minimum time between comparisons. It is longer while claims are in flight or being checked,
      * when rosters always differ.
      */
-    private long compareNanos() {
+    private long compareNanos(boolean urgent) {
         boolean changing = !membership.claims().isEmpty() || membership.isChecking();
-        return changing
+        return changing && !urgent
                 ? 2 * local.memberTimeoutNanos(settings.probeIntervalNanos() / (revived ? 8 : 2))
                 : local.memberTimeoutNanos(settings.probeTimeoutNanos() / 2);
     }

@@ -122,6 +122,17 @@ public final class Roster {
         return member != null && member.status().live() && member.ephemeral();
     }
 
+    /** Returns whether a member is the live and lasting one with the lowest id. */
+    public boolean isFirstLasting(long id) {
+        for (int slot = 0; slot < slots(); slot++) {
+            Member member = at(slot);
+            if (member != null && member.status().live() && !member.ephemeral()) {
+                return member.id() == id;
+            }
+        }
+        return false;
+    }
+
     /** Returns the number of dead members that may return, which excludes ephemeral ones. */
     public int dead() {
         return totals.dead();

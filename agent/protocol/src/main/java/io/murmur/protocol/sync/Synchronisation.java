@@ -269,6 +269,11 @@ public final class Synchronisation {
         return local.nowNanos() - agreedNanos <= timing.quietIntervalNanosMax();
     }
 
+    /** Returns whether the agent is waiting for a match, or would soon be out of sync without one. */
+    public boolean needsMatch() {
+        return !synchronised || local.nowNanos() - agreedNanos > timing.quietIntervalNanosMax() / 2;
+    }
+
     /** Returns whether the agent has yet to match a peer that kept running. */
     public boolean isReturning() {
         return state() != SyncState.CURRENT;
@@ -437,6 +442,9 @@ public final class Synchronisation {
         Member member = local.roster().find(peer);
         long intervalNanos = synchronised ? SECOND : timing.hotIntervalNanos();
         boolean due = local.nowNanos() - away.requestedNanos >= local.memberTimeoutNanos(intervalNanos);
+        if (member != null && member.ephemeral() && local.roster().isMixed()) {
+            return; // it is probably as new as this agent
+        }
         // The peer that matches first in every round may never have a history, so a retry skips some.
         if (member != null && due && (away.requested == 0 || local.random().nextInt(2) == 0)) {
             away.requested = peer;

@@ -127,7 +127,7 @@ final class FlatMembership implements Host {
 
     private void compareRosters(DatagramReader datagram, Reply reply) {
         if (datagram.rosterDigest() != flat.roster().digest()) {
-            membership.rosters().differs(datagram, reply);
+            membership.rosters().differs(datagram, reply, false);
         }
     }
 
