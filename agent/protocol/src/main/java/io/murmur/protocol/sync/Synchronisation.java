@@ -396,6 +396,16 @@ public final class Synchronisation {
         agreed(peer, local.wallMillis());
     }
 
+    /** Handles a group member with the same entries up to a time. */
+    public void onSame(long peer, long untilMillis) {
+        agreed(peer, untilMillis);
+    }
+
+    /** Returns since when the agent has been current, or has not been. */
+    public long sinceMillis() {
+        return sinceMillis;
+    }
+
     private void agreed(long peer, long millis) {
         if (returning == null && isAbsent()) {
             interrupt(SyncState.RETURNING);
@@ -442,7 +452,10 @@ public final class Synchronisation {
         Member member = local.roster().find(peer);
         long intervalNanos = synchronised ? SECOND : timing.hotIntervalNanos();
         boolean due = local.nowNanos() - away.requestedNanos >= local.memberTimeoutNanos(intervalNanos);
-        if (member != null && member.ephemeral() && local.roster().isMixed()) {
+        if (member != null
+                && member.ephemeral()
+                && local.self().ephemeral()
+                && local.roster().isMixed()) {
             return; // it is probably as new as this agent
         }
         // The peer that matches first in every round may never have a history, so a retry skips some.

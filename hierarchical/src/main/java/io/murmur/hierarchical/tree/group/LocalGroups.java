@@ -146,8 +146,9 @@ public final class LocalGroups extends TreeKnowledge {
     /** Records that an agent has declared itself a member of a group. */
     public void heardFrom(long agent, long group) {
         ProvenMembers proven = proven();
-        if (proven != null && group == local.group()) {
-            proven.add(agent);
+        if (proven != null && group == local.group() && proven.add(agent) && isEphemeral(0, agent)) {
+            updateMembers(memberships[0]);
+            memberships[0].election().welcome(local.nowNanos(), agent);
         }
     }
 

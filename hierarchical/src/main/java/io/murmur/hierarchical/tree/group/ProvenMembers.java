@@ -40,10 +40,11 @@ final class ProvenMembers {
         Arrays.stream(voters.toArray()).forEach(proven::add);
     }
 
-    void add(long member) {
-        if (local.roster().find(member) != null && proven.add(member)) {
-            roster = null;
-        }
+    /** Returns whether the member is new. */
+    boolean add(long member) {
+        boolean added = local.roster().find(member) != null && proven.add(member);
+        roster = added ? null : roster;
+        return added;
     }
 
     boolean contains(long member) {
