@@ -43,7 +43,7 @@ final class Outbox {
                 receiver,
                 timeNanos,
                 from.current(),
-                from.sequence(),
+                from.sender().sequence(),
                 datagram.bytes,
                 datagram.offset,
                 datagram.length);

@@ -8,9 +8,7 @@ import org.jspecify.annotations.Nullable;
 record ShardSnapshot(
         byte[] generations,
         boolean[] running,
-        int[] sent,
-        int[] payloads,
-        int[] bytesSent,
+        ShardSender.Snapshot sender,
         ShardCounters counters,
         TimingWheel timers,
         @Nullable PausedAgents paused,
@@ -18,5 +16,4 @@ record ShardSnapshot(
         @Nullable PairKeys pairs,
         @Nullable ShardPaths paths,
         @Nullable Machines machines,
-        @Nullable Uplinks uplinks,
         ContentStores contents) {}
