@@ -37,6 +37,7 @@ class ResultFieldsScenarioTest {
             "availability",
             "coverage",
             "cutOff",
+            "jobs",
             "operations",
             "footprints",
             "tracing.metrics.attributes");
@@ -96,6 +97,7 @@ class ResultFieldsScenarioTest {
         Set<String> written = new TreeSet<>();
         collect("", result("--scenario", tree, "--tracing", "counted"), written);
         collect("", result("--agents", "20", "--runs", "2", "--tracing", "all"), written);
+        collect("", result("--scenario", "jobs"), written);
         collect(
                 "",
                 result("--agents", "20", "--with", "timing=network,machines.agents=10,workload.from=5,workload.to=5"),

@@ -122,7 +122,8 @@ public final class MergingWorkload {
     /** Returns whether any agent has written since the last call. Agents fold and clean up long after the workload. */
     public boolean agentsWrote() {
         long before = written;
-        written = plan.perRound() == 0 ? 0 : swarm.counters().events(EventKind.ENTRY_WRITTEN);
+        boolean merges = plan.perRound() > 0 || swarm.plan().jobs().adds();
+        written = merges ? swarm.counters().events(EventKind.ENTRY_WRITTEN) : 0;
         return written != before;
     }
 

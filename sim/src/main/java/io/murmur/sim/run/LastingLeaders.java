@@ -2,7 +2,6 @@ package io.murmur.sim.run;
 
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.tree.election.HardState;
-import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.sim.check.Violation;
 import io.murmur.sim.engine.Swarm;
@@ -20,7 +19,7 @@ final class LastingLeaders {
     private static final String KEPT = "lasting agents keep their leaders";
     private static final String VOTES = "jobs do not vote beside lasting agents";
 
-    /** A transfer takes less. A leader that stays in its group has otherwise lost its lease. */
+    /** A transfer takes less. A leader that stays in its group, and follows no successor, has then lost its lease. */
     private static final int TRANSFER_ROUNDS = 5;
     /** The 5 s within which a split, a merge or the election in a group of jobs is over. */
     private static final int REGROUP_ROUNDS = 25;
@@ -91,9 +90,9 @@ final class LastingLeaders {
         long rounds = swarm.rounds() - last.round;
         longestRounds = Math.max(longestRounds, rounds);
         Hierarchy leader = last.leader < 0 || swarm.isJob(last.leader) ? null : tree(last.leader);
-        boolean stays = leader != null
-                && leader.tree().chain().stream().map(Descriptor::group).anyMatch(each -> each == group);
-        if (!last.lost && rounds > (stays ? TRANSFER_ROUNDS : REGROUP_ROUNDS)) {
+        boolean lapsed = leader != null
+                && leader.view().memberships().stream().anyMatch(own -> own.group() == group && !own.led());
+        if (!last.lost && rounds > (lapsed ? TRANSFER_ROUNDS : REGROUP_ROUNDS)) {
             lastLed.put(group, new Led(last.leader, last.round, true));
             losses++;
             String former = last.leader < 0 ? "" : ", when agent " + last.leader + " led it";

@@ -180,7 +180,7 @@ public final class Shrinker {
     }
 
     private static ArrayNode faults(ObjectNode scenario) {
-        return scenario.withArray(FaultKeys.KEY.name());
+        return scenario.get(FaultKeys.KEY.name()) instanceof ArrayNode faults ? faults : scenario.arrayNode();
     }
 
     /** Removes single keys, and descends into those that cannot be removed. */

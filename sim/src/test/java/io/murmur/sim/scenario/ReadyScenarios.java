@@ -12,6 +12,7 @@ final class ReadyScenarios {
             "tree-third-crashes", Map.of("agents", "1000"),
             "million-recovers", Map.of("agents", "5000"),
             "tree-lossy-minute", Map.of("agents", "300"),
+            "tree-jobs", Map.of("agents", "20", "jobs.perRound", "0.5", "jobs.to", "299"),
             "tree-million-churn", Map.of("agents", "5000", "faults.0.count", "150", "faults.1.perRound", "1"));
 
     private ReadyScenarios() {}

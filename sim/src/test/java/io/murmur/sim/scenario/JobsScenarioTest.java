@@ -1,0 +1,90 @@
+package io.murmur.sim.scenario;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.sim.check.Violation;
+import io.murmur.sim.run.JobSummary;
+import io.murmur.sim.run.Options;
+import io.murmur.sim.run.Progress;
+import io.murmur.sim.run.Result;
+import io.murmur.sim.run.Simulation;
+import io.murmur.sim.search.Search;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Members that live briefly cost the lasting ones nothing that lasts. */
+class JobsScenarioTest {
+    private static final String BATCH = "perRound: 5, from: 5, endAt: 60, killed: 1";
+    private static final String ONE_BY_ONE = "perRound: 0.1, from: 5, to: 600, lifetimeRounds: 19, killed: 1";
+
+    private static Scenario servers(String topology, String jobs) {
+        return ScenarioReader.parse("test", "test.yaml", """
+                agents: 3
+                topology: %s
+                fanout: 0
+                timing: network
+                roundsMax: 1300
+                jobs: {%s}
+                """.formatted(topology, jobs));
+    }
+
+    private static Result run(String topology, String jobs) {
+        return Simulation.run(servers(topology, jobs), new Options(1, 1, 0), Progress.NONE);
+    }
+
+    @Test
+    void serversKeepTheirLeaderWhenMostMembersAreKilledJobs() {
+        Result result = run("hierarchical", BATCH);
+        assertEquals(List.of(), result.violations());
+        JobSummary jobs = Objects.requireNonNull(result.aftermath().jobs());
+        assertEquals(List.of(5, 5, 0), List.of(jobs.started(), jobs.killed(), jobs.groupsLost()));
+        assertEquals(0, jobs.leaderlessSeconds());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"flat", "hierarchical"})
+    @Tag("thorough")
+    void killedJobsDelayNoNewcomerAndAreForgotten(String topology) {
+        assertEquals(List.of(), run(topology, ONE_BY_ONE).violations());
+    }
+
+    @Test
+    void theChecksCatchLastingJobs() {
+        assertEquals(
+                List.of("lasting agents keep their leaders", "jobs are forgotten"),
+                run("hierarchical", BATCH + ", ephemeral: false").violations().stream()
+                        .map(Violation::invariant)
+                        .distinct()
+                        .toList());
+    }
+
+    @Test
+    @Tag("thorough")
+    void theShrinkerRemovesJobs() {
+        Scenario failing = servers("flat", BATCH + ", ephemeral: false");
+        Scenario small =
+                Shrinker.shrink(failing, each -> !Search.violations(each).isEmpty(), () -> false);
+        assertEquals(1, small.jobs().count());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "killed: 1 | give it perRound",
+                "perRound: 1, to: 900 | jobs are checked until round 1801",
+                "perRound: 1, to: 9, endAt: 9 | endAt must be after",
+                "perRound: 100000, to: 1000000 | agents and jobs together"
+            })
+    void jobsThatCannotRunOrBeCheckedAreRefused(String jobs, String reason) {
+        String message = String.valueOf(assertThrows(ScenarioException.class, () -> servers("flat", jobs))
+                .getMessage());
+        assertTrue(message.contains(reason), message);
+    }
+}
