@@ -30,7 +30,11 @@ final class CountingSwarm {
     }
 
     CountingSwarm(int agents, Settings settings, long seed) {
-        swarm = new Swarm(TestSettings.withRetention(settings, RETENTION), seed).extending(Counting::new);
+        this(agents, settings, RETENTION, seed);
+    }
+
+    CountingSwarm(int agents, Settings settings, long retentionNanos, long seed) {
+        swarm = new Swarm(TestSettings.withRetention(settings, retentionNanos), seed).extending(Counting::new);
         Roster all =
                 Roster.of(IntStream.range(0, agents).mapToObj(Swarm::member).toList());
         for (int i = 0; i < agents; i++) {

@@ -1,5 +1,6 @@
 package io.murmur.protocol.gossip;
 
+import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.wire.DatagramWriter;
 
 /** What gossip needs of the membership protocol, whose updates it piggybacks. */
@@ -20,7 +21,7 @@ public interface Piggyback {
     void onRoundSent(int contacts);
 
     /** Asks a peer for all members, dead ones included, at a limited rate. */
-    void requestRoster();
+    void requestRoster(long peer, Reply reply);
 
     /** Returns how long a dead member is remembered. */
     long forgetNanos();

@@ -70,7 +70,8 @@ public final class Handover {
         this.gossip = gossip;
         this.local = gossip.local();
         boolean joining = local.lifecycle() == Lifecycle.JOINING;
-        boolean cutOff = joining || gossip.sync().isAbsenceKnown();
+        boolean cutOff =
+                joining || gossip.sync().isAbsenceKnown() || local.self().ephemeral();
         this.recipients = new Recipients(local, gossip.extension(), cutOff ? seeds : List.of());
         this.hadMembers = local.peers() > 0;
         this.allDead = !hadMembers && !joining && !gossip.extension().hasOtherGroups();

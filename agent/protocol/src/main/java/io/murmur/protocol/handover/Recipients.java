@@ -74,14 +74,14 @@ final class Recipients {
     Recipients(AgentContext local, Extension extension, List<Address> seeds) {
         this.local = local;
         this.extension = extension;
-        this.seeds = seeds.stream().map(Recipients::seed).toList();
+        this.seeds = seeds.stream().map(this::seed).toList();
         this.absent = new ArrayList<>(extension.links().lostPeers());
         AwaitedMembers.list(local).forEach(member -> absent.add(new Peer(member.id(), member.address())));
     }
 
-    private static Recipient seed(Address address) {
+    private Recipient seed(Address address) {
         Recipient seed = new Recipient(0, address);
-        seed.penalty = REMOTE_PENALTY;
+        seed.penalty = local.self().ephemeral() ? 1 : REMOTE_PENALTY; // other groups may have only jobs too
         return seed;
     }
 
@@ -114,12 +114,12 @@ final class Recipients {
         return all;
     }
 
-    /** A lasting agent prefers even another group to a member that may be killed next. */
+    /** Even another group is better than a member that may be killed next. */
     private int penalty(Member member) {
         if (member.isAbsent()) {
             return DEAD_PENALTY;
         }
-        return !member.ephemeral() ? 0 : local.self().ephemeral() ? 1 : REMOTE_PENALTY + 1;
+        return member.ephemeral() ? REMOTE_PENALTY + 1 : 0;
     }
 
     private void add(List<Recipient> all, long id, Address address, int penalty) {

@@ -29,6 +29,7 @@ public final class RosterSync {
     private long requested;
 
     private long requestedNanos = Long.MIN_VALUE / 2;
+    private long nextRequestNanos = Long.MIN_VALUE;
 
     /** Whether a dead member has returned since the last comparison. After a partition, more are about to. */
     private boolean revived;
@@ -70,12 +71,11 @@ public final class RosterSync {
     }
 
     /** The digest omits dead members, so only a join request shows which ones this agent lacks. */
-    void request() {
-        boolean due = local.nowNanos() - requestedNanos >= local.memberTimeoutNanos(settings.probeIntervalNanos() / 2);
-        Member peer = due ? local.randomLastingPeer() : null;
-        if (peer != null) {
-            onRequested(peer.id());
-            local.send(peer.address(), new Message.Join(local.self()));
+    void request(long peer, Reply reply) {
+        if (local.nowNanos() >= nextRequestNanos) {
+            nextRequestNanos = local.nowNanos() + local.memberTimeoutNanos(settings.probeIntervalNanos() / 2);
+            onRequested(peer);
+            reply.add(new Message.Join(local.self()));
         }
     }
 

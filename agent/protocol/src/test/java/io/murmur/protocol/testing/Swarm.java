@@ -159,6 +159,12 @@ public final class Swarm {
         return add(node, IntStream.of(seeds).mapToObj(Swarm::address).toList());
     }
 
+    /** Starts an ephemeral member that knows only its seeds. */
+    public int joinEphemeral(int... seeds) {
+        Member member = member(nodes.size()).with(Member.following(-1, true), Status.ALIVE);
+        return join(member, member.address(), seeds);
+    }
+
     /** Starts another agent that knows only its seeds. */
     public int join(int... seeds) {
         Roster alone = Roster.of(List.of(member(nodes.size())));

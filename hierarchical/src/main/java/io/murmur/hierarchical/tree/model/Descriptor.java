@@ -19,7 +19,7 @@ public final class Descriptor {
     public static final int LEVEL_MAX = 7;
 
     /** The bit of the number that marks an ephemeral leader. Agents that do not know it forward it too. */
-    public static final int EPHEMERAL = 1 << 30;
+    private static final int EPHEMERAL = 1 << 30;
 
     private final long group;
     private final int level;
@@ -79,6 +79,11 @@ public final class Descriptor {
     /** Returns whether the leader is ephemeral. It leads only while all members are, so nobody waits for the group. */
     public boolean isEphemeral() {
         return (number & EPHEMERAL) != 0;
+    }
+
+    /** Returns this descriptor as an ephemeral leader writes it. */
+    public Descriptor asEphemeral() {
+        return isEphemeral() ? this : new Descriptor(group, level, term, number | EPHEMERAL, nodes, zone);
     }
 
     public List<Contact> nodes() {

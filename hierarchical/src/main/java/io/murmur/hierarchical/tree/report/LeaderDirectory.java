@@ -79,9 +79,8 @@ public final class LeaderDirectory {
             int number = known != null && known.group() == membership.group() && known.term() == term
                     ? known.number() + 1
                     : 1;
-            number |= local.self().ephemeral() ? Descriptor.EPHEMERAL : 0;
-            groups.tree(groups.tree()
-                    .with(new Descriptor(membership.group(), membership.level(), term, number, nodes, zone)));
+            Descriptor next = new Descriptor(membership.group(), membership.level(), term, number, nodes, zone);
+            groups.tree(groups.tree().with(local.self().ephemeral() ? next.asEphemeral() : next));
         }
         if (membership.level() > 0) {
             Directory directory = groups.tree().directory(membership.level());

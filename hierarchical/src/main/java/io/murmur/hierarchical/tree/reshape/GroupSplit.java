@@ -216,7 +216,8 @@ final class GroupSplit {
     private void relay(OrderQueue queue, TreeMessage.Split order, List<Contact> members, int relaysMax) {
         Descriptor group = groups.tree().unit(membership.level());
         List<Contact> ordered = members.stream()
-                .sorted(Comparator.comparing(member -> group == null || group.numberOf(member.id()) < 0))
+                .sorted(Comparator.comparing(this::isEphemeral)
+                        .thenComparing(member -> group == null || group.numberOf(member.id()) < 0))
                 .toList();
         int each = 1
                 + Math.min(

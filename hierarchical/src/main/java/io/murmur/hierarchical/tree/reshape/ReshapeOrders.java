@@ -76,7 +76,11 @@ public final class ReshapeOrders {
         dissolved.remember(order.group(), forwarded, local.nowNanos());
         order.relayTo().stream().limit(settings.formation().relays()).forEach(member -> queue.add(member, forwarded));
         queue.schedule();
-        if (order.founders().size() == 0 || isFor(order)) {
+        LocalGroup membership = groups.of(order.group());
+        // beside ephemeral members the founders are few, and none can be spared
+        boolean founds =
+                membership != null && membership.isMixed() && !local.self().ephemeral();
+        if (order.founders().size() == 0 ? !founds : isFor(order)) {
             applySide(order);
         }
     }
@@ -123,8 +127,9 @@ public final class ReshapeOrders {
         Contact first = order.half().first();
         Directory directory = groups.tree().directory(level);
         groups.absences().dissolved(order.group());
-        groups.tree(groups.tree()
-                .with(new Descriptor(founded, level, 0, 0, order.half().nodes())));
+        Descriptor described = new Descriptor(founded, level, 0, 0, order.half().nodes());
+        // the initial leader may report before it has written a descriptor
+        groups.tree(groups.tree().with(groups.isEphemeral(level, first.id()) ? described.asEphemeral() : described));
         if (level > 0 && directory != null) {
             groups.tree(groups.tree().with(half(directory, order)));
         }

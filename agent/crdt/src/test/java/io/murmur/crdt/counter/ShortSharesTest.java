@@ -1,0 +1,114 @@
+package io.murmur.crdt.counter;
+
+import static io.murmur.protocol.testing.Swarm.MILLI;
+import static io.murmur.protocol.testing.Swarm.SECOND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.testing.Swarm;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Checks that the shares of ephemeral members are folded within minutes, and that the counter stays exact. */
+class ShortSharesTest {
+    private final CountingSwarm counting = new CountingSwarm(3, Settings.lan(), 3_600 * SECOND, 1);
+    private final Swarm swarm = counting.swarm;
+
+    private int addAtJob(long amount) {
+        int job = swarm.joinEphemeral(0);
+        swarm.run(SECOND);
+        counting.add(job, amount);
+        swarm.run(SECOND);
+        return job;
+    }
+
+    private int liveEntries(int index) {
+        return swarm.agent(index).state().size() - swarm.agent(index).state().tombstones();
+    }
+
+    private boolean hasSubtotal(int index) {
+        return CountingSwarm.jobs(swarm.agent(index)).closedMillis() > 0;
+    }
+
+    @Test
+    void theSharesOfKilledJobsBecomeOneAndNoReaderSeesAWrongValue() {
+        counting.add(1, 1_000);
+        for (int added = 1; added <= 50; added++) {
+            swarm.crash(addAtJob(1));
+            counting.assertValue(1_000 + added);
+        }
+        assertFalse(swarm.until(() -> !counting.values().equals(List.of(BigInteger.valueOf(1_050))), 100 * SECOND));
+        assertEquals(2, liveEntries(2));
+    }
+
+    @Test
+    void aJobThatKeepsAddingOpensFewShares() {
+        int job = addAtJob(1);
+        for (int i = 1; i < 300; i++) {
+            counting.add(job, 1);
+            swarm.run(2 * SECOND);
+        }
+        counting.assertValue(300);
+        assertTrue(swarm.agent(0).state().size() < 40, swarm.agent(0).state().size() + " entries");
+    }
+
+    @Test
+    void aShareThatOnlyACutOffLastingMemberHasIsNotPassed() {
+        swarm.run(50 * SECOND);
+        int job = swarm.joinEphemeral(0);
+        swarm.run(SECOND);
+        int holder = swarm.agent(0).roster().isFirstLasting(Swarm.member(2).id()) ? 1 : 2;
+        swarm.network().only((from, to) -> (from == holder || from == job) == (to == holder || to == job));
+        counting.add(job, 5);
+        swarm.run(SECOND);
+        swarm.crash(job);
+        swarm.crash(addAtJob(7));
+        swarm.run(200 * SECOND);
+        swarm.network().heal();
+        swarm.run(150 * SECOND);
+        counting.assertValue(12);
+    }
+
+    @Test
+    void aJobThatKnowsItIsCutOffLosesNoAddition() {
+        int job = addAtJob(1);
+        swarm.network().only((from, to) -> from != job && to != job);
+        swarm.run(20 * SECOND);
+        counting.add(job, 10);
+        swarm.run(20 * SECOND);
+        swarm.crash(addAtJob(100));
+        swarm.run(150 * SECOND);
+        swarm.network().heal();
+        swarm.run(30 * SECOND);
+        counting.assertValue(111);
+    }
+
+    @Test
+    void aDeletionWinsOverAConcurrentSubtotal() {
+        swarm.crash(addAtJob(5));
+        swarm.network().latency(50 * MILLI, 60 * MILLI);
+        assertTrue(swarm.until(() -> IntStream.range(0, 3).anyMatch(this::hasSubtotal), 120 * SECOND));
+        counting.delete(hasSubtotal(0) ? 1 : 0, "jobs");
+        swarm.run(2 * SECOND);
+        counting.assertValue(0);
+    }
+
+    @Test
+    void aBaseIncludesTheSubtotalOnce() {
+        CountingSwarm brief = new CountingSwarm(3, Settings.lan(), 120 * SECOND, 1);
+        int job = brief.swarm.joinEphemeral(0);
+        brief.swarm.run(SECOND);
+        brief.add(job, 5);
+        brief.swarm.run(SECOND);
+        brief.swarm.crash(job);
+        assertTrue(
+                brief.swarm.until(() -> CountingSwarm.jobs(brief.swarm.agent(0)).closedMillis() > 0, 100 * SECOND));
+        brief.swarm.run(400 * SECOND);
+        brief.assertValue(5);
+        assertEquals(List.of(), CountingSwarm.jobs(brief.swarm.agent(0)).shares());
+    }
+}
