@@ -155,9 +155,9 @@ final class JobChecks implements Expectation {
                 .total()
                 .sum()
                 .longValue();
-        long most = jobs.all().stream().filter(job -> job.added).count();
+        long most = jobs.all().stream().filter(job -> job.share != null).count();
         long least = jobs.all().stream()
-                .filter(job -> job.added && (!job.killed || job.stopRound - job.readyRound > SPREAD_ROUNDS))
+                .filter(job -> job.share != null && (!job.killed || job.stopRound - job.readyRound > SPREAD_ROUNDS))
                 .count();
         if (sum < least || sum > most) {
             String what = "agent " + index + " reads " + sum + ", and not " + least + " to " + most;

@@ -4,7 +4,9 @@ import io.murmur.crdt.MergingValues;
 import io.murmur.crdt.counter.AddOutcome;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.random.SplitMix64;
+import io.murmur.protocol.state.State;
 import io.murmur.sim.engine.JobPlan;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.scenario.Scenario;
@@ -42,7 +44,9 @@ final class JobDriver {
         int readyRound = -1;
         int stopRound = -1;
         boolean killed;
-        boolean added;
+        /** The key of its share of the counter, once it has added. */
+        @Nullable
+        Hash share;
 
         private Job(int index, int startRound) {
             this.index = index;
@@ -102,8 +106,8 @@ final class JobDriver {
         } else if (due) {
             falseDeaths.expect(job.index);
             swarm.leave(job.index); // again in each round, because a paused agent misses it
-        } else if (plan.adds() && job.readyRound >= 0 && !job.added) {
-            swarm.command(job.index, _ -> job.added = add(agent));
+        } else if (plan.adds() && job.readyRound >= 0 && job.share == null) {
+            swarm.command(job.index, _ -> add(job, agent));
         }
     }
 
@@ -111,9 +115,13 @@ final class JobDriver {
         return SplitMix64.unit(choice.randomBits(KILLED, job.index)) < plan.killed();
     }
 
-    private boolean add(Agent agent) {
-        return MergingValues.of(agent).add(agent, swarm.nowNanos(), JobPlan.COUNTER, 1, null)
-                instanceof AddOutcome.Added;
+    private void add(Job job, Agent agent) {
+        MergingValues values = MergingValues.of(agent);
+        State before = agent.state();
+        if (values.add(agent, swarm.nowNanos(), JobPlan.COUNTER, 1, null) instanceof AddOutcome.Added) {
+            values.flush(agent, swarm.nowNanos());
+            before.trie().forEachMissing(agent.state().trie(), written -> job.share = written.key());
+        }
     }
 
     private void stop(Job job, int round) {

@@ -1,7 +1,5 @@
 package io.murmur.sim.run;
 
-import io.murmur.crdt.part.Part;
-import io.murmur.crdt.part.ValueKind;
 import io.murmur.hierarchical.query.facts.FactNames;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.roster.Member;
@@ -52,10 +50,7 @@ final class JobRemains {
                         Agent::id,
                         agent -> agent.awaited().stream().anyMatch(ended)),
                 holders("have a fact of an ended job", state, agent -> has(agent, stopped, JobRemains::isFact)),
-                holders(
-                        "have a counter's share of an ended job",
-                        state,
-                        agent -> has(agent, stopped, JobRemains::isShare)));
+                holders("have a counter's share of an ended job", state, agent -> has(agent, stopped, this::isShare)));
     }
 
     /** Agents with the same key need only one test. */
@@ -88,9 +83,9 @@ final class JobRemains {
         return FactNames.of(entry) != null;
     }
 
-    /** Unlike a base, a share has a value. */
-    private static boolean isShare(Entry entry) {
-        Part part = Part.read(entry);
-        return part != null && part.kind() == ValueKind.COUNTER && entry.value().length > 0;
+    /** A job may also have written the sum of other jobs' shares, which outlasts it. */
+    private boolean isShare(Entry entry) {
+        JobDriver.Job job = jobs.find(entry.owner());
+        return job != null && entry.key().equals(job.share);
     }
 }

@@ -110,7 +110,8 @@ public final class RandomScenario {
     }
 
     private static boolean hasJobs(long seed, Space space) {
-        return Boolean.TRUE.equals(space.jobs());
+        boolean free = isFree(space) && space.agentsMin() <= JobScenario.AGENTS_MAX;
+        return Objects.requireNonNullElse(space.jobs(), free && new Draws(seed ^ 0x70B).chance(0.1));
     }
 
     /** Like the other special kinds, it is drawn only if no option selects a kind. */

@@ -129,8 +129,8 @@ public final class FormerView {
     }
 
     /**
-     * Has the leader told of the dead members. Only it keeps searching other groups for them, and then corrects whoever
-     * names them. A false death would otherwise circulate among the followers that never knew the member.
+     * Starts to name the dead members to the leader. Only it keeps searching other groups for them, and then corrects
+     * whoever names them. A false death would otherwise circulate among the followers that never knew the member.
      */
     public void onInherited() {
         unreported = SEARCH_INTERVALS + local.roster().dead() / VERIFIED;
