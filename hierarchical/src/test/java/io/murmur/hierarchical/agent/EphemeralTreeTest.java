@@ -10,6 +10,7 @@ import io.murmur.hierarchical.query.facts.FactNames;
 import io.murmur.hierarchical.testing.GrownTree;
 import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
+import io.murmur.hierarchical.tree.model.Descriptor;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
@@ -93,6 +94,12 @@ class EphemeralTreeTest {
         assertEquals(term, tree.hierarchy(0).view().memberships().getFirst().term());
         assertEquals(0, swarm.agent(1).state().size(Scope.GROUP));
         tree.settle();
+    }
+
+    @Test
+    void theMarkOfAGroupIsFixed() {
+        Descriptor marked = new Descriptor(1, 0, 1, 5, List.of()).asEphemeral();
+        assertEquals((1 << 30) + 5, marked.number());
     }
 
     @Test

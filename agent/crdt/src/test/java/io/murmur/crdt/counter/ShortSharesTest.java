@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.testing.Swarm;
 import java.math.BigInteger;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,17 @@ class ShortSharesTest {
 
     private boolean hasSubtotal(int index) {
         return CountingSwarm.jobs(swarm.agent(index)).closedMillis() > 0;
+    }
+
+    @Test
+    void theFormatsAreFixed() {
+        Share share = Share.closingAt(3_540_000, 3_600_000, 7).plus(5, null);
+        HexFormat hex = HexFormat.of();
+        assertEquals(
+                "01" + "000000000036ee80" + "0000000000000007" + "5407e9e30100003c",
+                hex.formatHex(share.element().toArray()));
+        assertEquals(0x5407e9e30200003cL, share.folded().tag());
+        assertEquals(3_540_000, share.folded().closeMillis());
     }
 
     @Test
