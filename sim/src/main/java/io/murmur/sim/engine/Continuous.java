@@ -109,7 +109,7 @@ final class Continuous implements Timing {
         int record = first;
         while (record < end || !timers.isEmpty()) {
             if (record < end && (timers.isEmpty() || inbox.time(record) < timers.time())) {
-                shard.receiver().deliver(local, record, nowNanos() + inbox.time(record));
+                shard.deliver(local, record, nowNanos() + inbox.time(record));
                 record++;
             } else {
                 long now = nowNanos() + timers.time();
@@ -151,9 +151,9 @@ final class Continuous implements Timing {
 
     @Override
     public void send(Shard from, int receiver, Packet datagram, long waitNanos) {
-        long randomBits = conditions.randomBits(from.current(), from.sender().sequence());
+        long randomBits = conditions.randomBits(from.current(), from.sequence());
         if (conditions.loses(randomBits, from.current(), receiver)) {
-            from.sender().lose(receiver);
+            from.lose(receiver);
             return;
         }
         post(

@@ -77,7 +77,7 @@ final class Greetings {
             }
         } else if (backlogs.getOrDefault(shard.current(), Map.of()).containsKey(peer)) {
             shard.counters().greeting(PairKeys.CONFIRM_BYTES);
-            shard.receiver().pair(peer);
+            shard.pair(peer);
         }
     }
 
@@ -103,7 +103,7 @@ final class Greetings {
     }
 
     private void post(Shard shard, int peer, byte[] bytes, int length) {
-        posted[shard.local()]++;
-        shard.sender().postAtOnce(peer, bytes, length);
+        posted[shard.current() - shard.first()]++;
+        shard.postAtOnce(peer, bytes, length);
     }
 }

@@ -63,12 +63,12 @@ public interface Interceptor {
 
         /** Returns how many datagrams the agent has sent so far. */
         public int sequence() {
-            return shard.sender().sequence();
+            return shard.sequence();
         }
 
         /** Sends a datagram from the agent's address, regardless of its send limit. */
         public void send(Address to, DatagramWriter datagram) {
-            shard.sender().transmit(intended != null && intended.address().equals(to) ? intended : to, datagram);
+            shard.transmit(intended != null && intended.address().equals(to) ? intended : to, datagram);
         }
 
         /** Signs a statement in the agent's own name. */

@@ -161,7 +161,7 @@ final class Lockstep implements Timing {
         while (record < to) {
             int local = inbox.receiver(record);
             for (int end = inbox.open(record, local); record < end; record++) {
-                shard.receiver().deliver(local, record, now);
+                shard.deliver(local, record, now);
             }
         }
         return record;
@@ -180,9 +180,9 @@ final class Lockstep implements Timing {
             post(from, receiver, datagram, false);
             return;
         }
-        long randomBits = conditions.randomBits(from.current(), from.sender().sequence());
+        long randomBits = conditions.randomBits(from.current(), from.sequence());
         if (conditions.loses(randomBits, from.current(), receiver)) {
-            from.sender().lose(receiver);
+            from.lose(receiver);
             return;
         }
         post(from, receiver, datagram, conditions.delays(randomBits, false));

@@ -43,7 +43,7 @@ final class Outbox {
                 receiver,
                 timeNanos,
                 from.current(),
-                from.sender().sequence(),
+                from.sequence(),
                 datagram.bytes,
                 datagram.offset,
                 datagram.length);

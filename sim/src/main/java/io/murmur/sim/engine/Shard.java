@@ -4,6 +4,8 @@ import com.github.benmanes.caffeine.cache.Interner;
 import io.murmur.hierarchical.tree.wire.ElectionMessage;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.Refused;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.host.Toolkit;
@@ -25,9 +27,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hosts a few thousand consecutive agents, and runs one at a time. Their datagrams pass through its {@link ShardReceiver}
- * and {@link ShardSender}. Within a shard, an agent is addressed by its local index. Only one thread processes a shard
- * at a time.
+ * Hosts a few thousand consecutive agents. It delivers their datagrams and timers, one agent at a time, and passes what
+ * they send to the network. Within a shard, an agent is addressed by its local index. Only one thread processes a
+ * shard at a time.
  */
 final class Shard implements ShardPrograms.Shard {
     /** The maximum datagram size, as at a deployed agent with the default MTU. */
@@ -38,18 +40,23 @@ final class Shard implements ShardPrograms.Shard {
     private static final Interner<Bytes> VALUES = Interner.newWeakInterner();
 
     private final Population population;
+    private final Plan.Layout layout;
     private final int index;
     private final int first;
     private final Timing timing;
     private final EventSink sink;
     private final Tracer tracer;
     private final boolean followsExchanges;
+    private final @Nullable DatagramSink datagrams;
     private final @Nullable Agent[] agents;
     private final byte[] generations;
     private final boolean[] running;
-    private final ShardSender sender;
-    private final ShardReceiver receiver;
+    private final int[] sent;
+    private final int[] payloads;
+    private final int[] bytesSent;
     private final DatagramWriter writer = new DatagramWriter();
+    private final Population.Sender source;
+    private final Packet packet = new Packet();
     private final byte[] scratch = new byte[DATAGRAM_BYTES_MAX];
     private ShardCounters counters = new ShardCounters();
     private ContentStores contents = new ContentStores();
@@ -69,6 +76,8 @@ final class Shard implements ShardPrograms.Shard {
     private @Nullable PairKeys pairs;
     /** Null unless the network has obstacles. */
     private @Nullable ShardPaths paths;
+    /** Null unless links have a limited bandwidth. */
+    private @Nullable Uplinks uplinks;
     /** Null unless agents run a program. */
     private final @Nullable ShardPrograms programs;
 
@@ -79,24 +88,28 @@ final class Shard implements ShardPrograms.Shard {
 
     Shard(Plan plan, Population population, int index, Timing timing, EventSink sink, Worker worker) {
         this.population = population;
-        Plan.Layout layout = plan.layout();
+        this.source = population.new Sender();
+        this.layout = plan.layout();
         this.index = index;
         this.first = layout.first(index);
         this.timing = timing;
         this.sink = sink;
         this.tracer = sink.tracer();
         this.followsExchanges = sink.observesExchanges();
+        this.datagrams = sink.datagrams();
         this.worker = worker;
         int count = layout.count(index);
         agents = new Agent[count];
         generations = new byte[count];
         running = new boolean[count];
-        DatagramSink datagrams = sink.datagrams();
-        sender = new ShardSender(this, plan, population, timing, datagrams);
-        receiver = new ShardReceiver(this, population, datagrams);
+        sent = new int[count];
+        payloads = new int[count];
+        bytesSent = new int[count];
         pairs = plan.pairKeys(first, count);
         paths = plan.conditions().obstacles().isSet() ? new ShardPaths(plan.conditions(), population, count) : null;
         machines = plan.machines().isSet() ? new Machines(plan.machines(), count) : null;
+        int bandwidth = plan.conditions().bandwidth();
+        uplinks = bandwidth == 0 ? null : new Uplinks(bandwidth, count);
         programs = plan.programs() == null ? null : plan.programs().open(this, plan.seed(), first, count);
     }
 
@@ -111,7 +124,9 @@ final class Shard implements ShardPrograms.Shard {
         return new ShardSnapshot(
                 generations,
                 running,
-                sender.snapshot(),
+                sent,
+                payloads,
+                bytesSent,
                 counters,
                 timers,
                 pausedAgents,
@@ -119,6 +134,7 @@ final class Shard implements ShardPrograms.Shard {
                 pairs,
                 paths,
                 machines,
+                uplinks,
                 contents);
     }
 
@@ -126,7 +142,9 @@ final class Shard implements ShardPrograms.Shard {
     void restore(ShardSnapshot image) {
         System.arraycopy(image.generations(), 0, generations, 0, generations.length);
         System.arraycopy(image.running(), 0, running, 0, running.length);
-        sender.restore(image.sender());
+        System.arraycopy(image.sent(), 0, sent, 0, sent.length);
+        System.arraycopy(image.payloads(), 0, payloads, 0, payloads.length);
+        System.arraycopy(image.bytesSent(), 0, bytesSent, 0, bytesSent.length);
         counters = image.counters();
         timers = image.timers();
         pausedAgents = image.paused();
@@ -134,6 +152,7 @@ final class Shard implements ShardPrograms.Shard {
         pairs = image.pairs();
         paths = image.paths();
         machines = image.machines();
+        uplinks = image.uplinks();
         contents = image.contents();
     }
 
@@ -165,29 +184,6 @@ final class Shard implements ShardPrograms.Shard {
     @Nullable
     Machines machines() {
         return machines;
-    }
-
-    @Nullable
-    PairKeys pairs() {
-        return pairs;
-    }
-
-    @Nullable
-    ShardPaths paths() {
-        return paths;
-    }
-
-    @Nullable
-    Clocks clocks() {
-        return clocks;
-    }
-
-    ShardSender sender() {
-        return sender;
-    }
-
-    ShardReceiver receiver() {
-        return receiver;
     }
 
     ContentStores contents() {
@@ -263,6 +259,23 @@ final class Shard implements ShardPrograms.Shard {
         }
     }
 
+    /** Returns how many datagrams an agent has sent so far, within its send budget. */
+    int sent(int local) {
+        return sent[local]
+                - (paths == null ? 0 : paths.served(local))
+                - (machines == null ? 0 : machines.greetings.posted(local));
+    }
+
+    /** Returns how many datagrams with entries an agent has sent so far. */
+    int payloads(int local) {
+        return payloads[local];
+    }
+
+    /** Returns how many bytes an agent has sent so far, modulo 2^32. */
+    int bytesSent(int local) {
+        return bytesSent[local];
+    }
+
     /** Runs a command on an agent, unless it is stopped or paused. */
     void execute(int local, long now, Consumer<Agent> command) {
         Agent agent = agents[local];
@@ -282,9 +295,9 @@ final class Shard implements ShardPrograms.Shard {
         return first + current;
     }
 
-    /** Returns the local index of the current agent. */
-    int local() {
-        return current;
+    /** Returns how many datagrams the current agent has sent so far. */
+    int sequence() {
+        return sent[current];
     }
 
     /** Returns the time of the current input. */
@@ -292,8 +305,7 @@ final class Shard implements ShardPrograms.Shard {
         return nowNanos;
     }
 
-    /** Makes an agent the current one. */
-    void select(int local, long now) {
+    private void select(int local, long now) {
         current = local;
         nowNanos = now;
     }
@@ -345,8 +357,29 @@ final class Shard implements ShardPrograms.Shard {
         }
     }
 
-    /** Makes an input wait for a core, or for the end of a pause. */
-    void buffer(int local, WaitingInput input) {
+    /** Delivers one of the collected datagrams. */
+    void deliver(int local, int record, long now) {
+        Agent agent = agents[local];
+        if (agent == null || !running[local]) {
+            return;
+        }
+        byte[] bytes = worker.inbox.datagram();
+        int length = worker.inbox.read(record);
+        int sender = worker.inbox.sender(record);
+        if (paths != null && !paths.admits(first + local, sender, bytes, length, now)) {
+            return;
+        }
+        long sentMillis = clocks == null
+                ? Agent.NO_TIMESTAMP
+                : clocks.millis(paths == null ? sender : ShardPaths.author(sender, bytes, length), now);
+        if (machines == null && !paused(local)) {
+            receive(local, sender, sentMillis, bytes, length, now);
+        } else if (!suspended(local)) {
+            buffer(local, new WaitingInput.Datagram(now, sender, sentMillis, Bytes.of(Arrays.copyOf(bytes, length))));
+        }
+    }
+
+    private void buffer(int local, WaitingInput input) {
         if (machines != null) {
             machines.add(local, input);
         } else {
@@ -362,9 +395,50 @@ final class Shard implements ShardPrograms.Shard {
             expire(local, timer.agent(), timer.token(), now);
         } else if (input instanceof WaitingInput.Datagram datagram && agent != null && running[local]) {
             byte[] bytes = datagram.bytes().toArray();
-            receiver.receive(local, datagram.sender(), datagram.sentMillis(), bytes, bytes.length, now);
+            receive(local, datagram.sender(), datagram.sentMillis(), bytes, bytes.length, now);
         }
         lagNanos = 0;
+    }
+
+    private void receive(int local, int sender, long sentMillis, byte[] bytes, int length, long now) {
+        select(local, now);
+        if (machines != null && Greetings.isGreeting(bytes, length)) {
+            machines.greetings.receive(this, sender, length);
+            return;
+        }
+        counters.datagram(first + local, sender, bytes, 0, length);
+        if (datagrams != null) {
+            datagrams.received(first + local, length);
+        }
+        pair(sender);
+        if (paths == null) {
+            pass(sender, source.of(sender), sentMillis, bytes, length);
+        } else {
+            paths.receive(this, sender, sentMillis, bytes, length);
+        }
+    }
+
+    /** Gives the current agent a key for a peer, if it needs one. */
+    void pair(int peer) {
+        if (pairs != null && pairs.onReceived(current(), peer) && machines != null) {
+            machines.chargeGreeting();
+            machines.greetings.release(this, peer);
+        }
+    }
+
+    /** Passes a datagram to the current agent, if it is authentic. */
+    void pass(int author, Endpoint from, long sentMillis, byte[] bytes, int length) {
+        if (pairs != null && !population.hasHad(author, DatagramLayout.sender(bytes, 0))) {
+            observe(new Refused(population.id(author), Refusal.IMPERSONATION));
+            return;
+        }
+        Agent agent = currentAgent();
+        Interceptor interceptor = interceptor();
+        if (interceptor != null) {
+            interceptor.onReceive(new Interceptor.Port(this, agent), from.address(), bytes, 0, length);
+        }
+        agent.receive(nowNanos, from, sentMillis, bytes, 0, length);
+        settleProgram();
     }
 
     @Nullable
@@ -392,7 +466,7 @@ final class Shard implements ShardPrograms.Shard {
         }
     }
 
-    void settleProgram() {
+    private void settleProgram() {
         if (programs != null) {
             programs.afterInput(current, nowNanos);
         }
@@ -458,7 +532,76 @@ final class Shard implements ShardPrograms.Shard {
 
     @Override
     public void send(Endpoint to, DatagramWriter datagram) {
-        sender.send(to, datagram);
+        bytesSent[current] += paths != null && ShardPaths.isPathMessage(datagram) ? 0 : datagram.length();
+        Interceptor interceptor = interceptor();
+        if (interceptor == null) {
+            transmit(to, datagram);
+        } else {
+            interceptor.onSend(new Interceptor.Port(this, currentAgent(), to), to.address(), datagram);
+        }
+    }
+
+    /** Passes a datagram of the current agent to the network. */
+    void transmit(Endpoint to, DatagramWriter datagram) {
+        byte[] bytes = datagram.bytes();
+        int offset = datagram.offset();
+        count(DatagramLayout.extensionFamily(bytes, offset, datagram.length()), datagram.length());
+        if (paths == null) {
+            post(
+                    population.receiver(to),
+                    bytes,
+                    offset,
+                    datagram.length(),
+                    DatagramLayout.carriesUpdates(bytes, offset));
+        } else {
+            paths.send(this, to, datagram);
+        }
+        payloads[current] += datagram.carriesEntries() ? 1 : 0;
+        counters.entryDatagrams += datagram.namesEntries() ? 1 : 0;
+    }
+
+    void count(int family, int length) {
+        counters.sent++;
+        counters.families[family]++;
+        counters.bytesSent += length;
+        if (datagrams != null) {
+            datagrams.sent(current(), length);
+        }
+    }
+
+    /** Sends a packet of the current agent, or loses it if there is no such receiver. */
+    void post(int receiver, byte[] bytes, int offset, int length, boolean hasUpdates) {
+        boolean exists = receiver >= 0 && receiver < layout.agents();
+        if (machines != null && pairs != null && exists && !pairs.has(current(), receiver)) {
+            machines.greetings.await(this, receiver, Bytes.copyOf(bytes, offset, length));
+            sent[current]++;
+            return;
+        }
+        long waitNanos = machines == null ? 0 : machines.chargeSend();
+        long queuedNanos = uplinks == null ? 0 : uplinks.enqueue(current, length, nowNanos);
+        if (exists && queuedNanos < 0) {
+            lose(receiver);
+        } else if (exists) {
+            PairKeys.Handshake handshake =
+                    pairs == null ? null : pairs.greet(current(), receiver, sequence(), timing.conditions());
+            if (handshake == null || counters.handshake(handshake)) {
+                timing.send(
+                        this,
+                        receiver,
+                        packet.of(bytes, offset, length, hasUpdates),
+                        waitNanos + queuedNanos + (handshake == null ? 0 : handshake.roundTripNanos()));
+            } else {
+                lose(receiver);
+            }
+        }
+        sent[current]++;
+    }
+
+    /** Sends a packet of the current agent on a machine, whether or not it has a key for the receiver. */
+    void postAtOnce(int receiver, byte[] bytes, int length) {
+        long waitNanos = Objects.requireNonNull(machines).chargeSend();
+        timing.send(this, receiver, packet.of(bytes, 0, length, false), waitNanos);
+        sent[current]++;
     }
 
     @Override
@@ -466,6 +609,14 @@ final class Shard implements ShardPrograms.Shard {
         Interceptor liar = interceptor();
         if (paths != null && (liar == null || liar.dialsBack())) {
             paths.dialBack(this, to, nonce, unsolicited);
+        }
+    }
+
+    /** Records that the network dropped a datagram of the current agent. */
+    void lose(int receiver) {
+        counters.lost++;
+        if (datagrams != null) {
+            datagrams.lost(current(), receiver, nowNanos);
         }
     }
 

@@ -50,9 +50,9 @@ final class ShardPaths {
         Route route = paths.route(to);
         Frame frame = route != null && route.relayed() ? paths.frame(route.address()) : null;
         System.arraycopy(datagram.bytes(), datagram.offset(), buffer, 0, datagram.length());
-        served[shard.local()] += isPathMessage(datagram) ? 1 : 0;
+        served[shard.current() - shard.first()] += isPathMessage(datagram) ? 1 : 0;
         if (route == null || (route.relayed() && frame == null)) {
-            shard.sender().post(-1, buffer, 0, 0, false);
+            shard.post(-1, buffer, 0, 0, false);
         } else {
             post(shard, frame == null ? route.address() : frame.hop(), frame, shard.current(), datagram.length());
         }
@@ -69,8 +69,8 @@ final class ShardPaths {
     }
 
     private void serve(Shard shard, Address to, @Nullable Frame frame, int author, int length) {
-        served[shard.local()]++;
-        shard.sender().count(Family.PATH, length);
+        served[shard.current() - shard.first()]++;
+        shard.count(Family.PATH, length);
         post(shard, to, frame, author, length);
     }
 
@@ -84,13 +84,12 @@ final class ShardPaths {
         if (receiver >= 0 && author != UNSOLICITED) {
             routers.onSent(shard.current(), receiver, shard.nowNanos());
         }
-        shard.sender()
-                .post(
-                        receiver,
-                        buffer,
-                        0,
-                        length + TRAILER_BYTES,
-                        author == shard.current() && DatagramLayout.carriesUpdates(buffer, 0));
+        shard.post(
+                receiver,
+                buffer,
+                0,
+                length + TRAILER_BYTES,
+                author == shard.current() && DatagramLayout.carriesUpdates(buffer, 0));
     }
 
     /** Returns the agent that sealed a packet, which the sender may only have forwarded. */
@@ -118,13 +117,13 @@ final class ShardPaths {
                     DatagramLayout.u64(packet, 0),
                     author == UNSOLICITED ? new Address(from.high(), from.low(), 0) : from);
         } else if (frame == null) {
-            shard.receiver().pass(author, from, sentMillis, packet, length);
+            shard.pass(author, from, sentMillis, packet, length);
         } else {
             Frame next = paths.forward(population.id(sender), frame);
             Interceptor liar = shard.interceptor();
             Frame sent = next == null || liar == null ? next : liar.onForward(next);
             if (next != null && paths.isArrival(next)) {
-                shard.receiver().pass(author, new Route(next.address(), true), sentMillis, packet, length);
+                shard.pass(author, new Route(next.address(), true), sentMillis, packet, length);
             } else if (sent != null) {
                 System.arraycopy(packet, 0, buffer, 0, length);
                 serve(shard, sent.hop(), sent, author, length);

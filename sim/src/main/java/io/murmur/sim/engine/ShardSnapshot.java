@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 record ShardSnapshot(
         byte[] generations,
         boolean[] running,
-        ShardSender.Snapshot sender,
+        int[] sent,
+        int[] payloads,
+        int[] bytesSent,
         ShardCounters counters,
         TimingWheel timers,
         @Nullable PausedAgents paused,
@@ -16,4 +18,5 @@ record ShardSnapshot(
         @Nullable PairKeys pairs,
         @Nullable ShardPaths paths,
         @Nullable Machines machines,
+        @Nullable Uplinks uplinks,
         ContentStores contents) {}

@@ -569,17 +569,17 @@ public final class Swarm implements AutoCloseable {
 
     /** Returns how many datagrams an agent has sent so far. */
     public int sent(int index) {
-        return shardOf(index).sender().sent(localIndex(index));
+        return shardOf(index).sent(localIndex(index));
     }
 
     /** Returns how many datagrams with entries an agent has sent so far. */
     public int payloads(int index) {
-        return shardOf(index).sender().payloads(localIndex(index));
+        return shardOf(index).payloads(localIndex(index));
     }
 
     /** Returns how many bytes an agent has sent so far, modulo 2^32. */
     public int bytesSent(int index) {
-        return shardOf(index).sender().bytesSent(localIndex(index));
+        return shardOf(index).bytesSent(localIndex(index));
     }
 
     /** Returns whether an entry carries a valid seal of its owner. */
@@ -618,7 +618,7 @@ public final class Swarm implements AutoCloseable {
             Agent agent = shard.agent(local);
             if (agent != null) {
                 long held = mix(agent.state().root().prefix(), agent.roster().digest(), agent.lastVersion());
-                sum += mix(shard.first() + local, held, shard.sender().sent(local));
+                sum += mix(shard.first() + local, held, shard.sent(local));
             }
         }
         return sum;
