@@ -521,6 +521,11 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
     }
 
     @Override
+    public boolean isPartitioned() {
+        return groups.isCutOffFor(groups.settings().formation().transitNanos()) || groups.hasLostGroups();
+    }
+
+    @Override
     public boolean hasOtherGroups() {
         return tree().top() > 0;
     }

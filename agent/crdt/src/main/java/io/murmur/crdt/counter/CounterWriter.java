@@ -137,7 +137,8 @@ public final class CounterWriter {
         long openMillis = (local.nowNanos() - createdNanos) / 1_000_000 / 4;
         long closeMillis =
                 ((Math.max(versionMillis(), own.closedMillis()) + openMillis) / SHORT_MILLIS + 1) * SHORT_MILLIS;
-        boolean connected = local.roster().dead() == 0 && agent.sync().isInSync();
+        // lasting members fold nothing while one of them is absent
+        boolean connected = agent.sync().isInSync() && (local.roster().isMixed() || (local.roster().dead() == 0 && !agent.extension().isPartitioned()));
         return local.self().ephemeral() && connected && closeMillis <= endMillis
                 ? Share.closingAt(closeMillis, endMillis, local.nonce())
                 : new Share(endMillis, local.id(), local.nonce(), Total.ZERO, List.of());

@@ -157,6 +157,11 @@ public interface Extension {
      */
     default void onConnected(long spreadMillis, long waitMillis) {}
 
+    /** Returns whether the agent has been cut off for longer than an election takes, or knows of a lost group. */
+    default boolean isPartitioned() {
+        return false;
+    }
+
     /** Returns whether this protocol forms groups, so that most agents share only the swarm-scoped entries. */
     default boolean formsGroups() {
         return false;
