@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.query.facts.FactNames;
+import io.murmur.hierarchical.query.gather.question.MemberFilter;
+import io.murmur.hierarchical.query.gather.question.TallyQuery;
 import io.murmur.hierarchical.testing.GrownTree;
 import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
@@ -100,6 +102,14 @@ class EphemeralTreeTest {
     void theMarkOfAGroupIsFixed() {
         Descriptor marked = new Descriptor(1, 0, 1, 5, List.of()).asEphemeral();
         assertEquals((1 << 30) + 5, marked.number());
+    }
+
+    @Test
+    void aTallyOfKeysDoesNotWaitForAJobWithoutAny() {
+        jobs(1);
+        swarm.run(2 * SECOND);
+        TallyQuery query = new TallyQuery(MemberFilter.ALL, TallyQuery.By.KEYS);
+        assertEquals(SERVERS, tree.gather(0, query).answer().rows().getFirst().count());
     }
 
     @Test

@@ -138,7 +138,9 @@ public final class CounterWriter {
         long closeMillis =
                 ((Math.max(versionMillis(), own.closedMillis()) + openMillis) / SHORT_MILLIS + 1) * SHORT_MILLIS;
         // lasting members fold nothing while one of them is absent
-        boolean connected = agent.sync().isInSync() && (local.roster().isMixed() || (local.roster().dead() == 0 && !agent.extension().isPartitioned()));
+        boolean connected = agent.sync().isInSync()
+                && (local.roster().isMixed()
+                        || (local.roster().dead() == 0 && !agent.extension().isPartitioned()));
         return local.self().ephemeral() && connected && closeMillis <= endMillis
                 ? Share.closingAt(closeMillis, endMillis, local.nonce())
                 : new Share(endMillis, local.id(), local.nonce(), Total.ZERO, List.of());

@@ -84,11 +84,20 @@ public final class SwarmKeys {
         List<Holder> holders = new ArrayList<>();
         holders.add(new Holder(node.self(), keys.ring().keyIds()));
         for (Member member : MemberFilter.ALL.select(group)) {
-            if (member.id() != node.self().id()) {
-                holders.add(new Holder(member, group.facts().get(member.id()).keys()));
+            Holder holder = new Holder(member, group.facts().get(member.id()).keys());
+            if (member.id() != node.self().id() && isListed(holder)) {
+                holders.add(holder);
             }
         }
         return holders;
+    }
+
+    /** A lasting agent waits for no job that has died, or has yet to publish its keys. */
+    private boolean isListed(Holder holder) {
+        boolean silent = holder.member.ephemeral()
+                && holder.numbers.isEmpty()
+                && !node.self().ephemeral();
+        return !holder.member.isGone() && !silent;
     }
 
     /** Lists the swarm's agents by id. This agent's whole group comes first, on the first page. */
@@ -102,7 +111,10 @@ public final class SwarmKeys {
         Covered<Page<MemberQuery.Row>> found = run(request, new MemberQuery(MemberFilter.ALL, after, limit));
         Page<MemberQuery.Row> page = found.answer();
         List<Holder> all = distinct(Stream.concat(
-                group.stream(), page.rows().stream().map(row -> new Holder(row.member(), row.keys()))));
+                group.stream(),
+                page.rows().stream()
+                        .map(row -> new Holder(row.member(), row.keys()))
+                        .filter(this::isListed)));
         return new Listing(
                 after == 0 ? all : all.subList(group.size(), all.size()),
                 page.more() ? page.rows().getLast().member().id() : 0,

@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Counts members by the value of one property. */
+/** Counts members by the value of one property. It leaves out an ephemeral member that has no value yet. */
 public record TallyQuery(MemberFilter filter, By by) implements PagedQuery<TallyQuery.Row> {
     /** The property. The order of the constants is part of the wire format. */
     public enum By {
@@ -41,6 +41,8 @@ public record TallyQuery(MemberFilter filter, By by) implements PagedQuery<Tally
         List<Member> members = filter.select(group);
         List<Row> rows = members.stream()
                 .map(member -> new Row(value(member, group), 1, member))
+                // some job has always just started, so a change of keys would never see all report
+                .filter(row -> !row.example.ephemeral() || !row.value.isEmpty())
                 .toList();
         return page(rows, members.size(), MemberFilter.countLive(members));
     }
