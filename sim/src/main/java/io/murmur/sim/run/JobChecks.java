@@ -139,9 +139,12 @@ final class JobChecks implements Expectation {
         long first = median(jobs.all());
         long last = median(jobs.all().reversed());
         if (last > 2 * first + READY_SLACK_ROUNDS) {
-            String what = "the first jobs were ready after %.1f s, and the last after %.1f s";
-            all.add(new Violation(
-                    JOINING, swarm.rounds(), String.format(Locale.ROOT, what, seconds(first), seconds(last))));
+            String what = String.format(
+                    Locale.ROOT,
+                    "the first jobs were ready after %.1f s, and the last after %.1f s",
+                    seconds(first),
+                    seconds(last));
+            all.add(new Violation(JOINING, swarm.rounds(), what));
         }
     }
 
