@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.query.facts.FactNames;
+import io.murmur.hierarchical.query.gather.Gathered;
 import io.murmur.hierarchical.query.gather.question.MemberFilter;
 import io.murmur.hierarchical.query.gather.question.TallyQuery;
 import io.murmur.hierarchical.testing.GrownTree;
@@ -110,6 +111,17 @@ class EphemeralTreeTest {
         swarm.run(2 * SECOND);
         TallyQuery query = new TallyQuery(MemberFilter.ALL, TallyQuery.By.KEYS);
         assertEquals(SERVERS, tree.gather(0, query).answer().rows().getFirst().count());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20})
+    void aJobGetsAWholeAnswerAsSoonAsItHasStarted(int others) {
+        jobs(others);
+        swarm.run(3 * SECOND);
+        int job = swarm.joinEphemeral(0);
+        swarm.run(60 * MILLI);
+        Gathered<?> all = tree.gather(job, new TallyQuery(MemberFilter.ALL, TallyQuery.By.STATUS));
+        assertFalse(all.partial(), all.toString());
     }
 
     @Test

@@ -95,10 +95,21 @@ final class Exchanges {
                     table().sample(local.nowNanos() - openedNanos);
                 }
             }
-            local.observe(new Event.ExchangesTimedOut(missing));
+            report(local);
         }
         loss += 0.1f * ((float) missing / opened - loss);
         return missing;
+    }
+
+    /** A killed job is no sign of trouble. */
+    private void report(AgentContext local) {
+        int lasting = 0;
+        for (int left = outstanding; left != 0; left &= left - 1) {
+            lasting += local.roster().isEphemeral(peer(Integer.numberOfTrailingZeros(left))) ? 0 : 1;
+        }
+        if (lasting > 0) {
+            local.observe(new Event.ExchangesTimedOut(lasting));
+        }
     }
 
     private static boolean isTracked(AgentContext local) {

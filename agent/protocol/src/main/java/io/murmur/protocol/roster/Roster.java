@@ -122,15 +122,20 @@ public final class Roster {
         return member != null && member.status().live() && member.ephemeral();
     }
 
-    /** Returns whether a member is the live and lasting one with the lowest id. */
-    public boolean isFirstLasting(long id) {
+    /** Returns the live and lasting member with the lowest id, or null. */
+    public @Nullable Member firstLasting() {
         for (int slot = 0; slot < slots(); slot++) {
             Member member = at(slot);
             if (member != null && member.status().live() && !member.ephemeral()) {
-                return member.id() == id;
+                return member;
             }
         }
-        return false;
+        return null;
+    }
+
+    public boolean isFirstLasting(long id) {
+        Member first = firstLasting();
+        return first != null && first.id() == id;
     }
 
     /** Returns the number of dead members that may return, which excludes ephemeral ones. */

@@ -68,11 +68,20 @@ final class OwnGather<A> implements Gather.Pending<A> {
         LocalGroup membership = context.groups().at(level);
         if (unit == null || context.local().group() == 0) {
             abandon(Gathered.Outcome.CUT_OFF);
-        } else if (Task.canCover(context, share) && (level == 0 || (membership != null && membership.leads()))) {
+        } else if (Task.canCover(context, share)
+                && ((level == 0 && !delegates(unit)) || (membership != null && membership.leads()))) {
             task.cover(share, Gather.ANSWER_BYTES);
         } else {
             task.call(share, unit.nodes(), Gather.ANSWER_BYTES);
         }
+    }
+
+    /** A new member's own answer would be partial, and a job may end before it is not. */
+    private boolean delegates(Descriptor group) {
+        return failure == null
+                && context.local().self().ephemeral()
+                && !group.nodes().isEmpty()
+                && context.gaps(0).changing();
     }
 
     /** Sends what is due, and emits the result once there is one. Returns when to advance again. */

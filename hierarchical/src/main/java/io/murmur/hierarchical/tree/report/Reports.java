@@ -239,9 +239,16 @@ public final class Reports {
             return leader;
         }
         Contact named = named(membership.level(), late);
-        Member peer = named == null && membership.level() == 0 ? local.randomPeer() : null;
+        Member peer = named == null && membership.level() == 0 ? peer(late) : null;
         Contact chosen = peer == null ? named : new Contact(peer.id(), peer.address());
         return chosen == null || chosen.id() == local.id() ? null : chosen;
+    }
+
+    /** The registrar is the first member to list a new job. */
+    private @Nullable Member peer(boolean late) {
+        return !late && local.self().ephemeral() && local.roster().isMixed()
+                ? local.roster().firstLasting()
+                : local.randomPeer();
     }
 
     /**
