@@ -45,7 +45,8 @@ class ConfigReaderTest {
         assertTrue(read(ConfigTemplate.with(document, Map.of())).ephemeral());
         ConfigException e =
                 assertThrows(ConfigException.class, () -> read(document + "ledger: {bind: '127.0.0.1:7948'}"));
-        assertTrue(e.getMessage().contains("an ephemeral agent cannot store the ledger"), e.getMessage());
+        assertTrue(
+                String.valueOf(e.getMessage()).contains("an ephemeral agent cannot store the ledger"), e.getMessage());
     }
 
     @Test

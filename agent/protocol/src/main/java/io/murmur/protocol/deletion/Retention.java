@@ -109,14 +109,7 @@ final class Retention {
         if (foldable > 0) {
             gossip.extension().onSettled(Version.millis(step(foldable, retention)), retention / NANOS_PER_MILLI);
         }
-        long waitNanos = settings.driftNanosMax() + Deletions.DETECTION_MILLIS * NANOS_PER_MILLI;
-        if (settlement.isIntactFor(waitNanos)
-                && !gossip.sync().isReturning()
-                && !local.self().ephemeral()) {
-            long waitMillis = waitNanos / NANOS_PER_MILLI;
-            gossip.extension()
-                    .onConnected(Math.min(local.wallMillis(), gossip.sync().completeMillis()) - waitMillis, waitMillis);
-        }
+        offerSpread(settings);
         int collectable = collectable();
         if (pressure != Pressure.NONE && settlement.isRunningFor(settings.tombstoneNanosMin())) {
             long age = pressure == Pressure.NEARLY_FULL ? settings.tombstoneNanosMin() : retention;
@@ -130,6 +123,18 @@ final class Retention {
         } else if (collectable > 0) {
             long dueMillis = local.wallMillis() - settings.horizonNanos() / NANOS_PER_MILLI;
             collect(Math.min(dueMillis, settlement.settledMillis()), retention, collectable);
+        }
+    }
+
+    /** A tree counts as whole only after the time that detecting a partition takes. */
+    private void offerSpread(GossipSettings settings) {
+        long waitMillis = settings.driftNanosMax() / NANOS_PER_MILLI + Deletions.DETECTION_MILLIS;
+        long intactNanos = gossip.extension().formsGroups() ? settings.driftNanosMax() : waitMillis * NANOS_PER_MILLI;
+        if (settlement.isIntactFor(intactNanos)
+                && !gossip.sync().isReturning()
+                && !local.self().ephemeral()) {
+            long completeMillis = Math.min(local.wallMillis(), gossip.sync().completeMillis());
+            gossip.extension().onConnected(completeMillis - waitMillis, waitMillis);
         }
     }
 

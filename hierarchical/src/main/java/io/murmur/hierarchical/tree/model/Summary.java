@@ -64,6 +64,11 @@ public record Summary(
         return new Summary(live, groups, sum(missing, more), root, holders, loads, asOfMillis, absent || more > 0);
     }
 
+    /** Returns this summary with one more missing group, for which nobody waits. */
+    public Summary plusEphemeral() {
+        return new Summary(live, groups, sum(missing, 1), root, holders, loads, asOfMillis, absent);
+    }
+
     /** Returns this summary, with {@code absent} set if {@code other} is. */
     public Summary absentWith(boolean other) {
         return new Summary(live, groups, missing, root, holders, loads, asOfMillis, absent || other);

@@ -34,6 +34,9 @@ public final class MemberReports {
     /** When each group was ordered to merge. These groups are expected to stop reporting. */
     private final Map<Long, Long> merged = new LinkedHashMap<>(0);
 
+    /** Until when the members of an unlisted ephemeral group may be on their way to others. */
+    private long movingUntilNanos = Long.MIN_VALUE;
+
     private int find(long id) {
         for (int row = 0; row < size; row++) {
             if (ids[row] == id) {
@@ -154,6 +157,16 @@ public final class MemberReports {
         if (merged.size() > MERGED_MAX) {
             merged.remove(merged.keySet().iterator().next());
         }
+    }
+
+    /** Records that an ephemeral group has ended. */
+    public void end(long group, long untilNanos) {
+        forget(group);
+        movingUntilNanos = Math.max(movingUntilNanos, untilNanos);
+    }
+
+    boolean hasMoving(long nowNanos) {
+        return nowNanos < movingUntilNanos;
     }
 
     /** Returns whether a group was ordered to merge since {@code sinceNanos}. */

@@ -115,7 +115,8 @@ public final class Summaries {
         LocalGroup membership = groups.at(level);
         int voters = membership == null ? 0 : membership.impliedMembers();
         int moving = reports.countMerged(local.nowNanos() - settings.formation().transitNanos());
-        return reports.sum(of(level - 1), group -> group != own && directory != null && directory.find(group) != null)
+        Summary first = reports.hasMoving(local.nowNanos()) ? of(level - 1).plusEphemeral() : of(level - 1);
+        return reports.sum(first, group -> group != own && directory != null && directory.find(group) != null)
                 .plusMissing(Math.max(0, Math.max(listed, voters) - known) + vanished(directory) + moving)
                 .absentWith(directory != null && !directory.absent().isEmpty());
     }

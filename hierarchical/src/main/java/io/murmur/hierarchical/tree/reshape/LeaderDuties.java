@@ -88,10 +88,10 @@ public final class LeaderDuties {
             if (summaries.merged(level, group)) {
                 leaderDirectory.remove(level, group);
             } else if (listed != null && listed.isEphemeral()) {
-                // answers are partial until its survivors have joined other groups, as after a merge
+                // answers are partial until its survivors have joined other groups
                 summaries
                         .reports(level)
-                        .merge(group, local.nowNanos() + settings.formation().orphanNanos());
+                        .end(group, local.nowNanos() + settings.formation().giveUpNanos());
                 leaderDirectory.remove(level, group);
             } else {
                 leaderDirectory.markMissing(level, group);
@@ -279,7 +279,14 @@ public final class LeaderDuties {
             TreeMessage order = new TreeMessage.Merge(
                     dissolving.group(), membership.election().term(), into);
             local.send(leader.address(), TreeCodec.wrap(order));
-            summaries.reports(membership.level()).merge(dissolving.group(), local.nowNanos());
+            MemberReports reports = summaries.reports(membership.level());
+            if (dissolving.isEphemeral()) {
+                reports.end(
+                        dissolving.group(),
+                        local.nowNanos() + settings.formation().transitNanos());
+            } else {
+                reports.merge(dissolving.group(), local.nowNanos());
+            }
             leaderDirectory.remove(membership.level(), dissolving.group());
         }
     }

@@ -72,12 +72,16 @@ final class AdmissionTroubles {
                         ? "its ephemeral passport has expired, and no issuer has renewed it for the join token"
                         : "its passport and the grace period have expired. " + remedy();
             case REVOKED ->
-                admission.isIssuerRevoked()
-                        ? "the issuer of its passport is revoked. To enrol it at another, " + advice.enrolAgain()
-                        : "its passport is revoked. If the machine is safe, " + advice.newIdentity()
-                                + (admission.checkSelf() == Refusal.REVOKED
-                                        ? ""
-                                        : ". If only its issuer was revoked, keep the data: " + advice.enrolAgain());
+                admission.isEphemeral()
+                        ? "its ephemeral passport or its issuer is revoked"
+                        : admission.isIssuerRevoked()
+                                ? "the issuer of its passport is revoked. To enrol it at another, "
+                                        + advice.enrolAgain()
+                                : "its passport is revoked. If the machine is safe, " + advice.newIdentity()
+                                        + (admission.checkSelf() == Refusal.REVOKED
+                                                ? ""
+                                                : ". If only its issuer was revoked, keep the data: "
+                                                        + advice.enrolAgain());
             default -> "its passport is invalid there. Compare security.authority and the clocks of both agents";
         };
     }

@@ -62,10 +62,7 @@ public final class PatternWatch implements Observer {
 
     @Override
     public void event(Event event) {
-        // Jobs that end one after the other are no cascade.
-        if (!(event instanceof Event.MemberChanged change && change.member().ephemeral())) {
-            patterns.observe(nanos.getAsLong() / NANOS_PER_MILLI, event);
-        }
+        patterns.observe(nanos.getAsLong() / NANOS_PER_MILLI, event);
     }
 
     private void began(Pattern pattern) {
