@@ -58,6 +58,26 @@ class ShortSharesTest {
     }
 
     @Test
+    void aSingleServerAdmitsAndFoldsBetweenJobs() {
+        CountingSwarm single = new CountingSwarm(1, Settings.lan(), 3_600 * SECOND, 1);
+        for (int i = 0; i < 4; i++) {
+            int job = single.swarm.joinEphemeral(0);
+            assertTrue(single.swarm.until(
+                    () -> single.swarm.agent(job).sync().isReady()
+                            && single.swarm.agent(job).roster().live() == 2,
+                    500 * MILLI));
+            single.swarm.run(200 * MILLI);
+            assertFalse(single.swarm.agent(job).sync().isReturning());
+            single.add(job, 1);
+            single.swarm.run(SECOND);
+            single.swarm.crash(job);
+            single.swarm.run(100 * SECOND);
+        }
+        single.assertValue(4);
+        assertEquals(1, CountingSwarm.jobs(single.swarm.agent(0)).parts().size());
+    }
+
+    @Test
     void aJobThatKeepsAddingOpensFewShares() {
         int job = addAtJob(1);
         for (int i = 1; i < 300; i++) {

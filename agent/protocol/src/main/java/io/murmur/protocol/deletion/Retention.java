@@ -130,7 +130,7 @@ final class Retention {
     private void offerSpread(GossipSettings settings) {
         long waitMillis = settings.driftNanosMax() / NANOS_PER_MILLI + Deletions.DETECTION_MILLIS;
         long intactNanos = gossip.extension().formsGroups() ? settings.driftNanosMax() : waitMillis * NANOS_PER_MILLI;
-        if (settlement.isIntactFor(intactNanos)
+        if ((settlement.isIntactFor(intactNanos) || settlement.isOnlyLastingFor(intactNanos))
                 && !gossip.sync().isReturning()
                 && !local.self().ephemeral()) {
             long completeMillis = Math.min(local.wallMillis(), gossip.sync().completeMillis());

@@ -23,6 +23,8 @@ final class Settlement {
     /** Whether the last round saw an absence. It may have lasted until the next one, seconds later. */
     private boolean sawAbsence;
 
+    /** When a round last saw a member or a group missing. Being alone does not count. */
+    private long absentNanos;
     /** The time of the last round that saw no absence, in Unix milliseconds. */
     private long wholeMillis;
 
@@ -61,6 +63,7 @@ final class Settlement {
     void observe(boolean shortOfRoom) {
         this.shortOfRoom = shortOfRoom;
         slept(local.lagNanos());
+        absentNanos = gossip.sync().isAbsenceKnown() ? local.nowNanos() : absentNanos;
         ClockSkew skew = local.clockSkewOrNull();
         if (runningSinceNanos == NOT_STARTED || (skew != null && skew.steppedNanos() > runningSinceNanos)) {
             restart(); // after a step, a version says nothing about its age
@@ -108,6 +111,11 @@ final class Settlement {
                 && !gossip.sync().isAbsenceKnown()
                 && local.nowNanos() - intactSinceNanos >= nanos
                 && gossip.sync().isInSync();
+    }
+
+    /** Returns whether this agent has been the only lasting member for some time. */
+    boolean isOnlyLastingFor(long nanos) {
+        return gossip.sync().isOnlyLasting() && isRunningFor(nanos) && local.nowNanos() - absentNanos >= nanos;
     }
 
     /** An agent that is alone matches no peer, so it suffices that its room is short. */

@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Announces the new members that registered with this agent, and the ephemeral ones that it has seen die. It sends each member of the group one batch per interval,
- * which nobody forwards; gossip would send each member every arrival a dozen times. Roster synchronisation repairs
- * losses.
+ * Announces the new members that registered with this agent, and the ephemeral ones that it has seen die. It sends
+ * each member of the group one batch per interval, which nobody forwards; gossip would send each member every arrival a
+ * dozen times. Roster synchronisation repairs losses.
  */
 final class Arrivals {
     /** Further arrivals of an interval are gossiped. */

@@ -27,7 +27,10 @@ final class CheckQueue implements AwaitedMembers.Checks {
 
     private static final int FEW_DIVISOR = 32;
 
-    /** The datagrams a second for checks of failures: at least this many, and one for every so many members. Ephemeral members fail often, so each adds one. */
+    /**
+     * The datagrams a second for checks of failures: at least this many, and one for every so many members. Ephemeral
+     * members fail often, so each adds one.
+     */
     private static final int RATE = 8;
 
     /** The budget holds the datagrams of this many seconds. */

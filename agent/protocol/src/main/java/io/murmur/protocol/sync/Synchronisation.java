@@ -90,6 +90,9 @@ public final class Synchronisation {
     private @Nullable FullState fullState;
     private long heardVersion;
     private boolean restored;
+    /** Whether this was the swarm's only lasting member at its last match. It misses nothing between two jobs. */
+    private boolean onlyLasting;
+
     private boolean synchronised;
 
     private static final class Returning {
@@ -303,6 +306,11 @@ public final class Synchronisation {
         return local.roster().dead() > 0 || !AwaitedMembers.list(local).isEmpty() || !extension.allGroupsReachable();
     }
 
+    /** Returns whether all other members are ephemeral, or were when there were any. */
+    public boolean isOnlyLasting() {
+        return onlyLasting && local.peers() == local.roster().ephemeral() && !isAbsenceKnown();
+    }
+
     private boolean isAlone() {
         return local.peers() == 0 && !isAbsenceKnown();
     }
@@ -315,6 +323,7 @@ public final class Synchronisation {
 
     private boolean isAbsent() {
         return agreedNanos != NEVER
+                && !isOnlyLasting()
                 && local.nowNanos() - agreedNanos > ABSENT_INTERVALS * timing.quietIntervalNanosMax();
     }
 
@@ -417,6 +426,8 @@ public final class Synchronisation {
             requestHistory(returning, peer);
         }
         agreedNanos = local.nowNanos();
+        onlyLasting =
+                local.peers() == local.roster().ephemeral() && !local.self().ephemeral() && !extension.hasOtherGroups();
         // After a partition, the other peers may still lack old deletions, which must not be collected yet.
         if (!isIncomplete() && local.nowNanos() - overdueNanos >= SPREAD_NANOS) {
             missedMillis = Long.MAX_VALUE;
