@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.handover.HandedOver;
+import io.murmur.protocol.handover.HandedOver.Obstacle;
 import io.murmur.protocol.testing.Swarm;
 import java.math.BigInteger;
 import java.util.HexFormat;
@@ -117,6 +119,25 @@ class ShortSharesTest {
         swarm.network().heal();
         swarm.run(30 * SECOND);
         counting.assertValue(111);
+        assertEquals(Obstacle.NONE, leave(job));
+    }
+
+    @Test
+    void aJobReportsAnAdditionThatCameTooLate() {
+        int job = addAtJob(1);
+        swarm.network().only((from, to) -> from != job && to != job);
+        counting.add(job, 10);
+        swarm.run(150 * SECOND);
+        swarm.network().heal();
+        swarm.run(30 * SECOND);
+
+        assertEquals(Obstacle.LATE, leave(job));
+    }
+
+    private Obstacle leave(int job) {
+        swarm.act(job, agent -> agent.leave(swarm.nowNanos(), 10 * SECOND));
+        swarm.run(11 * SECOND);
+        return swarm.history().events(HandedOver.class).toList().getLast().obstacle();
     }
 
     @Test

@@ -83,7 +83,9 @@ public final class ReplicaCounter {
         }
         query(tally, Math.min(wanted - known, QUERIES_MAX));
         int members = local.roster().live()
-                - (local.roster().isMixed() ? local.roster().ephemeral() : 0);
+                - (local.roster().ephemeral() > 0 && hasLasting()
+                        ? local.roster().ephemeral()
+                        : 0);
         if (known < wanted && wanted > members && entry.scope() == Scope.SWARM) {
             queryOutsiders(tally, wanted - members);
         }
@@ -91,7 +93,11 @@ public final class ReplicaCounter {
     }
 
     private boolean counts(Member peer) {
-        return peer.status().live() && !(peer.ephemeral() && local.roster().isMixed());
+        return peer.status().live() && !(peer.ephemeral() && hasLasting());
+    }
+
+    private boolean hasLasting() {
+        return local.roster().any(member -> !member.ephemeral());
     }
 
     /** Asks members to store a value that none would fetch by itself. */

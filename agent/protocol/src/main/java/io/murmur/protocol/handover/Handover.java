@@ -1,6 +1,5 @@
 package io.murmur.protocol.handover;
 
-import io.murmur.protocol.gossip.ContentIndex;
 import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.handover.HandedOver.Obstacle;
 import io.murmur.protocol.handover.Holding.Single;
@@ -47,6 +46,11 @@ public final class Handover {
     /** Whether its roster had a live peer at the start. */
     private final boolean hadMembers;
 
+    /** Whether it is an ephemeral agent beside lasting ones. It then answers only for its own writes. */
+    private final boolean isJob;
+
+    private final long confirmedMillis;
+
     private final ArrayDeque<Holding> waiting = new ArrayDeque<>();
     private final List<Request> open = new ArrayList<>();
     /** What a peer is requesting. It is sent again at the next tick. */
@@ -72,7 +76,9 @@ public final class Handover {
         boolean joining = local.lifecycle() == Lifecycle.JOINING;
         boolean cutOff =
                 joining || gossip.sync().isAbsenceKnown() || local.self().ephemeral();
-        this.recipients = new Recipients(local, gossip.extension(), cutOff ? seeds : List.of());
+        this.isJob = gossip.sync().reliesOnLasting();
+        this.confirmedMillis = gossip.sync().confirmedMillis();
+        this.recipients = new Recipients(local, gossip.extension(), cutOff ? seeds : List.of(), isJob);
         this.hadMembers = local.peers() > 0;
         this.allDead = !hadMembers && !joining && !gossip.extension().hasOtherGroups();
     }
@@ -85,8 +91,7 @@ public final class Handover {
         addEntries(Scope.GROUP);
         gossip.forEachStoredValue(entry -> {
             waiting.add(new Single(entry, true));
-            ContentIndex index = gossip.contents().index();
-            needed |= outlasts(entry) && (!index.isEager(entry) || index.isUnsent(entry.reference()));
+            needed |= outlasts(entry) && hasRareValue(entry) && answersFor(entry);
         });
         needed &= recipients.anyKnown(Scope.SWARM); // seeds may not exist
         tick();
@@ -94,11 +99,10 @@ public final class Handover {
 
     private void addEntries(Scope scope) {
         Subtree all = new Subtree(local.state().trie(), scope, 1, scope.half());
-        long sharedMillis = gossip.sync().sharedMillis();
         boolean[] any = {false};
         all.forEach(entry -> {
             boolean unshared =
-                    !needed && entry.owner() == local.id() && Version.millis(entry.version()) >= sharedMillis;
+                    !needed && entry.owner() == local.id() && Version.millis(entry.version()) >= confirmedMillis;
             if ((unshared || !any[0]) && outlasts(entry)) {
                 any[0] = true;
                 needed |= unshared && !Holding.isInternal(entry);
@@ -111,6 +115,18 @@ public final class Handover {
 
     private boolean outlasts(Entry entry) {
         return Holding.outlasts(entry, gossip);
+    }
+
+    private boolean hasRareValue(Entry entry) {
+        return entry.kind() == Kind.REFERENCE
+                && (!gossip.contents().index().isEager(entry)
+                        || gossip.contents().index().isUnsent(entry.reference()));
+    }
+
+    private boolean answersFor(Entry entry) {
+        return !isJob
+                || (entry.owner() == local.id()
+                        && (Version.millis(entry.version()) >= confirmedMillis || hasRareValue(entry)));
     }
 
     public boolean isOver() {
@@ -303,11 +319,14 @@ public final class Handover {
         stranded.addAll(waiting);
         Set<Entry> atRisk = new LinkedHashSet<>();
         stranded.forEach(holding -> holding.forEach(entry -> {
-            if (outlasts(entry)) {
+            if (outlasts(entry) && answersFor(entry)) {
                 atRisk.add(entry);
             }
         }));
         Obstacle obstacle = obstacle(atRisk);
+        if (atRisk.addAll(gossip.extension().lateWrites()) && obstacle == Obstacle.NONE) {
+            obstacle = Obstacle.LATE;
+        }
         open.clear();
         lacking.clear();
         waiting.clear();

@@ -30,6 +30,9 @@ final class Recipients {
     private final AgentContext local;
     private final Extension extension;
     private final List<Recipient> seeds;
+
+    /** Whether ephemeral members take nothing of the swarm's. They would end without reporting its loss. */
+    private final boolean onlyLasting;
     /** The agents that are missing from the roster and the tree, after a partition or a restart. */
     private final List<Peer> absent;
 
@@ -71,7 +74,8 @@ final class Recipients {
         }
     }
 
-    Recipients(AgentContext local, Extension extension, List<Address> seeds) {
+    Recipients(AgentContext local, Extension extension, List<Address> seeds, boolean onlyLasting) {
+        this.onlyLasting = onlyLasting;
         this.local = local;
         this.extension = extension;
         this.seeds = seeds.stream().map(this::seed).toList();
@@ -85,15 +89,15 @@ final class Recipients {
         return seed;
     }
 
-    /** Returns whether a peer shares a scope, and is not known to leave. A seed counts once it has responded. */
+    /** Returns whether a peer shares a scope, and is not known to leave. A seed counts once it has responded, or for a job. */
     boolean anyKnown(Scope scope) {
-        return all(scope, List.of()).stream().anyMatch(peer -> peer.id != 0 || peer.responded);
+        return all(scope, List.of()).stream().anyMatch(peer -> peer.id != 0 || peer.responded || onlyLasting);
     }
 
     private List<Recipient> all(Scope scope, List<Recipient> except) {
         List<Recipient> all = new ArrayList<>();
         local.roster().forEach(member -> {
-            if (!member.isGone()) {
+            if (!member.isGone() && !(onlyLasting && member.ephemeral() && scope == Scope.SWARM)) {
                 add(all, member.id(), member.address(), penalty(member));
             }
         });

@@ -95,6 +95,11 @@ public final class Synchronisation {
 
     private boolean synchronised;
 
+    /** The time of an ephemeral agent's last write, and of its last match with a lasting member; or 0. */
+    private long writtenMillis;
+
+    private long lastingMillis;
+
     private static final class Returning {
         History peers = History.NONE;
 
@@ -255,6 +260,34 @@ public final class Synchronisation {
     /** Returns the end of {@link #history}. */
     public long sharedMillis() {
         return Math.max(returning == null ? sharedMillis : returning.together.endMillis(), earlier.endMillis());
+    }
+
+    /** Returns whether this agent is ephemeral, and its writes are safe only at agents that are not. */
+    public boolean reliesOnLasting() {
+        return local.self().ephemeral()
+                && (lastingMillis > 0
+                        || extension.hasOtherGroups()
+                        || local.roster().any(member -> !member.ephemeral()));
+    }
+
+    /** Returns the time before which the agent's writes have reached a peer that can keep them. */
+    public long confirmedMillis() {
+        return reliesOnLasting() ? lastingMillis : sharedMillis();
+    }
+
+    /** Likewise, but in a group without lasting members any peer counts. */
+    public long matchedMillis() {
+        return lastingMillis > 0 ? lastingMillis : sharedMillis();
+    }
+
+    /** Handles a write of this agent. */
+    public void onWritten(long version) {
+        writtenMillis = local.self().ephemeral() ? Version.millis(version) : 0;
+    }
+
+    /** Returns whether the next exchange should be with a lasting member. Others may be as new, or be killed next. */
+    public boolean prefersLasting() {
+        return local.roster().isMixed() && (!synchronised || (writtenMillis > 0 && writtenMillis >= lastingMillis));
     }
 
     /** Returns whether the agent has had its peers' state at least once since it started. */
@@ -426,6 +459,11 @@ public final class Synchronisation {
             requestHistory(returning, peer);
         }
         agreedNanos = local.nowNanos();
+        if (local.self().ephemeral()
+                && local.roster().isLive(peer)
+                && !local.roster().isEphemeral(peer)) {
+            lastingMillis = Math.max(lastingMillis, millis);
+        }
         onlyLasting =
                 local.peers() == local.roster().ephemeral() && !local.self().ephemeral() && !extension.hasOtherGroups();
         // After a partition, the other peers may still lack old deletions, which must not be collected yet.

@@ -206,6 +206,49 @@ class HandoverTest {
         assertTrue(swarm.stores(newcomer, entry));
     }
 
+    @Property(tries = 8)
+    void aJobReportsItsWriteWhenOnlyJobsRemain(@ForAll long seed, @ForAll boolean graceful) {
+        Swarm swarm = Swarm.of(1, Settings.lan(), seed);
+        int job = swarm.joinEphemeral(0);
+        swarm.joinEphemeral(0);
+        put(swarm, 0, "of the server");
+        swarm.run(5 * SECOND);
+        if (graceful) {
+            leave(swarm, 0);
+        } else {
+            swarm.crash(0);
+        }
+        swarm.run(15 * SECOND);
+        Entry entry = put(swarm, job, "key");
+        for (int i = 0; i < 4; i++) {
+            swarm.run(SECOND / 2);
+            swarm.act(job, agent -> assertEquals(1, agent.replicas(swarm.nowNanos(), entry, 2)));
+        }
+
+        leave(swarm, job);
+
+        assertTrue(stopWithin(swarm, DRAIN_NANOS + SECOND, job));
+        assertEquals(
+                new HandedOver(List.of(entry), Obstacle.UNREACHABLE),
+                reports(swarm).getLast());
+    }
+
+    @Property(tries = 8)
+    void aCutOffJobReportsNeitherConfirmedWritesNorThoseOfOthers(@ForAll long seed) {
+        Swarm swarm = Swarm.of(1, Settings.lan(), seed);
+        int job = IntStream.range(0, 20).map(_ -> swarm.joinEphemeral(0)).max().orElseThrow();
+        swarm.run(10 * SECOND);
+        put(swarm, 0, "of the server");
+        put(swarm, job, "key");
+        swarm.run(2 * SECOND);
+        swarm.network().only((from, to) -> from != job && to != job);
+
+        leave(swarm, job);
+
+        assertTrue(stopWithin(swarm, 15 * SECOND, job));
+        assertEquals(List.of(HandedOver.COMPLETE), reports(swarm));
+    }
+
     @Example
     void itGivesUpAtTheDeadline() {
         Swarm swarm = Swarm.of(2, Settings.lan(), 1);
