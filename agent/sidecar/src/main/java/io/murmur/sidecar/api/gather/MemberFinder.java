@@ -6,7 +6,6 @@ import io.murmur.hierarchical.query.gather.question.Page;
 import io.murmur.hierarchical.query.gather.question.PagedQuery;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
-import io.murmur.protocol.roster.Status;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.host.node.Node;
@@ -74,7 +73,7 @@ public final class MemberFinder {
         Roster roster = node.view().roster();
         List<Member> found = new ArrayList<>();
         roster.forEach(member -> {
-            if (member.name().equals(name) && member.status() != Status.LEFT) {
+            if (member.name().equals(name) && !member.isGone()) {
                 found.add(member);
             }
         });

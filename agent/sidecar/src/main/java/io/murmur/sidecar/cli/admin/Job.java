@@ -8,6 +8,7 @@ import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.os.process.ChildProcess;
 import io.murmur.sidecar.os.process.CommandSupervisor;
+import io.murmur.sidecar.os.process.Descriptors;
 import io.murmur.sidecar.os.process.JobControl;
 import io.murmur.sidecar.os.process.PosixSignal;
 import io.murmur.sidecar.os.process.SignalQueue;
@@ -29,7 +30,7 @@ import java.util.stream.Collectors;
  *
  * @param timeout the longest wait for the agent to be ready; zero for no limit
  */
-public record Job(List<String> command, Duration timeout) {
+public record Job(List<String> command, Duration timeout, Descriptors descriptors) {
     private static final Duration READY_POLL = Duration.ofMillis(5);
     private static final Duration LEFTOVERS_GRACE = Duration.ofSeconds(15);
     private static final Duration FOREVER = Duration.ofDays(36_500);
@@ -47,10 +48,12 @@ public record Job(List<String> command, Duration timeout) {
         }
         supervisor.ready();
         try (Watchdog watchdog = Watchdog.start()) {
-            ChildProcess child = ChildProcess.start(command, environment, ChildProcess.Streams.INHERIT);
+            ChildProcess child = ChildProcess.start(command, environment, ChildProcess.Streams.INHERIT, descriptors);
             Unlimited lease = new Unlimited(LEFTOVERS_GRACE.toNanos(), System.nanoTime() + FOREVER.toNanos());
             new CommandSupervisor(child, lease, watchdog).run(signals);
             return child.exitCode();
+        } catch (ChildProcess.CannotRunException e) {
+            throw new Failure(e.exitCode(), String.valueOf(e.getMessage()));
         }
     }
 

@@ -10,10 +10,14 @@ import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.api.http.JsonException;
 import io.murmur.sidecar.os.process.Libc;
 import io.murmur.sidecar.trust.security.SecretFile;
+import java.io.ByteArrayOutputStream;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -45,6 +49,20 @@ public record InputFile(String name) {
     public static Path path(String text) {
         Path path = Path.of(text);
         return path.startsWith("~") && !Files.exists(path) ? Path.of(home() + text.substring(1)) : path;
+    }
+
+    /** Returns the first line of standard input, and reads nothing beyond it. */
+    public static String firstLine() {
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        try {
+            InputStream unbuffered = new FileInputStream(FileDescriptor.in);
+            for (int next = unbuffered.read(); next >= 0 && next != '\n'; next = unbuffered.read()) {
+                line.write(next);
+            }
+        } catch (IOException e) {
+            throw new Failure(Failure.MISUSE, "cannot read standard input: " + reason(e));
+        }
+        return line.toString(StandardCharsets.UTF_8);
     }
 
     /** Returns the exact content. */

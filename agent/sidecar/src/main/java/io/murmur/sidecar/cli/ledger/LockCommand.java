@@ -7,6 +7,7 @@ import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.feature.ledger.LockDocuments.PermitDocument;
 import io.murmur.sidecar.os.process.ChildProcess;
 import io.murmur.sidecar.os.process.CommandSupervisor;
+import io.murmur.sidecar.os.process.Descriptors;
 import io.murmur.sidecar.os.process.JobControl;
 import io.murmur.sidecar.os.process.PosixSignal;
 import io.murmur.sidecar.os.process.SignalQueue;
@@ -66,6 +67,7 @@ public final class LockCommand extends ApiCommand {
 
     @Override
     public Integer call() throws InterruptedException {
+        Descriptors descriptors = Descriptors.ofCaller();
         // Closed in reverse order, so the lock is released only after the command's processes have exited.
         try (Watchdog watchdog = Watchdog.start();
                 SignalQueue signals = SignalQueue.open();
@@ -80,7 +82,7 @@ public final class LockCommand extends ApiCommand {
             Map<String, String> environment = ChildProcess.environment();
             environment.put("MURMUR_LOCK_TOKEN", Long.toString(permit.join().token()));
             passTrace(environment);
-            ChildProcess child = ChildProcess.start(command, environment, ChildProcess.Streams.INHERIT);
+            ChildProcess child = ChildProcess.start(command, environment, ChildProcess.Streams.INHERIT, descriptors);
             new CommandSupervisor(child, session.lease(), watchdog).run(signals);
             requireLease(session, "the lock " + name + " is lost: ");
             return child.exitCode();

@@ -8,6 +8,7 @@ import io.murmur.config.text.ConfigException;
 import io.murmur.sidecar.feature.enrol.Grant;
 import io.murmur.sidecar.feature.enrol.JoinToken;
 import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.security.PassportAdvice;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,7 +54,7 @@ final class EphemeralSettings {
         set("security.keys", String.join(",", grant.keys()));
         set("security.keyFile", "");
         set("security.authority", SwarmFile.AUTHORITY.text(grant.authority()));
-        set("security.passport", "memory");
+        set("security.passport", PassportAdvice.IN_MEMORY);
         set("security.envelopeMin", "3");
         set("security.admission", "passport");
         set("security.joinToken", tokenFile == null ? token.text() : "");

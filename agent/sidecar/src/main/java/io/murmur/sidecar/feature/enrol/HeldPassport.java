@@ -176,7 +176,7 @@ final class HeldPassport {
         LOG.log(
                 Logger.Level.INFO,
                 "saved a passport from issuer "
-                        + Encodings.hex(OwnerKey.idOf(credential.issuers().getFirst())) + " in " + target.path());
+                        + Encodings.hex(OwnerKey.idOf(credential.issuers().getFirst())) + " in " + target.place());
     }
 
     /** The copy is a precaution. A directory that cannot be written is reported at the next renewal. */

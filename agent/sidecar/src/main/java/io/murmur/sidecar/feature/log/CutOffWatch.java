@@ -28,8 +28,10 @@ final class CutOffWatch {
         } else if (++ticks >= TICKS_MIN) {
             troubles.raise(
                     Trouble.ISOLATED,
-                    "this agent is cut off from the swarm: no other member responds; check the network, or run"
-                            + " `murmur forget MEMBER` for each that is gone for good");
+                    "this agent is cut off from the swarm: no other member responds; check the network"
+                            + (view.roster().ephemeral() > 0
+                                    ? ", and that the servers run"
+                                    : ", or run `murmur forget MEMBER` for each that is gone for good"));
         }
     }
 

@@ -28,6 +28,23 @@ public final class ChildProcess {
         PIPE
     }
 
+    /** The program is missing, or cannot be executed. */
+    public static final class CannotRunException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private final int errno;
+
+        CannotRunException(String program, int errno) {
+            super("cannot run " + program + ": " + Libc.describe(errno));
+            this.errno = errno;
+        }
+
+        /** Returns the code that a shell would exit with. */
+        public int exitCode() {
+            return errno == Libc.ENOENT ? 127 : 126;
+        }
+    }
+
     private final int pid;
     private final ProcessGroup group;
     private final List<PipeEnd> pipes;
@@ -62,9 +79,16 @@ public final class ChildProcess {
                                 && each.getValue().contains("@")));
     }
 
-    /** Starts a command, looked up in {@code PATH}. Synchronized so that no child inherits another's pipes. */
+    /** Starts a command, looked up in {@code PATH}. */
+    public static ChildProcess start(List<String> command, Map<String, String> environment, Streams streams)
+            throws IOException {
+        return start(command, environment, streams, Descriptors.NONE);
+    }
+
+    /** Likewise, and passes more descriptors. Synchronized so that no child inherits another's pipes. */
     public static synchronized ChildProcess start(
-            List<String> command, Map<String, String> environment, Streams streams) throws IOException {
+            List<String> command, Map<String, String> environment, Streams streams, Descriptors passed)
+            throws IOException {
         List<PipeEnd> ours = new ArrayList<>();
         List<PipeEnd> theirs = new ArrayList<>();
         try (PosixSpawn spawn = new PosixSpawn()) {
@@ -80,7 +104,7 @@ public final class ChildProcess {
                     }
                 }
             }
-            ChildProcess child = new ChildProcess(spawn.start(command, environment), ours);
+            ChildProcess child = new ChildProcess(spawn.start(command, environment, passed), ours);
             Thread.ofPlatform().name("murmur-child").daemon().start(child::reap);
             return child;
         } catch (IOException e) {
@@ -94,7 +118,7 @@ public final class ChildProcess {
     private void reap() {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment result = arena.allocate(JAVA_INT);
-            while (Libc.call("waitpid", pid, result.address(), WUNTRACED).asInt() == pid) {
+            while (awaitChange(result)) {
                 int signal = result.get(JAVA_INT, 0) & 0x7f;
                 int detail = (result.get(JAVA_INT, 0) >> 8) & 0xff;
                 if (signal != 0x7f) {
@@ -107,8 +131,18 @@ public final class ChildProcess {
             exited.countDown();
         }
         while (Libc.call("waitpid", -pid, 0, 0).asInt() > 0) {
-            // As PID 1 in a container, this process inherits the group's orphans and must reap them too.
+            // the group's remaining orphans
         }
+    }
+
+    /** As PID 1 in a container, this process inherits the group's orphans, and reaps them meanwhile. */
+    private boolean awaitChange(MemorySegment result) {
+        int changed = Libc.call("getpid").asInt() == 1 ? 0 : -1;
+        while (changed >= 0 && changed != pid) {
+            changed = Libc.call("waitpid", -pid, result.address(), WUNTRACED).asInt();
+        }
+        return changed == pid
+                || Libc.call("waitpid", pid, result.address(), WUNTRACED).asInt() == pid;
     }
 
     public ProcessGroup group() {

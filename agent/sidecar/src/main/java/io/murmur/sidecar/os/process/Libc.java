@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class Libc {
     static final boolean MAC = System.getProperty("os.name", "").startsWith("Mac");
 
+    static final int ENOENT = 2;
     static final int ESRCH = 3;
     static final int EINTR = 4;
     static final int ENOEXEC = 8;

@@ -4,7 +4,6 @@ import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
-import java.io.File;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -14,11 +13,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 
 /**
  * One call of {@code posix_spawnp}. The child leads a new process group, has an empty signal mask, and inherits only
- * descriptors 0 to 2.
+ * descriptors 0 to 2, and those that it is given.
  */
 final class PosixSpawn implements AutoCloseable {
     private static final int SETPGROUP = 0x02;
@@ -65,8 +64,8 @@ final class PosixSpawn implements AutoCloseable {
     }
 
     /** Starts a command and returns its process id. */
-    int start(List<String> command, Map<String, String> environment) throws IOException {
-        closeOtherDescriptors();
+    int start(List<String> command, Map<String, String> environment, Descriptors passed) throws IOException {
+        closeOtherDescriptors(passed);
         require("posix_spawnattr_setsigmask", attributes, opaque()); // all zeros: the empty set
         require("posix_spawnattr_setflags", attributes, SETPGROUP | SETSIGMASK | (Libc.MAC ? MAC_CLOEXEC_DEFAULT : 0));
         MemorySegment pid = arena.allocate(JAVA_INT);
@@ -78,7 +77,7 @@ final class PosixSpawn implements AutoCloseable {
             error = spawn(pid, inShell, variables) == 0 ? 0 : error;
         }
         if (error != 0) {
-            throw new IOException("cannot run " + command.getFirst() + ": " + Libc.describe(error));
+            throw new ChildProcess.CannotRunException(command.getFirst(), error);
         }
         return pid.get(JAVA_INT, 0);
     }
@@ -92,19 +91,21 @@ final class PosixSpawn implements AutoCloseable {
                 .asInt();
     }
 
-    private void closeOtherDescriptors() throws IOException {
+    private void closeOtherDescriptors(Descriptors passed) throws IOException {
         if (Libc.MAC) {
             return;
         }
-        if (Libc.symbol(CLOSE_FROM).isPresent()) {
-            require(CLOSE_FROM, actions, 3);
-            return;
-        }
-        // musl, and glibc before 2.34. Both ignore a descriptor that is closed by the time of the spawn.
-        for (String name : Objects.requireNonNullElse(new File("/proc/self/fd").list(), new String[0])) {
-            if (Integer.parseInt(name) > 2) {
-                require("posix_spawn_file_actions_addclose", actions, Integer.parseInt(name));
+        boolean closesFrom = Libc.symbol(CLOSE_FROM).isPresent(); // not in musl, or glibc before 2.34
+        Descriptors open = closesFrom && passed.targets().isEmpty() ? Descriptors.NONE : Descriptors.ofCaller();
+        Set<Integer> kept = open.retaining(passed).targets().keySet();
+        int last = (closesFrom ? kept : open.targets().keySet()).stream().reduce(2, Math::max);
+        for (int descriptor = 3; descriptor <= last; descriptor++) {
+            if (!kept.contains(descriptor)) { // one that is not open is ignored
+                require("posix_spawn_file_actions_addclose", actions, descriptor);
             }
+        }
+        if (closesFrom) {
+            require(CLOSE_FROM, actions, last + 1);
         }
     }
 

@@ -87,6 +87,11 @@ public final class PassportFile {
         }
     }
 
+    /** Says where the passport is kept, for a log. */
+    public String place() {
+        return memory == null ? path.toString() : "memory";
+    }
+
     public Path path() {
         return path;
     }

@@ -13,6 +13,10 @@ public record PassportAdvice(String file) {
     /** The authority at the time of joining, by which its tokens are recognised after it has been replaced. */
     public static final String JOINED = "joined.pub";
 
+    /** Stands for the file of an agent that has none. */
+    public static final String IN_MEMORY = "the passport in memory";
+
+    private static final String NEW_JOB = "start the job again, with a valid ephemeral token";
     private static final String THEN_START = " with a token from `murmur invite` at an issuer, and start it";
 
     public boolean hasJoined() {
@@ -21,7 +25,7 @@ public record PassportAdvice(String file) {
 
     /** Returns the steps for an agent that requests no passport by itself. */
     public String replace() {
-        return hasJoined() ? enrolAgain() : issue("");
+        return hasJoined() || file.equals(IN_MEMORY) ? enrolAgain() : issue("");
     }
 
     /** Returns the steps to a passport of the authority. Each option starts with a space. */
@@ -34,14 +38,14 @@ public record PassportAdvice(String file) {
     public String enrolAgain() {
         return hasJoined()
                 ? "stop it, run `murmur join --again --no-start TOKEN" + directory() + "`" + THEN_START
-                : "give it a valid join token in security.joinTokenFile";
+                : file.equals(IN_MEMORY) ? NEW_JOB : "give it a valid join token in security.joinTokenFile";
     }
 
     public String newIdentity() {
         return hasJoined()
                 ? "stop it, empty " + data() + ", run `murmur join --no-start --name NAME TOKEN" + directory() + "`"
                         + THEN_START
-                : "empty its data directory and give it a new passport";
+                : file.equals(IN_MEMORY) ? NEW_JOB : "empty its data directory and give it a new passport";
     }
 
     /** The Debian package keeps the configuration elsewhere, and its service needs no option. */

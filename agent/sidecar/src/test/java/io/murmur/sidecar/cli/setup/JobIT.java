@@ -128,6 +128,26 @@ class JobIT {
 
     @Test
     @Tag("thorough")
+    void aCommandGetsItsInputAndDescriptorsAndAMistakeIsAnError() throws Exception {
+        Files.writeString(folder.resolve("input"), token("ephemeral") + "\nrest\n");
+        Files.writeString(folder.resolve("seventh"), "seven\n");
+        String script = """
+                "$@" --token-file - -- sh -c 'cat; cat <&7; ls -l /proc/$$/fd | grep -c socket' < input 7< seventh
+                "$@" "$TOKEN" true 2> /dev/null; echo $?
+                "$@" "$TOKEN" -- 2> /dev/null; echo $?
+                "$@" "$TOKEN" -- ./missing 2> /dev/null; echo $?
+                """;
+        List<String> command = new ArrayList<>(List.of("sh", "-c", script, "sh"));
+        command.addAll(Launched.murmur(List.of(), "join", "--bind=127.0.0.1:0"));
+        programs.add(Program.start("shell", folder, command, Map.of("TOKEN", token("ephemeral"))));
+
+        programs.getLast().awaitExit();
+
+        assertEquals("rest\nseven\n0\n2\n2\n127\n", programs.getLast().log());
+    }
+
+    @Test
+    @Tag("thorough")
     void aKilledJobEndsItsCommandAndAlarmsNobody() throws Exception {
         Program job = job("ephemeral", Map.of(), WAIT, "--name=job", "--zone=lab");
         awaitApi(job);
