@@ -56,6 +56,8 @@ wget -qO- "$api/calls/job?concurrency=4" | while read -r line; do
 done &
 wait
 """
+ADDITION = """wget -qO- --post-data '{"amount": 1}' --header Content-Type:application/json \
+    http://127.0.0.1:7947/v1/counters/runs"""
 WORKER_POD = {
     "terminationGracePeriodSeconds": 75,
     "containers": [{"name": "app", "command": ["/bin/sh", "-c", WORKER]}],
@@ -174,6 +176,23 @@ class ReplacementsTest(ClusterTest):
     def test_the_charts_sidecars_run_beside_issuers(self) -> None:
         self.install_sidecars(2)
         self.assert_two_rollouts_lose_nothing(6)
+
+    def test_a_jobs_pod_completes_and_its_write_remains(self) -> None:
+        issuer = self.install_sidecars(0)[0]
+        template = application("once", 1)["spec"]["template"]
+        template["spec"]["restartPolicy"] = "Never"
+        template["spec"]["containers"][0]["command"] = ["sh", "-c", ADDITION]
+        spec = {"backoffLimit": 0, "template": template}
+        job = {"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "once"}, "spec": spec}
+        write(Path("job.json"), json.dumps(job))
+        patch = self.kubectl("get", "configmap", "murmur-sidecar", "-o", "jsonpath={.data.kubectl-patch}")
+        self.apply(json.loads(self.kubectl("patch", "--local", "-f", "job.json", "-o", "json", "--patch", patch)))
+
+        until(lambda: self.items("jobs")[0]["status"].get("succeeded"), PATIENCE, 1)
+
+        self.assertEqual(0, self.pods("--selector=app=once")[0].agent["state"]["terminated"]["exitCode"])
+        until(lambda: str(issuer.get("counters/runs")["value"]) == "1")
+        self.assertEqual([], issuer.get("health")["troubles"])
 
 
 class RolloutsTest(ClusterTest):
