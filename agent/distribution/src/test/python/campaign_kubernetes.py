@@ -27,7 +27,7 @@ from statistics import mean
 from typing import TextIO
 from urllib.parse import quote
 
-from cluster import CHART, GAP, PATIENCE, ROOT, ClusterTest, Pod, bearer, network_of
+from cluster import CHART, GAP, PATIENCE, ROOT, ClusterTest, Pod, application, bearer, network_of
 from measure.system import request, stop, write
 from support import NATIVE, folder_in, program, until
 
