@@ -329,6 +329,17 @@ public final class LocalGroups extends TreeKnowledge {
         new KnownTerm(local, this).raise(memberships[unit.level()]);
     }
 
+    /** Dissolves the top unit, which this agent leads, and makes its only group the top. */
+    public void dropTop() {
+        LocalGroup top = memberships[tree().top()];
+        assert top.holdsLease() : "drops a level without a lease";
+        assert top.level() > 0 && size(top.level()) <= 1 : "drops a group, or a unit of several";
+        local.observe(new TopEvent.LevelDropped(top.level(), top.group()));
+        absences().dissolved(top.group());
+        dropFrom(top.level());
+        new KnownTerm(local, this).raise(memberships[top.level() - 1]);
+    }
+
     /** Leaves the units at {@code level} and above, and makes the group below them the top of the tree. */
     public void dropFrom(int level) {
         leaveUnits(level);

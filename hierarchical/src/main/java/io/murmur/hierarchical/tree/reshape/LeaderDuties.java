@@ -240,17 +240,20 @@ public final class LeaderDuties {
      * Returns whether to postpone a merge that would cost the unit its quorum. Meanwhile its seats are filled, or a
      * restarting agent returns. The wait is bounded, because neither may happen.
      */
-    private boolean postpones(LocalGroup unit, Descriptor dissolving) {
-        int level = unit.level();
+    private boolean postpones(int level, boolean costsQuorum) {
+        long sinceNanos = postponedNanos[level] == 0 ? local.nowNanos() : postponedNanos[level];
+        boolean postpones = costsQuorum
+                && local.nowNanos() - sinceNanos < settings.formation().refoundNanos();
+        postponedNanos[level] = postpones ? sinceNanos : 0;
+        return postpones;
+    }
+
+    private boolean costsQuorum(LocalGroup unit, Descriptor dissolving) {
         Configuration voters = unit.election().configuration();
         long staying = Arrays.stream(voters.members().toArray())
                 .filter(voter -> stays(voter, dissolving))
                 .count();
-        long sinceNanos = postponedNanos[level] == 0 ? local.nowNanos() : postponedNanos[level];
-        boolean postpones = staying < voters.quorum()
-                && local.nowNanos() - sinceNanos < settings.formation().refoundNanos();
-        postponedNanos[level] = postpones ? sinceNanos : 0;
-        return postpones;
+        return staying < voters.quorum();
     }
 
     /** Returns whether a voter is a node of a group that remains. Any other may be leaving, or about to move. */
@@ -275,7 +278,8 @@ public final class LeaderDuties {
         assert membership.holdsLease() : "orders a merge without a lease";
         assert !isOwn(dissolving) && dissolving.group() != into.group() : "dissolves its own group, or the survivor";
         Contact leader = dissolving.node(0);
-        if (leader != null && !postpones(membership, dissolving) && isConfirmed(into)) {
+        boolean costsQuorum = costsQuorum(membership, dissolving);
+        if (leader != null && !postpones(membership.level(), costsQuorum) && isConfirmed(into)) {
             TreeMessage order = new TreeMessage.Merge(
                     dissolving.group(), membership.election().term(), into);
             local.send(leader.address(), TreeCodec.wrap(order));
@@ -288,6 +292,9 @@ public final class LeaderDuties {
                 reports.merge(dissolving.group(), local.nowNanos());
             }
             leaderDirectory.remove(membership.level(), dissolving.group());
+            if (costsQuorum && membership.level() == groups.tree().top() && groups.size(membership.level()) == 1) {
+                groups.dropTop(); // it could not keep its lease until a single group is dropped
+            }
         }
     }
 }

@@ -4,9 +4,7 @@ import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.group.KnownTerm;
 import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
-import io.murmur.hierarchical.tree.group.TopEvent;
 import io.murmur.protocol.host.AgentContext;
-import java.util.Objects;
 
 /** The duties of the top group's leader: it drops a level that has a single group, and keeps its term the highest. */
 final class TopDuties {
@@ -34,7 +32,8 @@ final class TopDuties {
             single = 0;
             aloneSinceNanos = Long.MAX_VALUE;
         } else if (isSingleForLong(top)) {
-            drop(top);
+            groups.dropTop();
+            single = 0;
         } else if (!known.isCurrent(top) && !maySeekItsUnit()) {
             groups.absences().former().giveUp();
             known.raise(top);
@@ -51,16 +50,6 @@ final class TopDuties {
             singleSinceNanos = local.nowNanos();
         }
         return single != 0 && local.nowNanos() - singleSinceNanos > settings.orphanNanos();
-    }
-
-    private void drop(LocalGroup top) {
-        assert top.holdsLease() : "drops a level without a lease";
-        assert top.level() > 0 && groups.size(top.level()) <= 1 : "drops a group, or a unit of several";
-        local.observe(new TopEvent.LevelDropped(top.level(), top.group()));
-        groups.absences().dissolved(top.group());
-        groups.dropFrom(top.level());
-        single = 0;
-        known.raise(Objects.requireNonNull(groups.at(top.level() - 1)));
     }
 
     /**
