@@ -37,7 +37,16 @@ public record SwarmMember(
     }
 
     /** Creates a lasting member. */
-    public SwarmMember(String id, String name, String zone, String address, String status, long incarnation, boolean isSelf, Map<String, String> tags, String group) {
+    public SwarmMember(
+            String id,
+            String name,
+            String zone,
+            String address,
+            String status,
+            long incarnation,
+            boolean isSelf,
+            Map<String, String> tags,
+            String group) {
         this(id, name, zone, address, status, incarnation, isSelf, tags, group, false);
     }
 
@@ -68,7 +77,7 @@ public record SwarmMember(
                 document.path("self").asBoolean(),
                 tags,
                 document.path("group").asText(),
- document.path("ephemeral").asBoolean());
+                document.path("ephemeral").asBoolean());
     }
 
     /** Returns whether the status is {@code alive} or {@code suspect}. */

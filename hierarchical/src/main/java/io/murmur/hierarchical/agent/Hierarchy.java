@@ -544,6 +544,11 @@ public final class Hierarchy extends MergingExtension implements Bridged, Decide
     }
 
     @Override
+    public long connectedNanos() {
+        return bridge != null && bridge.isSwitching() ? 0 : treeProtocol.connectedNanos();
+    }
+
+    @Override
     public void leave() {
         super.leave();
         groups.absences().onLeavingSwarm();

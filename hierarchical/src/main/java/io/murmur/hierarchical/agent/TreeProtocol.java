@@ -227,6 +227,10 @@ final class TreeProtocol {
         return local.group() != 0 && reports.isWhole();
     }
 
+    long connectedNanos() {
+        return reports.connectedNanos();
+    }
+
     void assumeWhole() {
         reports.assumeWhole();
     }

@@ -86,6 +86,11 @@ final class JobRemains {
     /** A job may also have written the sum of other jobs' shares, which outlasts it. */
     private boolean isShare(Entry entry) {
         JobDriver.Job job = jobs.find(entry.owner());
-        return job != null && entry.key().equals(job.share);
+        return job != null && entry.key().equals(job.share) && !hasSoleSurvivor();
+    }
+
+    /** An agent that has lost all its peers cannot know what it has missed, so it folds nothing until it has another. */
+    private boolean hasSoleSurvivor() {
+        return swarm.lasting() > 1 && UpdateTracker.judged(swarm).limit(2).count() == 1;
     }
 }

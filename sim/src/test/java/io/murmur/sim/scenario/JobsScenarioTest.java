@@ -54,6 +54,34 @@ class JobsScenarioTest {
         assertEquals(List.of(), run(topology, ONE_BY_ONE).violations());
     }
 
+    private static List<?> violationsInTinyGroups(int agents, long seed, String jobs) {
+        return Search.violations(ScenarioReader.parse("test", "test.yaml", """
+                agents: %d
+                seed: %d
+                bootstrap: resting
+                topology: hierarchical
+                fanout: 0
+                roundsMax: 1200
+                settings: {groupMax: 8}
+                jobs: {%s, from: 10, lifetimeRounds: 10, adds: true}
+                """.formatted(agents, seed, jobs)));
+    }
+
+    /** The jobs split five servers into one and four, and the one then merges the others. */
+    @Test
+    @Tag("thorough")
+    void aMergeThatTakesTheQuorumOfTheTopCostsNoLeader() {
+        assertEquals(
+                List.of(),
+                violationsInTinyGroups(5, 500_138, "perRound: 0.12, to: 109, lifetimeRoundsMax: 20, killed: 0.5"));
+    }
+
+    @Test
+    @Tag("thorough")
+    void sharesAreFoldedWhileGroupsKeepSplittingAndMerging() {
+        assertEquals(List.of(), violationsInTinyGroups(6, 500_062, "perRound: 0.125, to: 409, killed: 1, apart: true"));
+    }
+
     @Test
     void theChecksCatchLastingJobs() {
         assertEquals(

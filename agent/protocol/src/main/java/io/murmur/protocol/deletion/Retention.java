@@ -126,11 +126,9 @@ final class Retention {
         }
     }
 
-    /** A tree counts as whole only after the time that detecting a partition takes. */
     private void offerSpread(GossipSettings settings) {
         long waitMillis = settings.driftNanosMax() / NANOS_PER_MILLI + Deletions.DETECTION_MILLIS;
-        long intactNanos = gossip.extension().formsGroups() ? settings.driftNanosMax() : waitMillis * NANOS_PER_MILLI;
-        if ((settlement.isIntactFor(intactNanos) || settlement.isOnlyLastingFor(intactNanos))
+        if (settlement.isConnectedFor(waitMillis * NANOS_PER_MILLI)
                 && !gossip.sync().isReturning()
                 && !local.self().ephemeral()) {
             long completeMillis = Math.min(local.wallMillis(), gossip.sync().completeMillis());

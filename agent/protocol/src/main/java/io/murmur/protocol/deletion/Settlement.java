@@ -3,6 +3,7 @@ package io.murmur.protocol.deletion;
 import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.ClockSkew;
+import io.murmur.protocol.sync.Synchronisation;
 
 /**
  * Tracks up to when all members have exchanged their writes. Collection by age and the folding of counters
@@ -105,7 +106,7 @@ final class Settlement {
     }
 
     /** Returns whether no lasting member has been absent for some time, so that none has an older write to itself. */
-    boolean isIntactFor(long nanos) {
+    private boolean isIntactFor(long nanos) {
         return isRunningFor(nanos)
                 && !sawAbsence
                 && !gossip.sync().isAbsenceKnown()
@@ -113,9 +114,16 @@ final class Settlement {
                 && gossip.sync().isInSync();
     }
 
-    /** Returns whether this agent has been the only lasting member for some time. */
-    boolean isOnlyLastingFor(long nanos) {
-        return gossip.sync().isOnlyLasting() && isRunningFor(nanos) && local.nowNanos() - absentNanos >= nanos;
+    /** Likewise, but a tree may be splitting groups, and the only lasting member need not have any peer. */
+    boolean isConnectedFor(long nanos) {
+        Synchronisation sync = gossip.sync();
+        if (gossip.extension().formsGroups()) {
+            return isRunningFor(nanos)
+                    && gossip.extension().connectedNanos() >= nanos
+                    && (sync.isInSync() || sync.isOnlyLasting());
+        }
+        return isIntactFor(nanos)
+                || (sync.isOnlyLasting() && isRunningFor(nanos) && local.nowNanos() - absentNanos >= nanos);
     }
 
     /** An agent that is alone matches no peer, so it suffices that its room is short. */

@@ -119,6 +119,11 @@ public interface Extension {
         return true;
     }
 
+    /** Returns for how long this agent has led a tree in which nobody was absent for longer than a split takes. */
+    default long connectedNanos() {
+        return 0;
+    }
+
     /** Returns how long an unreachable group is remembered. */
     default long forgetNanos() {
         return 0;

@@ -9,6 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** The latest report from each member of a group that this agent leads. */
@@ -91,6 +93,13 @@ public final class MemberReports {
                 asOfMillis[row] = laterMillis;
             }
         }
+    }
+
+    /** Returns the members whose latest report has an absence. */
+    LongStream absent() {
+        return IntStream.range(0, size)
+                .filter(row -> summaries[row] instanceof Summary summary && summary.absent())
+                .mapToLong(row -> ids[row]);
     }
 
     /** Starts the timeout for each listed group that is not tracked yet. */

@@ -109,6 +109,11 @@ public final class Reports {
         return whole && reach >= groups.tree().top();
     }
 
+    /** See {@link Summaries#connectedNanos}. */
+    public long connectedNanos() {
+        return summaries == null ? 0 : summaries.connectedNanos();
+    }
+
     /**
      * Records that this agent leads every group up to a level. The top leader declares the swarm whole only after a
      * hold-down period. Otherwise the flag would flap while the tree grows, or while a new leader learns of its groups.
@@ -123,6 +128,9 @@ public final class Reports {
             absentNanos = local.nowNanos();
         }
         whole = local.nowNanos() - absentNanos >= groups.settings().formation().holdDownNanos();
+        if (acts) {
+            summaries().observeAbsences(level);
+        }
     }
 
     /** Extends the reach to the new top if the former has just split. Its leader founds and leads the new one. */

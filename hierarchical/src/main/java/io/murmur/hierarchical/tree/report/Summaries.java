@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.tree.report;
 
+import io.murmur.hierarchical.tree.group.FormationSettings;
 import io.murmur.hierarchical.tree.group.HierarchySettings;
 import io.murmur.hierarchical.tree.group.LocalGroup;
 import io.murmur.hierarchical.tree.group.LocalGroups;
@@ -12,6 +13,7 @@ import io.murmur.protocol.host.SendLimiter;
 import io.murmur.protocol.state.Scope;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,9 @@ public final class Summaries {
     private final HierarchySettings settings;
     /** The reports for each level that this agent leads. */
     private List<MemberReports> byLevel = List.of();
+
+    /** Null until this agent leads the swarm. */
+    private @Nullable LongAbsences absences;
 
     public Summaries(AgentContext local, LocalGroups groups, HierarchySettings settings) {
         this.local = local;
@@ -119,6 +124,26 @@ public final class Summaries {
         return reports.sum(first, group -> group != own && directory != null && directory.find(group) != null)
                 .plusMissing(Math.max(0, Math.max(listed, voters) - known) + vanished(directory) + moving)
                 .absentWith(directory != null && !directory.absent().isEmpty());
+    }
+
+    /** Runs in each tick of the top leader. */
+    void observeAbsences(int top) {
+        if (absences == null) {
+            FormationSettings formation = settings.formation();
+            absences = new LongAbsences(formation.orphanNanos() + formation.transitNanos(), local.nowNanos());
+        }
+        // 0 is no group's id
+        boolean own = groups.hasLostGroups() || local.roster().dead() > 0;
+        LongStream absent = LongStream.concat(
+                own ? LongStream.of(0) : LongStream.empty(),
+                of(Math.max(0, top - 1)).absent() ? LongStream.of(local.group()) : LongStream.empty());
+        absences.observe(
+                top == 0 ? absent : LongStream.concat(absent, reports(top).absent()), local.nowNanos());
+    }
+
+    /** Returns for how long this agent has led the swarm without a long absence. */
+    long connectedNanos() {
+        return absences == null ? 0 : local.nowNanos() - absences.lastNanos(local.nowNanos());
     }
 
     /** Returns whether a group of a unit has reported recently. */

@@ -1,0 +1,40 @@
+package io.murmur.hierarchical.tree.report;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.LongStream;
+
+/**
+ * Tells the top leader when an absence last outlasted a split or a merge. Beside jobs, some group is always splitting or
+ * merging, so the swarm may never be whole.
+ */
+final class LongAbsences {
+    private final long briefNanos;
+
+    /** Since when each group has reported an absence. */
+    private Map<Long, Long> sinceNanos = Map.of();
+
+    private long observedNanos;
+    private long lastNanos;
+
+    LongAbsences(long briefNanos, long nowNanos) {
+        this.briefNanos = briefNanos;
+        this.observedNanos = nowNanos;
+        this.lastNanos = nowNanos;
+    }
+
+    /** Records the groups that report an absence now. */
+    void observe(LongStream groups, long nowNanos) {
+        lastNanos = lastNanos(nowNanos);
+        observedNanos = nowNanos;
+        Map<Long, Long> next = new HashMap<>(0);
+        groups.forEach(group -> next.put(group, sinceNanos.getOrDefault(group, nowNanos)));
+        sinceNanos = next;
+    }
+
+    /** Returns when an absence had last been long. A time without observations counts as an absence. */
+    long lastNanos(long nowNanos) {
+        long oldestNanos = sinceNanos.values().stream().reduce(observedNanos, Math::min);
+        return nowNanos - oldestNanos > briefNanos ? nowNanos : lastNanos;
+    }
+}
