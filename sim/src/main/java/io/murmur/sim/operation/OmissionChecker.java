@@ -154,7 +154,7 @@ final class OmissionChecker {
                         .max()
                         .orElse(NEVER)
                 - roundsMax;
-        record(asked, IntStream.of(absent).filter(index -> whole && !listed.get(index) && since[index] <= known));
+        record(asked, IntStream.of(absent).filter(index -> whole && !listed.get(index) && isOwed(index, known)));
         // new agents that find only each other are another swarm
         boolean continues = live.stream().anyMatch(index -> since[index] != NEVER)
                 || IntStream.of(since).allMatch(round -> round == NEVER);
@@ -164,6 +164,11 @@ final class OmissionChecker {
                 since[index] = since[index] == NEVER ? until[index] : since[index];
             });
         }
+    }
+
+    /** A paused job cannot be told from a killed one, and nobody waits for that. */
+    private boolean isOwed(int index, int knownRound) {
+        return since[index] <= knownRound && !(swarm.isJob(index) && swarm.paused(index));
     }
 
     private void record(int asked, IntStream omitted) {

@@ -98,7 +98,7 @@ public final class MemberReports {
     /** Returns the members whose latest report has an absence. */
     LongStream absent() {
         return IntStream.range(0, size)
-                .filter(row -> summaries[row] instanceof Summary summary && summary.absent())
+                .filter(row -> summaries[row] != null && summaries[row].absent())
                 .mapToLong(row -> ids[row]);
     }
 

@@ -305,6 +305,10 @@ public final class Reports {
         if (membership == null || !membership.leads() || (self != null && !checks.accepts(report, self, from))) {
             return;
         }
+        long crossedNanos = local.nowNanos() - groups.settings().formation().reportNanos();
+        if (self != null && summaries().reports(report.level()).merged(self.group(), crossedNanos)) {
+            return; // it has crossed the order, and would count the group's members twice
+        }
         Summary clamped = report.summary().clampedTo(local.wallMillis());
         summaries().reports(report.level()).report(self == null ? from : self.group(), clamped, local.nowNanos());
         if (self != null) {

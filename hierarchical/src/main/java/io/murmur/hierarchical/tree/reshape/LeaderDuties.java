@@ -251,6 +251,7 @@ public final class LeaderDuties {
     private boolean costsQuorum(LocalGroup unit, Descriptor dissolving) {
         Configuration voters = unit.election().configuration();
         long staying = Arrays.stream(voters.members().toArray())
+                .filter(voter -> voter == local.id() || unit.election().isResponsive(local.nowNanos(), voter))
                 .filter(voter -> stays(voter, dissolving))
                 .count();
         return staying < voters.quorum();
@@ -283,14 +284,7 @@ public final class LeaderDuties {
             TreeMessage order = new TreeMessage.Merge(
                     dissolving.group(), membership.election().term(), into);
             local.send(leader.address(), TreeCodec.wrap(order));
-            MemberReports reports = summaries.reports(membership.level());
-            if (dissolving.isEphemeral()) {
-                reports.end(
-                        dissolving.group(),
-                        local.nowNanos() + settings.formation().transitNanos());
-            } else {
-                reports.merge(dissolving.group(), local.nowNanos());
-            }
+            summaries.reports(membership.level()).merge(dissolving.group(), local.nowNanos());
             leaderDirectory.remove(membership.level(), dissolving.group());
             if (costsQuorum && membership.level() == groups.tree().top() && groups.size(membership.level()) == 1) {
                 groups.dropTop(); // it could not keep its lease until a single group is dropped
