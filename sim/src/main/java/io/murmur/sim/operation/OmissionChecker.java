@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
  *
  * <p>An answer owes a member if one of the agents that it covers, or the flat agent that gives it, has been in one
  * swarm with that member. That ends when the
- * member leaves or is forgotten, or when either loses its disk.
+ * member leaves or is forgotten, when either loses its disk, or when a job becomes unreachable.
  */
 final class OmissionChecker {
     private static final String OMITTED = "omittedRoundsMax";
@@ -143,6 +143,9 @@ final class OmissionChecker {
                 live.set(index, member.status().live() && isRunning(index));
             }
         }
+        IntStream.range(swarm.lasting(), since.length)
+                .filter(index -> isUnreachableJob(index, asked))
+                .forEach(index -> since[index] = NEVER);
         int[] absent = IntStream.range(0, since.length)
                 .filter(index -> since[index] != NEVER
                         && !live.get(index)
@@ -154,7 +157,7 @@ final class OmissionChecker {
                         .max()
                         .orElse(NEVER)
                 - roundsMax;
-        record(asked, IntStream.of(absent).filter(index -> whole && !listed.get(index) && isOwed(index, known)));
+        record(asked, IntStream.of(absent).filter(index -> whole && !listed.get(index) && since[index] <= known));
         // new agents that find only each other are another swarm
         boolean continues = live.stream().anyMatch(index -> since[index] != NEVER)
                 || IntStream.of(since).allMatch(round -> round == NEVER);
@@ -166,9 +169,12 @@ final class OmissionChecker {
         }
     }
 
-    /** A paused job cannot be told from a killed one, and nobody waits for that. */
-    private boolean isOwed(int index, int knownRound) {
-        return since[index] <= knownRound && !(swarm.isJob(index) && swarm.paused(index));
+    /** Such a job cannot be told from a killed one, for which nobody waits. */
+    private boolean isUnreachableJob(int index, int asked) {
+        return swarm.isJob(index)
+                && (swarm.paused(index)
+                        || swarm.conditions().cuts().stream()
+                                .anyMatch(cut -> cut.severs(index, asked) || cut.severs(asked, index)));
     }
 
     private void record(int asked, IntStream omitted) {
