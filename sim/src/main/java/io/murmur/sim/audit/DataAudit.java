@@ -136,13 +136,13 @@ public final class DataAudit {
 
     /** A reader of this agent has just seen a value disappear. */
     private void checkDrop(Copies value, int agent) {
-        boolean lasts = value.write != null
+        if (value.write != null
                 && !value.entry.isTombstone()
-                && !value.write.lifetime().withOwner();
-        if (lasts
+                && !value.write.lifetime().withOwner()
                 && swarm.honest(agent)
                 && !isObsolete(value)
                 && !isAhead(value, agent)
+                && value.write.endMillis() > agent(agent).wallMillis() // a TTL ends by each agent's clock
                 && !maySetAside(value, agent)) {
             judge(value, null, "no live key vanishes", "has vanished at agent " + agent);
         }
