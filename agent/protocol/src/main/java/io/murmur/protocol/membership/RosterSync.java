@@ -72,7 +72,7 @@ public final class RosterSync {
 
     /** The digest omits dead members, so only a join request shows which ones this agent lacks. */
     void request(long peer, Reply reply) {
-        if (local.nowNanos() >= nextRequestNanos) {
+        if (local.nowNanos() >= nextRequestNanos && local.self().status().live()) {
             nextRequestNanos = local.nowNanos() + local.memberTimeoutNanos(settings.probeIntervalNanos() / 2);
             onRequested(peer);
             reply.add(new Message.Join(local.self()));

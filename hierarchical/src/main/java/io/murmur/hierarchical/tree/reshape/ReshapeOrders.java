@@ -144,7 +144,8 @@ public final class ReshapeOrders {
                 groups.absences().former().onSplit(members(order.mirrored().side()));
             }
             groups.enter(founded, Roster.of(members(order.side())), order.group(), initial);
-            if (local.roster().find(first.id()) == null) { // agents that joined together may know nobody in their half
+            // agents that joined together may know nobody in their half
+            if (local.roster().find(first.id()) == null && local.self().status().live()) {
                 local.send(first.address(), new Message.Join(local.self()));
             }
         } else {
