@@ -1,6 +1,6 @@
 package io.murmur.hierarchical.tree.report;
 
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.LongStream;
 
@@ -12,7 +12,7 @@ final class LongAbsences {
     private final long briefNanos;
 
     /** Since when each group has reported an absence. */
-    private Map<Long, Long> sinceNanos = Map.of();
+    private Map<Long, Long> sinceNanos = new LinkedHashMap<>(0);
 
     private long observedNanos;
     private long lastNanos;
@@ -27,7 +27,7 @@ final class LongAbsences {
     void observe(LongStream groups, long nowNanos) {
         lastNanos = lastNanos(nowNanos);
         observedNanos = nowNanos;
-        Map<Long, Long> next = new HashMap<>(0);
+        Map<Long, Long> next = new LinkedHashMap<>(0);
         groups.forEach(group -> next.put(group, sinceNanos.getOrDefault(group, nowNanos)));
         sinceNanos = next;
     }
