@@ -142,6 +142,12 @@ public final class InitCommand extends SetupCommand {
                 swarm,
                 keyFile,
                 () -> install(home, swarm.issuer(USES, initial, null).membership(name, List.of()), chosen));
+        report(swarm, home, keyFile, first);
+        start(home, List.of(), voters == 0 ? null : new FirstVoters(config, voters, keyFile, this::say));
+        return 0;
+    }
+
+    private void report(NewSwarm swarm, Home home, Path keyFile, FirstAddresses first) {
         say("created the swarm " + swarm.id() + "; to start this agent again: " + restart(home, List.of()));
         say(keyFile + " controls the swarm: move it offline" + (voters > 0 ? " once the voters are appointed" : "")
                 + ", and keep a backup");
@@ -149,8 +155,6 @@ public final class InitCommand extends SetupCommand {
                 + (first.advertise().isEmpty() ? "" : "; this agent advertises " + first.advertise()));
         say("on each other machine, within a day, run:");
         out().println("murmur join " + swarm.token().text());
-        start(home, List.of(), voters == 0 ? null : new FirstVoters(config, voters, keyFile, this::say));
-        return 0;
     }
 
     private void writeSecret(Path directory, int issuers, InitialCapacity initial)

@@ -1,12 +1,12 @@
 package io.murmur.sidecar.feature.enrol;
 
+import io.murmur.disk.DurableFiles;
 import io.murmur.protocol.wire.Bytes;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -32,7 +32,7 @@ final class EphemeralLog {
 
     synchronized void add(Enrollee added) throws IOException {
         if (current.toFile().length() >= FILE_BYTES_MAX) {
-            Files.move(current, previous, StandardCopyOption.REPLACE_EXISTING);
+            DurableFiles.rename(current, previous);
         }
         // The line break comes first, so that a partial append spoils no later one.
         String line =
