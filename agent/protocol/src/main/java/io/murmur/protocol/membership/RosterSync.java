@@ -31,6 +31,9 @@ public final class RosterSync {
     private long requestedNanos = Long.MIN_VALUE / 2;
     private long nextRequestNanos = Long.MIN_VALUE;
 
+    /** Whether it asked because it lacks the owner of a fact. */
+    private boolean needsDead;
+
     /** Whether a dead member has returned since the last comparison. After a partition, more are about to. */
     private boolean revived;
 
@@ -75,12 +78,14 @@ public final class RosterSync {
         if (local.nowNanos() >= nextRequestNanos && local.self().status().live()) {
             nextRequestNanos = local.nowNanos() + local.memberTimeoutNanos(settings.probeIntervalNanos() / 2);
             onRequested(peer);
+            needsDead = true;
             reply.add(new Message.Join(local.self()));
         }
     }
 
     /** Records the agent that responds to a join request. */
     void onRequested(long peer) {
+        needsDead &= awaits(peer);
         requested = peer;
         requestedNanos = local.nowNanos();
     }
@@ -89,6 +94,10 @@ public final class RosterSync {
     boolean awaits(long sender) {
         return sender == requested
                 && local.nowNanos() - requestedNanos < local.memberTimeoutNanos(settings.probeIntervalNanos());
+    }
+
+    boolean needsDead() {
+        return needsDead;
     }
 
     void onRevived() {
