@@ -83,6 +83,31 @@ class JobsScenarioTest {
     }
 
     @Test
+    @Tag("thorough")
+    void membersThatAreCutOffAsTheirGroupMergesAreNotOmitted() {
+        assertEquals(List.of(), Search.violations(ScenarioReader.parse("test", "test.yaml", """
+                agents: 8
+                seed: 504019
+                timing: network
+                bootstrap: resting
+                topology: hierarchical
+                fanout: 0
+                roundsMax: 918
+                settings: {groupMax: 8}
+                workload: {from: 10, to: 31, keys: 20, deletes: 0.2, pauseRounds: 9}
+                jobs: {perRound: 2.4, from: 10, to: 29, lifetimeRounds: 1, lifetimeRoundsMax: 2, endAt: 31, killed: 0.5}
+                operations:
+                  - {kind: members, at: [15, 40, 65, 90, 115]}
+                  - {kind: members, at: 768, expect: {exact: true}}
+                  - {kind: lookup, at: [15, 40, 65, 90, 115], service: job}
+                faults:
+                  - {kind: pause, from: 55, to: 85, share: 0.1}
+                  - {kind: partition, from: 68, to: 168, share: 0.5, oneWay: true}
+                expectations: {heldByAllLive: false, healthyWithinRounds: 600, omittedRoundsMax: 25, dataIsSafe: true}
+                """)));
+    }
+
+    @Test
     void theChecksCatchLastingJobs() {
         assertEquals(
                 List.of("lasting agents keep their leaders", "jobs are forgotten"),

@@ -66,6 +66,10 @@ public final class Absences {
         return resolver;
     }
 
+    public PendingMerges merges() {
+        return resolver().merges;
+    }
+
     public FormerView former() {
         if (former == null) {
             former = new FormerView(local, groups);

@@ -39,6 +39,8 @@ final class LostGroupResolver {
     private final RecentGroups<Descriptor> unlisted = new RecentGroups<>(UNLISTED_MAX);
     private final Map<Long, LossProbe> probes = new LinkedHashMap<>(0);
 
+    final PendingMerges merges;
+
     /** @param nonVoters the ephemeral members that this agent still saw, and that so did not stay with the voters */
     private record FormerGroup(long leftMillis, Configuration voters, long nonVoters) {}
 
@@ -47,6 +49,7 @@ final class LostGroupResolver {
     LostGroupResolver(AgentContext local, LocalGroups groups) {
         this.local = local;
         this.groups = groups;
+        this.merges = new PendingMerges(local, groups);
     }
 
     void dissolved(long group) {
@@ -182,6 +185,9 @@ final class LostGroupResolver {
      */
     void onResponse(long from, Address address, boolean reachesTop) {
         probes.values().forEach(probe -> probe.onResponse(from, address, reachesTop));
+        if (reachesTop) {
+            merges.onResponse(from);
+        }
     }
 
     /** Remembers the directories and groups that a new view of the tree lacks. */

@@ -69,6 +69,9 @@ public final class LeaderDuties {
             expireSilentGroups(level);
             expireSibling(membership);
         }
+        if (level == 1) {
+            groups.absences().merges().tick(late -> summaries.reports(1).merge(late, local.nowNanos()));
+        }
         Descriptor above = groups.tree().unit(level + 1);
         LocalGroup up = groups.at(level + 1);
         if (above != null && (up == null || up.group() != above.group())) {
@@ -286,6 +289,7 @@ public final class LeaderDuties {
             local.send(leader.address(), TreeCodec.wrap(order));
             summaries.reports(membership.level()).merge(dissolving.group(), local.nowNanos());
             leaderDirectory.remove(membership.level(), dissolving.group());
+            groups.absences().merges().add(dissolving);
             if (costsQuorum && membership.level() == groups.tree().top() && groups.size(membership.level()) == 1) {
                 groups.dropTop(); // it could not keep its lease until a single group is dropped
             }
