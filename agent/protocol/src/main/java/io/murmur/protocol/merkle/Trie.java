@@ -3,6 +3,7 @@ package io.murmur.protocol.merkle;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -143,6 +144,14 @@ public final class Trie<L extends Trie.Leaf> implements Iterable<L> {
         missing(top, other.top, 0, action);
     }
 
+    /**
+     * Visits, in key order, each key whose leaf differs in a later version of this trie: with the leaf before and the leaf
+     * after, of which one may be null. Skips only the subtrees that are shared.
+     */
+    public void forEachChange(Trie<L> later, BiConsumer<@Nullable L, @Nullable L> action) {
+        changes(top, later.top, 0, action);
+    }
+
     /** Returns a lazy iterator over the leaves in key order. */
     @Override
     public Iterator<L> iterator() {
@@ -281,6 +290,26 @@ public final class Trie<L extends Trie.Leaf> implements Iterable<L> {
             if (own == null || !own.hash().equals(leaf.hash())) {
                 action.accept(Objects.requireNonNull(leaf(leaf)));
             }
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // shared subtrees are the common case
+    private void changes(
+            @Nullable Node before, @Nullable Node after, int depth, BiConsumer<@Nullable L, @Nullable L> action) {
+        if (before == after) {
+            return;
+        }
+        if (before instanceof Leaf one && after instanceof Leaf two && one.key().equals(two.key())) {
+            if (!one.hash().equals(two.hash())) {
+                action.accept(leaf(one), leaf(two));
+            }
+        } else if (before == null) {
+            walk(after, added -> action.accept(null, added));
+        } else if (after == null) {
+            walk(before, removed -> action.accept(removed, null));
+        } else {
+            changes(left(before, depth), left(after, depth), depth + 1, action);
+            changes(right(before, depth), right(after, depth), depth + 1, action);
         }
     }
 

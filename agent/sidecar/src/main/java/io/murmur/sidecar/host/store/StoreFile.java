@@ -190,15 +190,20 @@ final class StoreFile {
             return;
         }
         List<Entry> added = new ArrayList<>();
-        before.trie().forEachMissing(after.trie(), added::add);
-        added.sort(Comparator.comparingLong(Entry::version)); // writes each page once
-        added.forEach(entry -> map.put(storageKey(entry), entry.encode()));
-        after.trie().forEachMissing(before.trie(), entry -> {
-            Entry successor = after.get(entry.key());
-            if (successor == null || successor.version() != entry.version()) {
-                map.remove(storageKey(entry));
+        List<Entry> removed = new ArrayList<>();
+        before.trie().forEachChange(after.trie(), (old, successor) -> {
+            if (successor != null) {
+                added.add(successor);
+            }
+            if (old != null && (successor == null || successor.version() != old.version())) {
+                removed.add(old);
             }
         });
+        // in the map's order, each page is read and written once
+        added.sort(Comparator.comparingLong(Entry::version));
+        removed.sort(Comparator.comparingLong(Entry::version));
+        added.forEach(entry -> map.put(storageKey(entry), entry.encode()));
+        removed.forEach(entry -> map.remove(storageKey(entry)));
     }
 
     private static void compare(State wanted, MVMap<byte[], byte[]> map) {
