@@ -15,6 +15,7 @@ class Relay:
         self._sockets: list[socket.socket] = []
         self._doomed: bytes | None = None
         self._dropped: bytes | None = None
+        self._refusal: tuple[bytes, bytes] | None = None
         self._state = "open"
         self.api = f"http://127.0.0.1:{self._listener.getsockname()[1]}"
         self.requests: list[bytes] = []
@@ -27,6 +28,12 @@ class Relay:
     def lose_request(self, request: bytes) -> None:
         """Closes the connection of the next request that starts like this, which the agent never sees."""
         self._dropped = request
+
+    def refuse_as_busy(self, request: bytes, retry_after: int) -> None:
+        """Responds with 429 to the next request that starts like this, which the agent never sees."""
+        body = b'{"type": "urn:murmur:problem:busy", "title": "The agent is busy", "status": 429, "detail": "retry"}'
+        head = b"HTTP/1.1 429 Too Many Requests\r\nRetry-After: %d\r\nConnection: close\r\nContent-Length: %d\r\n\r\n"
+        self._refusal = (request, head % (retry_after, len(body)) + body)
 
     def cut(self) -> None:
         """Closes all connections, and each new one, until `mend`."""
@@ -70,6 +77,12 @@ class Relay:
                 self.requests.append(data)
                 if self._dropped and data.startswith(self._dropped):
                     self._dropped = None
+                    break
+                if self._refusal and data.startswith(self._refusal[0]):
+                    client.sendall(self._refusal[1])
+                    self._refusal = None
+                    while client.recv(65536):  # closing first could reset the connection before the response is read
+                        pass
                     break
                 if self._doomed and data.startswith(self._doomed):
                     self._doomed = None

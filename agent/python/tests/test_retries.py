@@ -1,4 +1,5 @@
 import socket
+import time
 from collections.abc import Callable
 
 import pytest
@@ -44,6 +45,14 @@ def test_a_write_that_may_have_been_applied_is_not_repeated(
 def test_a_write_that_the_agent_rejects_for_now_is_retried(clients: list[Client], name: str) -> None:
     # An agent accepts a burst of 16 events, and then responds with 429.
     assert len({clients[2].events.send(name).version for _ in range(17)}) == 17
+
+
+def test_a_retry_waits_for_as_long_as_the_agent_asks(relayed: Client, relay: Relay, name: str) -> None:
+    relay.refuse_as_busy(b"PUT", retry_after=2)
+    began = time.monotonic()
+    relayed.entries.put(name, "x")
+    assert time.monotonic() - began >= 2
+    assert relay.count(b"PUT") == 2
 
 
 def test_a_hanging_agent_leaves_only_a_write_in_doubt(relay: Relay, name: str) -> None:

@@ -11,6 +11,9 @@ class MurmurError(Exception):
     may_have_run = False
     """After `calls.call`: whether a worker may have started the call."""
 
+    retry_after = 0.0
+    """The seconds for which the agent has asked not to repeat the request."""
+
     def __init__(self, message: str, kind: str = "", status: int = 0) -> None:
         super().__init__(message)
         self.kind = kind

@@ -133,7 +133,8 @@ class Connection:
                         message = f"{method} /v1/{target} may have been applied: {error}"
                         raise OutcomeUnknown(message, error.kind, error.status) from error.__cause__
                     raise Unavailable(str(error), error.kind, error.status) from error.__cause__
-            sleep(retries.left(next(pauses)))
+                pause = error.retry_after + next(pauses)
+            sleep(retries.left(pause))
 
     def _recount(self, method: str, target: str, body: bytes, timeout: float) -> bytes:
         """A refusal, as by an agent before 0.4, says nothing about the first attempt."""
@@ -170,7 +171,11 @@ class Connection:
         # An agent that is not ready still describes its health.
         if response.status_code < 300 or (response.status_code == 503 and target == "health"):
             return response
-        raise read_problem(response.status_code, content)
+        problem = read_problem(response.status_code, content)
+        seconds = response.headers.get("Retry-After", "")
+        if response.status_code == 429 and seconds.isdecimal():
+            problem.retry_after = float(seconds)
+        raise problem
 
     @contextmanager
     def stream(

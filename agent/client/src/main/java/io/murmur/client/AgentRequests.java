@@ -220,7 +220,7 @@ final class AgentRequests implements Connection {
     byte[] bytes(HttpRequest.Builder request, Duration timeout) {
         HttpResponse<byte[]> response = send(request, timeout);
         if (response.statusCode() != 200) {
-            throw error(response.statusCode(), response.body());
+            throw error(response);
         }
         return response.body();
     }
@@ -238,7 +238,7 @@ final class AgentRequests implements Connection {
 
     private JsonNode document(HttpResponse<byte[]> response) {
         if (response.statusCode() / 100 != 2) {
-            throw error(response.statusCode(), response.body());
+            throw error(response);
         }
         return read(response.statusCode(), response.body());
     }
@@ -294,6 +294,15 @@ final class AgentRequests implements Connection {
             return "TLS connection to the agent at " + base + " failed: " + cause.getMessage();
         }
         return "the connection to the agent at " + base + " closed before it responded";
+    }
+
+    private MurmurException error(HttpResponse<byte[]> response) {
+        MurmurException error = error(response.statusCode(), response.body());
+        response.headers()
+                .firstValue("Retry-After")
+                .filter(seconds -> seconds.matches("[0-9]{1,6}"))
+                .ifPresent(seconds -> error.retryAfterMillis = 1_000 * Long.parseLong(seconds));
+        return error;
     }
 
     /** @param status 0 to take it from the problem */

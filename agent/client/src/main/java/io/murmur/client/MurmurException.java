@@ -33,6 +33,9 @@ public class MurmurException extends RuntimeException {
     private final String kind;
     private final int status;
 
+    /** The response's {@code Retry-After}, or 0. */
+    long retryAfterMillis;
+
     MurmurException(String kind, int status, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.kind = kind;

@@ -34,7 +34,7 @@ record Retries(int max) {
 
     private static final long BACKOFF_MILLIS_MIN = 100;
 
-    /** This is also the {@code Retry-After} of an agent. */
+    /** The least wait after a 429, which a call's response has no {@code Retry-After} for. */
     private static final long BACKOFF_MILLIS_MAX = 1_000;
 
     Retries {
@@ -64,7 +64,8 @@ record Retries(int max) {
                 if (!(isSafe && mayRetry && isTransient(e))) {
                     throw unknown == null ? e : new OutcomeUnknownException(unknown);
                 }
-                backOff(e.isThrottled() ? BACKOFF_MILLIS_MAX : BACKOFF_MILLIS_MIN << Math.min(retries, 3), unknown);
+                long askedMillis = Math.max(BACKOFF_MILLIS_MAX, Math.min(e.retryAfterMillis, timeout.toMillis()));
+                backOff(e.isThrottled() ? askedMillis : BACKOFF_MILLIS_MIN << Math.min(retries, 3), unknown);
             }
         }
     }
