@@ -911,6 +911,59 @@ paths:
           description: "`incomplete`: The agent lacks entries."
         default:
           $ref: "#/components/responses/Problem"
+    post:
+      operationId: postSetsBySet
+      summary: "Adds up to 128 elements to a set atomically, except those that it has."
+      parameters:
+        - name: set
+          in: path
+          required: true
+          description: The name of the set. Encode a `/` in it as `%2F`.
+          schema:
+            type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Elements"
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ElementsWritten"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`wrong-kind`: The name has another kind."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: Precondition failed."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy. `elements`: Too many elements."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`copies`: Fewer copies than requested."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
+        default:
+          $ref: "#/components/responses/Problem"
   /v1/sets/{set}/watch:
     get:
       operationId: getSetsBySetWatch
@@ -1246,6 +1299,59 @@ paths:
         "503":
           $ref: "#/components/responses/Problem"
           description: "`incomplete`: The agent lacks entries."
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      operationId: postMapsByMap
+      summary: "Writes up to 128 fields of a map atomically, except those that have their values."
+      parameters:
+        - name: map
+          in: path
+          required: true
+          description: The name of the map. Encode a `/` in it as `%2F`.
+          schema:
+            type: string
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Elements"
+      security:
+        - token:
+            - write
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ElementsWritten"
+        "400":
+          $ref: "#/components/responses/Problem"
+          description: "`key-size`: Invalid key length."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`wrong-kind`: The name has another kind."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: Precondition failed."
+        "413":
+          $ref: "#/components/responses/Problem"
+          description: "`value-size`: The value is too large."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`busy`: The agent is busy. `elements`: Too many elements."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `incomplete`: The agent lacks entries. `not-admitted`: The swarm does not admit the agent. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`copies`: Fewer copies than requested."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
         default:
           $ref: "#/components/responses/Problem"
   /v1/maps/{map}/watch:
@@ -8141,6 +8247,27 @@ components:
         element:
           type: string
           description: the element
+    Elements:
+      description: "A batch of elements of a set, or of fields of a map."
+      type: object
+      required:
+        - elements
+      properties:
+        elements:
+          type: array
+          items:
+            $ref: "#/components/schemas/WantedElement"
+          description: 1 to 128 different ones
+    ElementsWritten:
+      description: The result of a batch of elements.
+      type: object
+      required:
+        - written
+      properties:
+        written:
+          type: integer
+          format: int32
+          description: "how many of them were absent, or had another value"
     Enrolment:
       description: An agent that has exchanged a join token for a passport. It may never have started.
       type: object
@@ -8696,6 +8823,10 @@ components:
           type: integer
           format: int32
           description: "the number of large values that it should store and lacks, including those that it is fetching; older releases omit it"
+        writeLagMillis:
+          type: integer
+          format: int64
+          description: how long the other agents take to apply this one's writes; absent unless it has just written many
     IncomingCall:
       description: A call that awaits this worker's response.
       type: object
@@ -10853,6 +10984,21 @@ components:
         ifAbsent:
           type: boolean
           description: '`true` if the entry must not exist'
+    WantedElement:
+      description: "An element of a set, or a field of a map with its value."
+      type: object
+      required:
+        - element
+      properties:
+        element:
+          type: string
+          description: the element or the field
+        value:
+          type: string
+          description: a field's value as text
+        valueBase64:
+          type: string
+          description: "a field's value in Base64, instead of `value`"
     Waterfall:
       description: "A trace, laid out for reading. Its times are corrected for the agents' clocks."
       type: object

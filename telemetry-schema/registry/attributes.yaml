@@ -60,6 +60,7 @@ attributes:
         - {id: horizon, value: horizon, brief: "The agent collects tombstones for lack of room, and so keeps the swarm's horizon short. Reported only while that lasts.", stability: development}
         - {id: incomplete, value: incomplete, brief: "The agent lacks entries that did not fit, so it is unready and rejects reads. Reported only while that lasts.", stability: development}
         - {id: values, value: values, brief: "The agent lacks large values that no peer supplies, or that do not fit. Reported only while that lasts.", stability: development}
+        - {id: throttled, value: throttled, brief: "Writes at the agent keep waiting for the other agents to apply the earlier ones. Reported only while that lasts.", stability: development}
   - key: murmur.service.health
     stability: development
     brief: The result of a service's last health check.

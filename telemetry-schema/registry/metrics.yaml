@@ -223,6 +223,14 @@ metrics:
     unit: "{limit}"
     annotations: {code_generation: {metric_value_type: double}, murmur: {basic: {}}}
     entity_associations: [murmur.agent]
+  - name: murmur.state.lag
+    stability: development
+    requirement_level: recommended
+    brief: Time that the other agents take to apply the agent's writes, or 0 unless it has just written many.
+    instrument: gauge
+    unit: s
+    annotations: {code_generation: {metric_value_type: double}, murmur: {basic: {}}}
+    entity_associations: [murmur.agent]
   - name: murmur.content.missing
     stability: development
     requirement_level: recommended

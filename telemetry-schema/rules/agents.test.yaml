@@ -346,6 +346,18 @@ tests:
           - {labels: 'ALERTS{alertname="MurmurTelemetryDropped", alertstate="firing", severity="warning", job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 15m, exp_samples: []}
 
+  - name: lasting throttling fires, and an import does not
+    interval: 1m
+    input_series:
+      - {series: 'murmur_agent_troubles{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_trouble="throttled"}', values: "1x11 stale"}
+      - {series: 'murmur_agent_troubles{job="murmur", instance="b", murmur_swarm_name="prod", murmur_agent_trouble="throttled"}', values: "_ _ _ _ _ _ 1x5 stale"}
+    promql_expr_test:
+      - expr: ALERTS{alertname="MurmurWritesThrottled", alertstate="firing"}
+        eval_time: 11m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="MurmurWritesThrottled", alertstate="firing", severity="warning", job="murmur", instance="a", murmur_swarm_name="prod"}', value: 1}
+      - {expr: 'ALERTS{alertname="MurmurWritesThrottled"}', eval_time: 13m, exp_samples: []}
+
   - name: a lasting overload fires, and a short one does not
     interval: 1m
     input_series:

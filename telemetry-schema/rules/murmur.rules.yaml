@@ -245,6 +245,14 @@ groups:
         annotations:
           summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) keeps running late."
           description: "It drops stale requests, and may lose its lease. Give it more CPU, or look for swapping, CPU throttling and long garbage collections on its machine."
+      - alert: MurmurWritesThrottled
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"throttled\"}) > 0"
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "An application at agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) writes faster than the swarm can take it."
+          description: "Its writes wait or get 429, and every member spends CPU on them. Look for a loop in that application, or give the members more CPU or `tree.bandwidth`."
       - alert: MurmurValuesDiscarded
         expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_agent_troubles{murmur_agent_trouble=\"discarded\"}) > 0"
         for: 1m

@@ -201,6 +201,13 @@ params:
             - {title: Capacity used, kind: timeseries, width: 8, unit: percentunit, each: 'murmur.state.utilization{AGENTS}', rank: 'max_over_time(murmur.state.utilization{AGENTS}SHOWN)'}
             - {title: Capacity, kind: timeseries, width: 8, unit: bytes, each: 'murmur.state.limit{AGENTS}', rank: '- min_over_time(murmur.state.limit{AGENTS}SHOWN)'}
             - {title: Large values missing, kind: timeseries, width: 8, unit: short, each: 'murmur.content.missing{AGENTS}', rank: 'max_over_time(murmur.content.missing{AGENTS}SHOWN)'}
+            - title: Write lag
+              description: "How long the other agents take to apply each agent's writes. An agent measures it only while it writes much, and slows its noisy applications to keep it near half a second."
+              kind: timeseries
+              width: 8
+              unit: s
+              each: 'murmur.state.lag{AGENTS}'
+              rank: 'max_over_time(murmur.state.lag{AGENTS}SHOWN)'
         - title: Rounds
           panels:
             - {title: Rounds, kind: timeseries, width: 6, unit: ops, each: 'rate(murmur.gossip.rounds{AGENTS}NOW)', rank: '- rate(murmur.gossip.rounds{AGENTS}SHOWN)'}

@@ -309,6 +309,14 @@ params:
       summary: "Agent AGENT keeps running late."
       description: "It drops stale requests, and may lose its lease. Give it more CPU, or look for swapping, CPU throttling and long garbage collections on its machine."
 
+    # An import is throttled too, but ends.
+    - alert: MurmurWritesThrottled
+      expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="throttled"}) > 0
+      for: 10m
+      severity: warning
+      summary: "An application at agent AGENT writes faster than the swarm can take it."
+      description: "Its writes wait or get 429, and every member spends CPU on them. Look for a loop in that application, or give the members more CPU or `tree.bandwidth`."
+
     - alert: MurmurValuesDiscarded
       expr: max by (AGENT) (murmur.agent.troubles{murmur.agent.trouble="discarded"}) > 0
       for: 1m

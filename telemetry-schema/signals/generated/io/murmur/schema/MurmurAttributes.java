@@ -549,7 +549,9 @@ public final class MurmurAttributes {
         /** The agent lacks entries that did not fit, so it is unready and rejects reads. Reported only while that lasts. */
         INCOMPLETE("incomplete"),
         /** The agent lacks large values that no peer supplies, or that do not fit. Reported only while that lasts. */
-        VALUES("values");
+        VALUES("values"),
+        /** Writes at the agent keep waiting for the other agents to apply the earlier ones. Reported only while that lasts. */
+        THROTTLED("throttled");
 
         private final String value;
 
@@ -2013,7 +2015,7 @@ public final class MurmurAttributes {
         static final Attribute AGENT_INCARNATION = new Attribute(MurmurAttributes.AGENT_INCARNATION, List.of(), Stability.DEVELOPMENT);
         static final Attribute AGENT_NAME = new Attribute(MurmurAttributes.AGENT_NAME, List.of(), Stability.DEVELOPMENT);
         static final Attribute AGENT_STATE = new Attribute(MurmurAttributes.AGENT_STATE, List.of("new", "joining", "ready", "silent", "leaving", "left"), Stability.DEVELOPMENT);
-        static final Attribute AGENT_TROUBLE = new Attribute(MurmurAttributes.AGENT_TROUBLE, List.of("store", "clock", "identity", "memory", "key", "seeds", "telemetry", "api", "quorum", "keyring", "enrolment", "tree", "census", "admission", "program", "overload", "renewal", "isolated", "buffers", "discarded", "waiting", "horizon", "incomplete", "values"), Stability.DEVELOPMENT);
+        static final Attribute AGENT_TROUBLE = new Attribute(MurmurAttributes.AGENT_TROUBLE, List.of("store", "clock", "identity", "memory", "key", "seeds", "telemetry", "api", "quorum", "keyring", "enrolment", "tree", "census", "admission", "program", "overload", "renewal", "isolated", "buffers", "discarded", "waiting", "horizon", "incomplete", "values", "throttled"), Stability.DEVELOPMENT);
         static final Attribute AGENT_ZONE = new Attribute(MurmurAttributes.AGENT_ZONE, List.of(), Stability.DEVELOPMENT);
         static final Attribute AGGREGATE_OPERATION = new Attribute(MurmurAttributes.AGGREGATE_OPERATION, List.of("define", "delete", "report", "withdraw", "read", "prove"), Stability.DEVELOPMENT);
         static final Attribute CALL_OUTCOME = new Attribute(MurmurAttributes.CALL_OUTCOME, List.of("ok", "failed", "not_started", "cancelled", "unknown"), Stability.DEVELOPMENT);

@@ -1202,6 +1202,17 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of());
 
+    /** Time that the other agents take to apply the agent's writes, or 0 unless it has just written many. */
+    public static final Signal.Metric STATE_LAG = new Signal.Metric(
+            "murmur.state.lag",
+            Instrument.GAUGE,
+            true,
+            "s",
+            "Time that the other agents take to apply the agent's writes, or 0 unless it has just written many.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
     /** The size of entries at which the agent rejects writes. Each entry counts as its size plus 256 bytes. */
     public static final Signal.Metric STATE_LIMIT = new Signal.Metric(
             "murmur.state.limit",
@@ -1652,6 +1663,7 @@ public final class MurmurMetrics {
             STATE_COLLECTIONS,
             STATE_DISCARDED,
             STATE_HORIZON,
+            STATE_LAG,
             STATE_LIMIT,
             STATE_MERGES,
             STATE_RESCUED,
@@ -1733,6 +1745,7 @@ public final class MurmurMetrics {
             Map.entry("murmur.service.instances", new Basic(List.of("murmur.service.health"), List.of(), List.of())),
             Map.entry("murmur.state.discarded", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.state.horizon", new Basic(List.of(), List.of(), List.of())),
+            Map.entry("murmur.state.lag", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.state.limit", new Basic(List.of(), List.of(), List.of())),
             Map.entry("murmur.state.merges", new Basic(List.of("murmur.state.merge.outcome"), List.of("forged", "full"), List.of())),
             Map.entry("murmur.state.rescued", new Basic(List.of(), List.of(), List.of())),
@@ -2285,6 +2298,11 @@ public final class MurmurMetrics {
     /** How long an agent may now be away and still find the tombstones that it missed. Unit: {@code s}. */
     public static LongGaugeBuilder stateHorizon(Meter meter) {
         return meter.gaugeBuilder(STATE_HORIZON.name()).ofLongs().setUnit(STATE_HORIZON.unit()).setDescription(STATE_HORIZON.brief());
+    }
+
+    /** Time that the other agents take to apply the agent's writes, or 0 unless it has just written many. Unit: {@code s}. */
+    public static DoubleGaugeBuilder stateLag(Meter meter) {
+        return meter.gaugeBuilder(STATE_LAG.name()).setUnit(STATE_LAG.unit()).setDescription(STATE_LAG.brief());
     }
 
     /** The size of entries at which the agent rejects writes. Each entry counts as its size plus 256 bytes. Unit: {@code By}. */

@@ -3,6 +3,7 @@ package io.murmur.crdt;
 import io.murmur.crdt.part.Part;
 import io.murmur.crdt.part.ValueKind;
 import io.murmur.protocol.wire.Bytes;
+import java.util.List;
 
 /** A change to a set, a map, a maximum or a minimum. A host validates names and elements before it creates one. */
 public sealed interface ValueChange {
@@ -25,6 +26,16 @@ public sealed interface ValueChange {
             requireElement(kind, element);
             if (kind == ValueKind.SET && value.length() > 0) {
                 throw new IllegalArgumentException("an element of a set has no value");
+            }
+        }
+    }
+
+    /** Writes, atomically, those of some different elements or fields that do not have their values already. */
+    record PutAll(ValueKind kind, String name, List<Put> puts) implements ValueChange {
+        public PutAll {
+            puts = List.copyOf(puts);
+            if (puts.stream().anyMatch(put -> put.kind != kind || !put.name.equals(name))) {
+                throw new IllegalArgumentException("a batch changes only " + name);
             }
         }
     }

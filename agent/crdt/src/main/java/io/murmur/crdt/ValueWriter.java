@@ -49,7 +49,12 @@ public final class ValueWriter {
             return new ChangeOutcome.WrongKind(other);
         }
         return switch (change) {
-            case ValueChange.Put put -> put(put);
+            case ValueChange.Put put -> put(put.kind(), put.name(), List.of(put));
+            case ValueChange.PutAll all ->
+                put(
+                        all.kind(),
+                        all.name(),
+                        all.puts().stream().filter(this::differs).toList());
             case ValueChange.Remove remove -> remove(remove);
             case ValueChange.Offer offer -> offer(offer);
             case ValueChange.DeleteCounter(String name) -> deleteCounter(name);
@@ -75,19 +80,29 @@ public final class ValueWriter {
         return isFull ? write(drafts.subList(0, batch.size())) : outcome;
     }
 
-    private ChangeOutcome put(ValueChange.Put put) {
-        List<Long> seen = undeletedTags(put.kind(), put.name(), put.element());
-        if (seen.isEmpty() && parts.size(put.kind(), put.name()) >= ELEMENTS_MAX) {
-            return new ChangeOutcome.TooManyElements();
+    private boolean differs(ValueChange.Put put) {
+        List<Part> current =
+                Siblings.of(parts, put.kind(), put.name(), put.element()).current();
+        return current.isEmpty() || !current.getFirst().value().equals(put.value());
+    }
+
+    private ChangeOutcome put(ValueKind kind, String name, List<ValueChange.Put> puts) {
+        List<EntryDraft> drafts = new ArrayList<>();
+        int size = parts.size(kind, name);
+        for (ValueChange.Put put : puts) {
+            List<Long> seen = undeletedTags(kind, name, put.element());
+            if (seen.isEmpty() && size++ >= ELEMENTS_MAX) {
+                return new ChangeOutcome.TooManyElements();
+            }
+            if (put.value().length() > local.state().limits().valueBytesMax() - Part.HEADER_BYTES_MAX) {
+                return new ChangeOutcome.Rejected(WriteRejection.VALUE_SIZE); // however few tags this write lists
+            }
+            int listed = Math.min(seen.size(), Part.SUPERSEDED_MAX);
+            Bytes key = Part.key(kind, name, put.element(), local.nonce());
+            drafts.add(draft(key, Part.encode(seen.subList(0, listed), put.value())));
+            drafts.addAll(deletions(kind, name, put.element(), seen.subList(listed, seen.size())));
         }
-        if (put.value().length() > local.state().limits().valueBytesMax() - Part.HEADER_BYTES_MAX) {
-            return new ChangeOutcome.Rejected(WriteRejection.VALUE_SIZE); // however few tags this write lists
-        }
-        int listed = Math.min(seen.size(), Part.SUPERSEDED_MAX);
-        List<EntryDraft> drafts = deletions(put.kind(), put.name(), put.element(), seen.subList(listed, seen.size()));
-        Bytes key = Part.key(put.kind(), put.name(), put.element(), local.nonce());
-        drafts.addFirst(draft(key, Part.encode(seen.subList(0, listed), put.value())));
-        return write(drafts);
+        return drafts.isEmpty() ? new ChangeOutcome.Written(List.of()) : write(drafts);
     }
 
     private ChangeOutcome remove(ValueChange.Remove remove) {

@@ -243,7 +243,7 @@ class TelemetryTest {
         telemetry.observeTroubles(() -> Set.of(AgentTrouble.values()));
         telemetry.observeSwarm(SwarmSamples::reading);
         telemetry.observeHorizon(() -> 60);
-        telemetry.observeCapacity(() -> new Gauges.Use(1 << 20, 0.5, 2));
+        telemetry.observeCapacity(() -> new Gauges.Use(1 << 20, 0.5, 2, 0));
         telemetry.observeFaulty(() -> List.of(new FaultyGauge.Faulty(EventSamples.PEER, "", "")));
         telemetry.observeDecisions(DecisionSamples::view);
         telemetry.observePassport(() -> 604_800);

@@ -101,6 +101,9 @@ final class SearchCommand implements Callable<Integer> {
     @Option(names = "--jobs", description = "Draws only small swarms beside which jobs start, leave and are killed.")
     boolean jobs;
 
+    @Option(names = "--floods", description = "Draws only small swarms with noisy applications and too little CPU.")
+    boolean floods;
+
     @Option(
             names = "--config",
             paramLabel = "FILE",
@@ -209,12 +212,15 @@ final class SearchCommand implements Callable<Integer> {
         require(
                 !jobs || (!data && !deep && !late && config == null),
                 "--jobs excludes --data, --deep, --late and --config");
+        require(
+                !floods || (!jobs && !data && !deep && !late && config == null),
+                "--floods excludes --jobs, --data, --deep, --late and --config");
         if (config == null) {
             // a program may need more room than those agents have
-            boolean mixed = !data && !deep && !jobs && program.type == null;
+            boolean mixed = !data && !deep && !jobs && !floods && program.type == null;
             return mixed
-                    ? new Space(agentsMin, agentsMax, null, late, null, null, null, null, overrides)
-                    : new Space(agentsMin, agentsMax, null, late, data, deep, jobs, null, overrides);
+                    ? new Space(agentsMin, agentsMax, null, late, null, null, null, null, null, overrides)
+                    : new Space(agentsMin, agentsMax, null, late, data, deep, jobs, floods, null, overrides);
         }
         try {
             Config read = ConfigReader.read(config, Map.of(), Map.of());
@@ -229,7 +235,8 @@ final class SearchCommand implements Callable<Integer> {
                 settings.put("groupMax", read.hierarchy().formation().groupMax());
             }
             require(!late || read.hierarchical(), "--late draws only trees, but --config has a flat swarm");
-            return new Space(agentsMin, agentsMax, read.hierarchical(), late, false, false, false, settings, overrides);
+            return new Space(
+                    agentsMin, agentsMax, read.hierarchical(), late, false, false, false, false, settings, overrides);
         } catch (ConfigException e) {
             throw new ParameterException(command(), "--config: " + e.getMessage(), e);
         }

@@ -51,6 +51,7 @@ final class Model {
                         kind == ValueKind.MAXIMUM ? BigInteger::max : BigInteger::min);
             case ValueChange.DeleteCounter(String name) -> numbers.remove(name);
             case ValueChange.Remove remove -> removeObserved(label(remove.name(), remove.element()), observed);
+            case ValueChange.PutAll _ -> throw new IllegalArgumentException("the workload writes no batches");
             case ValueChange.Put put -> {
                 String label = label(put.name(), put.element());
                 removeObserved(label, observed);

@@ -206,6 +206,9 @@ public final class JsonResults {
         if (aftermath.cutOff() != null) {
             node.set("cutOff", MAPPER.valueToTree(aftermath.cutOff()));
         }
+        if (aftermath.flood() != null) {
+            node.set("flood", MAPPER.valueToTree(aftermath.flood()));
+        }
         if (aftermath.jobs() != null) {
             node.set("jobs", MAPPER.valueToTree(aftermath.jobs()));
         }

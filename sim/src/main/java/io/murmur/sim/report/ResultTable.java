@@ -3,6 +3,7 @@ package io.murmur.sim.report;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.oracle.Theory;
 import io.murmur.sim.run.Costs;
+import io.murmur.sim.run.FloodSummary;
 import io.murmur.sim.run.Growth;
 import io.murmur.sim.run.JobSummary;
 import io.murmur.sim.run.Options;
@@ -54,6 +55,11 @@ public final class ResultTable {
             print(result.costs(), wrote, result.options().end());
         }
         cutOff(List.of(result));
+        FloodSummary flood = result.aftermath().flood();
+        if (flood != null) {
+            row("noisy writes a second", whole(Math.round(flood.acceptedPerSecond())), "accepted");
+            row("longest lag in the flood", seconds(flood.lagSeconds()), "outside faults");
+        }
         JobSummary jobs = result.aftermath().jobs();
         if (jobs != null) {
             print(jobs, result.costs() != null);

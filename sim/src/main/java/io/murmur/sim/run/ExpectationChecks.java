@@ -86,6 +86,7 @@ final class ExpectationChecks {
         this.single = health == null
                 && scenario.hasFixedPopulation()
                 && scenario.workload().distinct()
+                && !scenario.flood().isSet()
                 && scenario.quiescentFrom() == scenario.workload().from();
         this.writes = scenario.workload().perRound() > 0;
         this.faultsOver = scenario.faultsEnd();
@@ -99,6 +100,7 @@ final class ExpectationChecks {
         follow(recovery);
         this.jobs = scenario.jobs().isSet() ? new JobChecks(scenario, swarm, injector, this::whole) : null;
         follow(jobs);
+        follow(scenario.flood().isSet() ? writers.flood() : null);
         await(ALL_KNOWN, faultsOver, expectations.allKnownWithinRounds(), membership::allKnown);
         await(GROUPS, faultsOver, expectations.groupsWithinRounds(), shape::groups);
         await(ONE_TREE, faultsOver, expectations.oneTreeWithinRounds(), shape::oneTree);

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param unrecovered what was still wrong, if the swarm had not recovered by {@code roundsMax}
  * @param cutOff null in a flat swarm
  * @param jobs null if the scenario has none
+ * @param flood null if the scenario has none
  */
 public record FaultSummary(
         String summary,
@@ -28,7 +29,8 @@ public record FaultSummary(
         List<Limit> limits,
         @Nullable String unrecovered,
         @Nullable TimeCutOff cutOff,
-        @Nullable JobSummary jobs) {
+        @Nullable JobSummary jobs,
+        @Nullable FloodSummary flood) {
     public FaultSummary {
         incidents = List.copyOf(incidents);
     }

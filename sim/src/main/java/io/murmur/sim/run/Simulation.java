@@ -355,7 +355,8 @@ public final class Simulation {
         long cpu = swarm.counters().cpuNanos();
         long wall = System.nanoTime();
         boolean injected = injector.inject();
-        boolean wrote = writers.write();
+        boolean flooded = writers.flood().write();
+        boolean wrote = writers.write() || flooded;
         boolean published = operations != null && operations.start(tracker.first());
         if (injected || wrote || published) {
             disturbed = swarm.rounds();
@@ -525,7 +526,8 @@ public final class Simulation {
                 checks.limits(),
                 checks.recovery().unrecovered(swarm.rounds() >= roundsMax),
                 scenario.hierarchy() == null ? null : cutOff.result(scenario),
-                checks.jobs());
+                checks.jobs(),
+                scenario.flood().isSet() ? writers.flood().summary() : null);
     }
 
     private Costs costs(SendRateChecker counted, PhaseTimer timer) {

@@ -49,6 +49,7 @@ final class WorkloadDriver {
     private final SeededChoice choice;
     private final OpinionWorkload opinions;
     private final MergingWorkload merging;
+    private final FloodDriver flood;
     private final Removals removals;
     private final boolean waitsForRoom;
     private final ClientLog clients = new ClientLog();
@@ -72,6 +73,7 @@ final class WorkloadDriver {
         this.choice = new SeededChoice(swarm, PURPOSE);
         this.opinions = new OpinionWorkload(workload, swarm);
         this.merging = new MergingWorkload(workload.merging(), swarm);
+        this.flood = new FloodDriver(scenario, swarm);
     }
 
     /** Issues the writes that are due before the next round. Returns false if there are none. */
@@ -207,6 +209,10 @@ final class WorkloadDriver {
         return clients;
     }
 
+    FloodDriver flood() {
+        return flood;
+    }
+
     MergingWorkload merging() {
         return merging;
     }
@@ -218,7 +224,7 @@ final class WorkloadDriver {
 
     /** Returns the number of rejections so far. */
     long rejections() {
-        return rejections;
+        return rejections + flood.rejections();
     }
 
     private String key(long randomBits) {

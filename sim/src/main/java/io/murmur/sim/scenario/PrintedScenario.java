@@ -26,6 +26,7 @@ public final class PrintedScenario {
         printed.group(ScenarioKeys.SETTINGS);
         printed.group(ScenarioKeys.WORKLOAD);
         printed.group(JobKeys.JOBS);
+        printed.group(FloodKeys.FLOOD);
         printed.group(ProgramKeys.PROGRAM);
         printed.group(NetworkKeys.NETWORK);
         printed.group(MachineKeys.MACHINES);

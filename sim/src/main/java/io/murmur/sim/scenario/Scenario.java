@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param program what every agent runs, or {@link ProgramPlan#NONE}
  * @param machines the machines on which the agents run, or {@link MachinePlan#NONE}
  * @param jobs the members that come and go, or {@link JobPlan#NONE}
+ * @param flood the noisy applications, or {@link Flood#NONE}
  */
 public record Scenario(
         String name,
@@ -57,7 +58,8 @@ public record Scenario(
         List<Operation> operations,
         ProgramPlan program,
         MachinePlan machines,
-        JobPlan jobs) {
+        JobPlan jobs,
+        Flood flood) {
     /** The name of the default scenario, which has no file. */
     public static final String UPDATE = "update";
 
@@ -160,7 +162,8 @@ public record Scenario(
                 List.of(),
                 ProgramPlan.NONE,
                 MachinePlan.NONE,
-                JobPlan.NONE);
+                JobPlan.NONE,
+                Flood.NONE);
     }
 
     /** Returns the default scenario: a random agent writes one update, and the run ends when all agents have it. */
@@ -275,7 +278,8 @@ public record Scenario(
                 operations,
                 program,
                 others.machines,
-                jobs);
+                jobs,
+                flood);
     }
 
     public Scenario withProgram(ProgramPlan another) {
@@ -486,6 +490,6 @@ public record Scenario(
 
     /** Returns the round at which all writes and faults have finished. */
     public int quiescentFrom() {
-        return Math.max(faultsEnd(), workload.writesAny() ? workload.to() : 0);
+        return Math.max(Math.max(faultsEnd(), flood.to()), workload.writesAny() ? workload.to() : 0);
     }
 }

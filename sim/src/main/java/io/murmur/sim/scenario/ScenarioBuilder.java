@@ -60,6 +60,7 @@ final class ScenarioBuilder {
                 base.operations(),
                 program,
                 base.machines(),
-                base.jobs());
+                base.jobs(),
+                base.flood());
     }
 }

@@ -242,6 +242,7 @@ final class ScenarioKeys {
             Key.nested(MachineKeys.MACHINES, ""),
             Key.nested(WORKLOAD, ""),
             Key.nested(JobKeys.JOBS, ""),
+            Key.nested(FloodKeys.FLOOD, ""),
             Key.nested(ProgramKeys.PROGRAM, ""),
             OperationKeys.FACTS_KEY,
             OperationKeys.KEY,

@@ -24,6 +24,7 @@ public final class ScenarioReader {
             "tree-values-merge",
             "sustained-updates",
             "busy-writers",
+            "tree-flood",
             "hostile-datagrams",
             "duplicates-and-reordering",
             "wrong-clocks",

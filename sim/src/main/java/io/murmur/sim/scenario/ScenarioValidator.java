@@ -30,6 +30,7 @@ final class ScenarioValidator {
         validator.machines();
         validator.workload();
         validator.jobs();
+        validator.flood();
         validator.expectations();
         validator.problems.addAll(OperationValidator.problems(scenario));
         return List.copyOf(validator.problems);
@@ -110,6 +111,16 @@ final class ScenarioValidator {
             problems.add("jobs starts none: give it perRound");
         } else if (jobs.isSet() && needed > scenario.roundsMax()) {
             problems.add("jobs are checked until round " + needed + ", but " + end());
+        }
+    }
+
+    private void flood() {
+        Flood flood = scenario.flood();
+        int needed = flood.to() + flood.lagRoundsMax();
+        if (!flood.isSet() && !flood.equals(Flood.NONE)) {
+            problems.add("flood writes nothing: give it agents");
+        } else if (flood.isSet() && needed > scenario.roundsMax()) {
+            problems.add("flood is checked until round " + needed + ", but " + end());
         }
     }
 

@@ -87,6 +87,9 @@ public final class RandomScenario {
         if (hasJobs(seed, space)) {
             return JobScenario.draw(seed, space);
         }
+        if (hasFlood(seed, space)) {
+            return FloodScenario.draw(seed, space);
+        }
         if (isData(seed, space)) {
             return data(seed, space);
         }
@@ -112,6 +115,11 @@ public final class RandomScenario {
     private static boolean hasJobs(long seed, Space space) {
         boolean free = isFree(space) && space.agentsMin() <= JobScenario.AGENTS_MAX;
         return Objects.requireNonNullElse(space.jobs(), free && new Draws(seed ^ 0x70B).chance(0.1));
+    }
+
+    private static boolean hasFlood(long seed, Space space) {
+        boolean free = isFree(space) && space.agentsMin() <= FloodScenario.AGENTS_MAX;
+        return Objects.requireNonNullElse(space.floods(), free && new Draws(seed ^ 0xF10).chance(0.04));
     }
 
     /** Like the other special kinds, it is drawn only if no option selects a kind. */

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param data whether all scenarios are small swarms whose data is at risk, or none is; null for some
  * @param deep whether all scenarios are deep trees of tiny groups, or none is; null for some
  * @param jobs whether all scenarios have jobs, or none has; null for some
+ * @param floods whether all scenarios have a flood, or none has; null for some
  * @param settings the keys under {@code settings} that all scenarios have, or null to draw them
  * @param overrides values that replace drawn ones, by their paths
  */
@@ -22,6 +23,7 @@ public record Space(
         @Nullable Boolean data,
         @Nullable Boolean deep,
         @Nullable Boolean jobs,
+        @Nullable Boolean floods,
         @Nullable Map<String, Object> settings,
         Map<String, String> overrides) {
     public static final int AGENTS_MIN = 3;
@@ -29,5 +31,5 @@ public record Space(
 
     /** The space without any option. */
     public static final Space DEFAULT =
-            new Space(AGENTS_MIN, AGENTS_MAX, null, false, null, null, null, null, Map.of());
+            new Space(AGENTS_MIN, AGENTS_MAX, null, false, null, null, null, null, null, Map.of());
 }

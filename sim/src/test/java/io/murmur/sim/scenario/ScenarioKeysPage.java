@@ -27,6 +27,7 @@ final class ScenarioKeysPage {
         page.part(NetworkKeys.WAYS);
         page.table("`machines`: " + lower(MachineKeys.MACHINES.meaning()), "", MachineKeys.MACHINES.keys());
         page.table("`jobs`: " + lower(JobKeys.JOBS.meaning()), "", JobKeys.JOBS.keys());
+        page.table("`flood`: " + lower(FloodKeys.FLOOD.meaning()), "", FloodKeys.FLOOD.keys());
         page.table("`facts`: " + lower(OperationKeys.FACTS.meaning()), "", OperationKeys.FACTS.keys());
         page.list("`operations`: a list of operations. Each has a `kind`, and some of these keys.", OperationKeys.KEY);
         page.table("`expect`: " + OperationKeys.EXPECTED.meaning() + ".", "", OperationKeys.EXPECTED.keys());

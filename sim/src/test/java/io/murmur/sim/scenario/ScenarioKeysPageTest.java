@@ -41,6 +41,7 @@ class ScenarioKeysPageTest {
                 NetworkKeys.NETWORK,
                 MachineKeys.MACHINES,
                 JobKeys.JOBS,
+                FloodKeys.FLOOD,
                 ExpectationKeys.EXPECTATIONS)) {
             mappings.add(new Mapping(group.name() + ": {zzz: 1}", group.keys()));
         }
@@ -76,6 +77,7 @@ class ScenarioKeysPageTest {
                 "machines",
                 "workload",
                 "jobs",
+                "flood",
                 "program",
                 "facts",
                 "operations",

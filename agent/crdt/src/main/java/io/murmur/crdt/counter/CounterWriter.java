@@ -5,6 +5,7 @@ import io.murmur.crdt.part.Parts;
 import io.murmur.crdt.part.ValueKind;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Outcome;
+import io.murmur.protocol.flow.Lane;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Lifecycle;
@@ -163,7 +164,10 @@ public final class CounterWriter {
     }
 
     private boolean mayCoalesce(Agent agent, String name, OwnShare own) {
-        boolean accepts = agent.ready() && !agent.lifecycle().leaving() && agent.lifecycle() != Lifecycle.SILENT;
+        int lane = Lane.of(own.share().key(name), 1);
+        boolean accepts = agent.ready(local.nowNanos(), lane)
+                && !agent.lifecycle().leaving()
+                && agent.lifecycle() != Lifecycle.SILENT;
         boolean recent = local.nowNanos() - own.writtenNanos() < COALESCE_NANOS;
         // a later write would be outside the caller's trace
         return accepts

@@ -40,7 +40,7 @@ public final class Parts {
     /** Returns the index of another state. The cost is proportional to the difference between the two. */
     @SuppressWarnings("ReferenceEquality") // tries are immutable
     public Parts after(State state) {
-        Trie<Entry> next = state.trie();
+        Trie<Entry> next = state.marked();
         if (next == source) {
             return this;
         }

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -66,20 +67,18 @@ final class Watches {
     List<Change> poll(Agent agent) {
         State state = agent.state();
         List<Entry> candidates = new ArrayList<>();
-        if (listed < prefixes.length) {
+        boolean lists = listed < prefixes.length;
+        if (lists) {
             state.trie().forEach(candidates::add);
-        } else {
-            seen.trie().forEachMissing(state.trie(), candidates::add);
-            if (expired != null) {
-                expired.stream()
-                        .map(state::get)
-                        .filter(entry -> entry != null && entry.equals(seen.get(entry.key())))
-                        .forEach(candidates::add);
-            }
+        } else if (expired != null) {
+            expired.stream()
+                    .map(state::get)
+                    .filter(entry -> entry != null && entry.equals(seen.get(entry.key())))
+                    .forEach(candidates::add);
         }
-        state.trie().forEachMissing(seen.trie(), entry -> {
-            if (state.get(entry.key()) == null) {
-                candidates.add(entry);
+        seen.trie().forEachChange(state.trie(), (before, after) -> {
+            if (after == null || !lists) {
+                candidates.add(after == null ? Objects.requireNonNull(before) : after);
             }
         });
         candidates.sort(OLDEST_FIRST);

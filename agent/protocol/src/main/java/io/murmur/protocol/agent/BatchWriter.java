@@ -3,6 +3,7 @@ package io.murmur.protocol.agent;
 import io.murmur.protocol.expiry.ExpiryIndex;
 import io.murmur.protocol.expiry.ExpiryWrite;
 import io.murmur.protocol.expiry.Lifetime;
+import io.murmur.protocol.flow.Lane;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.merkle.Hash;
@@ -32,8 +33,10 @@ final class BatchWriter {
 
     /** @param drafts no two may have the same key and scope */
     BatchOutcome write(List<EntryDraft> drafts) {
+        int lane =
+                Lane.of(drafts.isEmpty() ? new byte[0] : drafts.getFirst().key().toArray(), drafts.size());
         for (int i = 0; i < drafts.size(); i++) {
-            WriteRejection rejection = writes.rejection(drafts.get(i));
+            WriteRejection rejection = writes.rejection(drafts.get(i), lane);
             if (rejection != null) {
                 return rejected(rejection, i);
             }
@@ -41,21 +44,22 @@ final class BatchWriter {
         List<Entry> written = new ArrayList<>(drafts.size());
         List<Entry> all = new ArrayList<>(drafts.size());
         for (EntryDraft draft : drafts) {
-            Entry entry = records.entry(draft);
-            if (!entry.isAuthorised()) {
+            Entry unsealed = records.unsealed(draft);
+            if (!unsealed.isAuthorised()) {
                 return rejected(WriteRejection.KEY_OWNER, written.size());
             }
             if (draft.lifetime().expires()) {
-                all.add(records.expiryRecord(
-                        entry,
-                        draft.lifetime())); // the record goes first, so that no agent sees the entry as permanent
+                // the record goes first, so that no agent sees the entry as permanent
+                all.add(records.expiryRecord(unsealed, draft.lifetime()));
             }
+            Entry entry = records.sealed(unsealed); // entries that are sealed in the order of sending form a run
             all.add(entry);
             written.add(entry);
         }
         if (!writes.fit(of(all, false)) || !writes.fit(of(all, true))) {
             return rejected(WriteRejection.FULL, 0);
         }
+        writes.onAdmitted(lane, drafts.size());
         all.forEach(entry -> writes.apply(entry));
         return new BatchOutcome.Written(List.copyOf(written));
     }

@@ -1,5 +1,6 @@
 package io.murmur.protocol.agent;
 
+import io.murmur.protocol.gossip.CopyMessage;
 import io.murmur.protocol.gossip.FullRepair;
 import io.murmur.protocol.gossip.StableState;
 import io.murmur.protocol.handover.Handover;
@@ -105,16 +106,17 @@ final class DatagramHandler {
             case DatagramLayout.OFFER -> agent.gossip().onOffer(index, datagram, reply);
             case DatagramLayout.PING -> {
                 agent.membership().onPing(datagram.number(index), datagram.target(index), datagram, reply);
-                compareDigests(agent, datagram, reply);
+                compareDigests(agent, index, datagram, reply);
             }
             case DatagramLayout.ACK -> {
                 reply.flush();
                 agent.membership().onAck(datagram.number(index), datagram.sender());
-                compareDigests(agent, datagram, reply);
+                agent.gossip().onAck(datagram.sender());
+                compareDigests(agent, index, datagram, reply);
             }
             case DatagramLayout.EXTENSION -> {
                 switch (datagram.family(index)) {
-                    case Family.CALL, Family.ROOM, Family.HANDOVER, Family.STABLE ->
+                    case Family.CALL, Family.ROOM, Family.HANDOVER, Family.STABLE, Family.COPY ->
                         onKernelMessage(agent, index, datagram, reply);
                     default -> agent.extension().receive(index, datagram, reply);
                 }
@@ -160,6 +162,7 @@ final class DatagramHandler {
             case Family.CALL -> agent.calls().receive(datagram.sender(), reply.to(), body);
             case Family.HANDOVER -> onHandover(agent, HandoverMessage.read(body), datagram, reply);
             case Family.STABLE -> StableState.receive(agent.gossip(), body, datagram, reply);
+            case Family.COPY -> agent.gossip().repair().onCopyMessage(CopyMessage.read(body), datagram, reply);
             default -> agent.deletions().onRoom(FullRepair.room(body));
         };
         if (!valid) {
@@ -185,9 +188,11 @@ final class DatagramHandler {
         }
     }
 
-    private static void compareDigests(Agent agent, DatagramReader datagram, Reply reply) {
-        agent.gossip().compareRoots(datagram, reply.reach());
-        compareRosters(agent, datagram, reply);
+    private static void compareDigests(Agent agent, int index, DatagramReader datagram, Reply reply) {
+        if (datagram.number(index) != DatagramLayout.WITHOUT_ROOT) {
+            agent.gossip().compareRoots(datagram, reply.reach());
+            compareRosters(agent, datagram, reply);
+        }
     }
 
     private static void compareRosters(Agent agent, DatagramReader datagram, Reply reply) {

@@ -5,6 +5,7 @@ import io.murmur.protocol.expiry.ExpiryIndex;
 import io.murmur.protocol.expiry.ExpiryWrite;
 import io.murmur.protocol.expiry.KeyExpirer;
 import io.murmur.protocol.expiry.Lifetime;
+import io.murmur.protocol.flow.Lane;
 import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.host.ClockSkew;
 import io.murmur.protocol.host.Event;
@@ -113,18 +114,18 @@ final class EntryWriter {
 
     /** Returns why a draft must be rejected now, or null. Does not check capacity or key ownership. */
     @Nullable
-    WriteRejection rejection(EntryDraft draft) {
+    WriteRejection rejection(EntryDraft draft, int lane) {
         boolean tooLong = draft.content() instanceof EntryDraft.Value(Bytes value)
                 && value.length() > settings.limits().valueBytesMax();
-        return tooLong ? WriteRejection.VALUE_SIZE : rejection(draft.key().length(), draft.scope());
+        return tooLong ? WriteRejection.VALUE_SIZE : rejection(draft.key().length(), draft.scope(), lane);
     }
 
     /** Returns whether an entry could be written now, capacity aside. */
     boolean mayWrite(Entry entry) {
-        return rejection(entry.keyBytes().length, entry.scope()) == null;
+        return rejection(entry.keyLength(), entry.scope(), Lane.of(entry.keyBytes(), 1)) == null;
     }
 
-    private @Nullable WriteRejection rejection(int keyLength, Scope scope) {
+    private @Nullable WriteRejection rejection(int keyLength, Scope scope, int lane) {
         if (keyLength == 0 || keyLength > settings.limits().keyBytesMax()) {
             return WriteRejection.KEY_SIZE;
         }
@@ -134,7 +135,7 @@ final class EntryWriter {
         if (local.lifecycle().leaving()) {
             return WriteRejection.LEAVING;
         }
-        if (!gossip.ready()) {
+        if (!gossip.admits(lane)) {
             return WriteRejection.BUSY;
         }
         boolean tooFarBehind = scope != Scope.AGENT
@@ -144,8 +145,17 @@ final class EntryWriter {
     }
 
     private Outcome write(byte[] key, Scope scope, Function<Origin, Entry> entry) {
-        WriteRejection rejection = rejection(key.length, scope);
-        return rejection == null ? admitted(scope, entry) : rejected(rejection);
+        int lane = Lane.of(key, 1);
+        WriteRejection rejection = rejection(key.length, scope, lane);
+        if (rejection != null) {
+            return rejected(rejection);
+        }
+        onAdmitted(lane, 1);
+        return admitted(scope, entry);
+    }
+
+    void onAdmitted(int lane, int entries) {
+        gossip.onAdmitted(lane, entries);
     }
 
     private Outcome admitted(Scope scope, Function<Origin, Entry> entry) {

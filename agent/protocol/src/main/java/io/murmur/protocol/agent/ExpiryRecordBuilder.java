@@ -37,14 +37,18 @@ final class ExpiryRecordBuilder {
         this.retentionMillis = retentionNanos / 1_000_000;
     }
 
-    /** Returns the sealed entry for a draft. One that expires gets a version at which its tombstone supersedes it. */
-    Entry entry(EntryDraft draft) {
+    /** Returns the entry for a draft. One that expires gets a version at which its tombstone supersedes it. */
+    Entry unsealed(EntryDraft draft) {
         while (true) { // succeeds for half of all versions
             Entry entry = draft.at(origin(draft.scope()), local.tools().hasher());
             if (!draft.lifetime().expires() || losesToTombstone(entry)) {
-                return signer.sealed(entry);
+                return entry;
             }
         }
+    }
+
+    Entry sealed(Entry unsealed) {
+        return signer.sealed(unsealed);
     }
 
     /** Returns a sealed copy just above a version. A fresh one would supersede the writes that are yet to arrive. */

@@ -1,11 +1,12 @@
 package io.murmur.protocol.gossip;
 
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Reserve;
 import io.murmur.protocol.state.State;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue of entries still being gossiped, oldest first. A linked list, because most of a million simulated agents
+ * The queue of entries still being gossiped: the urgent ones, and then the others, oldest first. A linked list, because most of a million simulated agents
  * have at most one.
  */
 final class RumourQueue {
@@ -34,14 +35,25 @@ final class RumourQueue {
 
     void add(Entry entry, @Nullable Entry expiryRecord, int hops) {
         Rumour rumour = new Rumour(entry, expiryRecord, hops);
-        if (tail == null) {
+        Rumour before = Reserve.isUrgent(entry) ? lastUrgent() : tail;
+        if (before == null) {
+            rumour.next = head;
             head = rumour;
         } else {
-            tail.next = rumour;
+            rumour.next = before.next;
+            before.next = rumour;
         }
-        tail = rumour;
+        tail = rumour.next == null ? rumour : tail;
         size++;
         fresh++;
+    }
+
+    private @Nullable Rumour lastUrgent() {
+        Rumour last = null;
+        for (Rumour rumour = head; rumour != null && Reserve.isUrgent(rumour.entry); rumour = rumour.next) {
+            last = rumour;
+        }
+        return last;
     }
 
     /** Drops all rumours when there are no peers. A member that joins later catches up by anti-entropy. */

@@ -65,6 +65,11 @@ public interface Dissemination {
         return true;
     }
 
+    /** Returns whether a quiet writer may write although others may not. False only if quiet writers alone are too many. */
+    default boolean acceptsQuietWrites() {
+        return true;
+    }
+
     /** Returns whether a gossip round may start now. A round and its responses consume send budget. */
     default boolean allowsRound() {
         return true;

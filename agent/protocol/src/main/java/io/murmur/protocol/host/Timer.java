@@ -24,6 +24,8 @@ public final class Timer {
     public static final int RELAY = 19;
     public static final int DETOURS = 20;
     public static final int HANDOVER = 21;
+    public static final int WRITE_WINDOW = 22;
+    public static final int COPY = 23;
     /** The first kind that belongs to the agent's {@link Extension}. */
     public static final int EXTENSION = 64;
 

@@ -236,6 +236,19 @@ public final class Entry implements Trie.Leaf {
         return OwnedName.isOwned(bytes, EntryLayout.HEADER_BYTES, keyLength());
     }
 
+    /** Returns the key of the entry that is encoded in a range, or null if the range cannot contain it. */
+    public static byte @Nullable [] peekKey(byte[] from, int offset, int length) {
+        int keyAt = offset + EntryLayout.HEADER_BYTES;
+        return peekLength(from, offset, length) < 0
+                ? null
+                : Arrays.copyOfRange(from, keyAt, keyAt + EntryLayout.keyLength(from, offset));
+    }
+
+    /** Returns whether the key starts with a zero byte, as all keys with a meaning to the agents do. */
+    public boolean isMarked() {
+        return bytes[EntryLayout.HEADER_BYTES] == 0;
+    }
+
     public Scope scope() {
         return EntryLayout.scope(bytes, 0);
     }
@@ -298,6 +311,22 @@ public final class Entry implements Trie.Leaf {
     /** Returns the length of the seal in bytes, 0 to {@value #SEAL_BYTES_MAX}. */
     public int sealLength() {
         return deferred == null ? EntryLayout.sealLength(bytes, 0) : deferred.bytes().length;
+    }
+
+    /** Returns whether the seal is computed on first use. */
+    public boolean hasDeferredSeal() {
+        return deferred != null;
+    }
+
+    /** Returns the encoded length without the seal. Does not force a deferred one. */
+    public int unsealedLength() {
+        return bytes.length - EntryLayout.sealLength(bytes, 0);
+    }
+
+    /** Writes the {@link #unsealedLength} bytes that encode this entry without a seal. */
+    public void encodeUnsealed(byte[] to, int offset) {
+        System.arraycopy(bytes, 0, to, offset, unsealedLength());
+        to[offset] = 0;
     }
 
     /** Returns a copy of the seal. */

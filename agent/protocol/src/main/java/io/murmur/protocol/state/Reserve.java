@@ -23,8 +23,8 @@ public record Reserve(Trie<Entry> trie, long bytes) {
 
     private static final String EXPIRY_RECORD = OwnedName.RESERVED + "ends/";
 
-    /** The prefixes of their owned names. */
-    private static final List<String> NAMES = Stream.of(
+    /** The prefixes of the names that also precede all other entries, because an operator waits for them. */
+    private static final List<String> URGENT = Stream.of(
                     "revocation/",
                     "keyring",
                     "keys",
@@ -38,12 +38,27 @@ public record Reserve(Trie<Entry> trie, long bytes) {
                     "retired/",
                     "delegation/",
                     "join-token/",
-                    "enrolled/",
-                    "tags",
-                    "presence",
-                    "gone/")
+                    "enrolled/")
             .map(name -> OwnedName.RESERVED + name)
             .toList();
+
+    /** The prefixes of their owned names. */
+    private static final List<String> NAMES = Stream.concat(
+                    URGENT.stream(), Stream.of("tags", "presence", "gone/").map(name -> OwnedName.RESERVED + name))
+            .toList();
+
+    /** Returns whether the entry of a key bypasses back-pressure and every queue. */
+    public static boolean isUrgent(byte[] key) {
+        OwnedName owned = OwnedName.read(key);
+        return owned != null
+                && owned.isReserved()
+                && URGENT.stream().anyMatch(new String(owned.name(), StandardCharsets.ISO_8859_1)::startsWith);
+    }
+
+    /** Like {@link #isUrgent(byte[])}. */
+    public static boolean isUrgent(Entry entry) {
+        return entry.isOwned() && isUrgent(entry.keyBytes());
+    }
 
     /** Returns whether an entry governs the swarm. */
     public static boolean covers(Entry entry) {

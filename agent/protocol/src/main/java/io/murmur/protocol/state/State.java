@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class State {
 
     private final Trie<Entry> trie;
+    private final Trie<Entry> marked;
     private final long watermark;
     private final Root root;
     private final long bytes;
@@ -38,6 +39,7 @@ public final class State {
 
     private State(
             Trie<Entry> trie,
+            Trie<Entry> marked,
             long watermark,
             Root root,
             long bytes,
@@ -48,6 +50,7 @@ public final class State {
             Limits limits) {
         assert tombstones >= 0 && tombstones <= trie.size() && bytes >= 0 : "entries are miscounted";
         this.trie = trie;
+        this.marked = marked;
         this.watermark = watermark;
         this.root = root;
         this.bytes = bytes;
@@ -61,6 +64,7 @@ public final class State {
     /** Returns an empty state. */
     public static State empty(Limits limits) {
         return new State(
+                Trie.empty(),
                 Trie.empty(),
                 Version.NEVER,
                 new Root(Trie.empty(), Version.NEVER),
@@ -138,6 +142,11 @@ public final class State {
     /** Returns the entries by trie position. */
     public Trie<Entry> trie() {
         return trie;
+    }
+
+    /** Returns the {@linkplain Entry#isMarked marked} entries. An index that follows these ignores ordinary writes. */
+    public Trie<Entry> marked() {
+        return marked;
     }
 
     /** Visits the entries of a scope in trie order. */
@@ -267,6 +276,7 @@ public final class State {
                 ? this
                 : new State(
                         after.trie,
+                        after.marked,
                         after.watermark,
                         after.root,
                         after.bytes,
@@ -312,8 +322,18 @@ public final class State {
         }
         Trie<Entry> changed = trie.update(fresh, List.of());
         Root after = new Root(changed, watermark);
+        Lineage longer = lineage.then(root, fresh);
         return new State(
-                changed, watermark, after, total, dead, deadBytes, reserved, lineage.then(root, fresh), limits);
+                changed, markedWith(fresh), watermark, after, total, dead, deadBytes, reserved, longer, limits);
+    }
+
+    private Trie<Entry> markedWith(List<Entry> fresh) {
+        for (Entry entry : fresh) {
+            if (entry.isMarked()) {
+                return marked.update(fresh.stream().filter(Entry::isMarked).toList(), List.of());
+            }
+        }
+        return marked;
     }
 
     private State without(List<Hash> keys, long raised) {
@@ -331,7 +351,8 @@ public final class State {
             }
         }
         Trie<Entry> changed = trie.update(List.of(), keys);
-        return new State(
-                changed, raised, new Root(changed, raised), total, dead, deadBytes, reserved, Lineage.NONE, limits);
+        Trie<Entry> index = marked.update(List.of(), keys);
+        Root after = new Root(changed, raised);
+        return new State(changed, index, raised, after, total, dead, deadBytes, reserved, Lineage.NONE, limits);
     }
 }

@@ -44,6 +44,7 @@ public final class DatagramLayout {
     static final int LEAVES = 9;
     static final int FETCH = 10;
     static final int CHUNK = 11;
+    static final int RUN = 12;
     static final int JOIN = 16;
     public static final int UPDATE = 17;
     static final int ROSTERS = 18;
@@ -65,6 +66,9 @@ public final class DatagramLayout {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle SHORTS = MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.BIG_ENDIAN);
+
+    /** A Ping and an Ack with this sequence have no root, which is costly to compute under writes. */
+    public static final int WITHOUT_ROOT = 0;
 
     private DatagramLayout() {}
 
@@ -103,7 +107,7 @@ public final class DatagramLayout {
     /** Returns whether a message of this kind carries entries or claims, and so requires {@link #UPDATES}. */
     static boolean isUpdate(int kind) {
         return switch (kind & ~TRACED) {
-            case PUSH, FRAGMENT, CHUNK, JOIN, UPDATE, KNOWN -> true;
+            case PUSH, RUN, FRAGMENT, CHUNK, JOIN, UPDATE, KNOWN -> true;
             default -> false;
         };
     }

@@ -93,6 +93,16 @@ public final class DatagramReader {
         in.reset(bytes, at, end);
         if (bytes[at] == DatagramLayout.EXTENSION) {
             decoder.skipExtension();
+        } else if (bytes[at] == DatagramLayout.RUN) {
+            Message.Push[] pushes = decoder.run();
+            for (int i = 0; pushes != null && i < pushes.length; i++) {
+                if (i > 0) {
+                    add(at + 1);
+                }
+                decoded[size - 1] = pushes[i];
+            }
+            hasDecoded = true;
+            hasUpdates = true;
         } else {
             decoded[size - 1] = decoder.next();
             hasDecoded = true;

@@ -5,6 +5,7 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Sums;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Reserve;
 import io.murmur.protocol.state.Scope;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +27,14 @@ public final class DatagramWriter {
     private boolean acceptsEntries;
     private boolean carriesEntries;
     private boolean namesEntries;
+    private boolean writesRuns;
+
+    // the last run, which is still open if it ends at the position
+    private byte[] firstSeal = EMPTY;
+    private byte[] lastSeal = EMPTY;
+    private int runAt;
+    private int hashesAt;
+    private int runEnd = -1;
 
     /**
      * Attaches {@code capacity} bytes at {@code offset}; at least the header's {@value DatagramLayout#HEADER_BYTES}.
@@ -39,6 +48,13 @@ public final class DatagramWriter {
         start = offset;
         position = offset;
         limit = offset + capacity;
+        writesRuns = false;
+    }
+
+    /** Sets whether the recipient reads a {@link SealedRun}. */
+    public DatagramWriter withRuns(boolean understood) {
+        writesRuns = understood;
+        return this;
     }
 
     /** Starts a datagram by writing its header. The root can be set later with {@link #state}. */
@@ -52,6 +68,7 @@ public final class DatagramWriter {
         root.write(bytes, start + DatagramLayout.ROOT_AT);
         position = start + DatagramLayout.HEADER_BYTES;
         needsRoot = false;
+        runEnd = -1;
         acceptsEntries = true;
         carriesEntries = false;
         namesEntries = false;
@@ -182,6 +199,11 @@ public final class DatagramWriter {
      * could not fit both.
      */
     public boolean push(int hops, Entry entry, @Nullable CreationContext context) {
+        boolean inRun = writesRuns && acceptsEntries && context == null && !Reserve.isUrgent(entry);
+        byte[] seal = inRun ? entry.seal() : EMPTY;
+        if (SealedRun.isShared(seal)) {
+            return pushInRun(Math.min(hops, 255), entry, seal);
+        }
         int length = entry.encodedLength();
         CreationContext attached = contextIfFits(3 + length, context);
         if (!acceptsEntries || !startMessage(DatagramLayout.PUSH, 3 + length, attached)) {
@@ -192,6 +214,30 @@ public final class DatagramWriter {
         entry.encode(bytes, position);
         position += length;
         trace(attached);
+        carriesEntries = true;
+        flagUpdates();
+        return true;
+    }
+
+    private boolean pushInRun(int hops, Entry entry, byte[] seal) {
+        if (runEnd == position && bytes[runAt] == (byte) hops && SealedRun.follows(lastSeal, seal)) {
+            if (remaining() < entry.unsealedLength() + SealedRun.growth(lastSeal, seal)) {
+                return false;
+            }
+        } else if (startMessage(DatagramLayout.RUN, 2 + entry.encodedLength())) {
+            SealedRun.writeHeader(hops, seal, bytes, position);
+            firstSeal = seal;
+            runAt = position;
+            hashesAt = position + SealedRun.HEADER_BYTES;
+        } else {
+            return false;
+        }
+        bytes[runAt + SealedRun.COUNT_AT]++;
+        entry.encodeUnsealed(bytes, hashesAt);
+        hashesAt += entry.unsealedLength();
+        lastSeal = seal;
+        position = SealedRun.writeHashes(firstSeal, seal, bytes, hashesAt);
+        runEnd = position;
         carriesEntries = true;
         flagUpdates();
         return true;
@@ -318,16 +364,22 @@ public final class DatagramWriter {
     }
 
     public boolean ping(int sequence, long target) {
-        if (!startMessage(DatagramLayout.PING, 12)) {
+        if (remaining() < 13 || !probe(DatagramLayout.PING, sequence)) {
             return false;
         }
-        i32(sequence);
         u64(target);
         return true;
     }
 
     public boolean ack(int sequence) {
-        return numbered(DatagramLayout.ACK, sequence);
+        return probe(DatagramLayout.ACK, sequence);
+    }
+
+    private boolean probe(int kind, int sequence) {
+        boolean needed = needsRoot;
+        boolean fits = numbered(kind, sequence);
+        needsRoot = sequence == DatagramLayout.WITHOUT_ROOT ? needed : needsRoot;
+        return fits;
     }
 
     private boolean pingRequest(int sequence, long target, Address address) {

@@ -1,6 +1,7 @@
 package io.murmur.protocol.wire;
 
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.roster.Sums;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class MessageDecoder {
     private final EntryDecoder entries;
     private final Cursor in;
+    private @Nullable Hasher hasher;
 
     MessageDecoder(EntryDecoder entries, Cursor in) {
         this.entries = entries;
@@ -38,6 +40,13 @@ final class MessageDecoder {
                 in.need(12 + Address.BYTES) ? new Message.PingRequest(in.i32(), in.u64(), in.address()) : null;
             default -> reject(Malformed.KIND);
         };
+    }
+
+    /** Decodes the {@link SealedRun} at the cursor, like {@link #next}. */
+    Message.Push @Nullable [] run() {
+        in.skip(1);
+        hasher = hasher == null ? new Hasher() : hasher;
+        return SealedRun.read(in, entries, hasher);
     }
 
     private @Nullable Message push(boolean traced) {

@@ -241,8 +241,7 @@ class SmallAgentTest {
 
         int large = swarm.join(0);
 
-        await(swarm, () -> isReady(swarm, large), () -> {});
-        assertEquals(LIMIT, count(swarm, large, "own/2/", LIMIT));
+        await(swarm, () -> isReady(swarm, large) && count(swarm, large, "own/2/", LIMIT) == LIMIT, () -> {});
         await(swarm, () -> swarm.agrees() && IntStream.range(0, 3).allMatch(index -> isReady(swarm, index)), () -> {});
         assertEquals(LIMIT, count(swarm, 0, "own/2/", LIMIT));
         assertEquals(0, count(swarm, 2, "own/0/", LIMIT));

@@ -40,6 +40,7 @@ class BackPressureTest {
                         .count(Event.WriteRejected.class, rejection -> rejection.reason() == WriteRejection.BUSY));
         assertTrue(swarm.until(swarm::agrees, 20 * SECOND));
         assertEquals(accepted.size(), swarm.agent(4).state().size());
+        assertTrue(swarm.until(swarm.agent(0)::ready, SECOND));
         assertTrue(swarm.put(0, "later", "v") instanceof Outcome.Written, "it may write again");
     }
 

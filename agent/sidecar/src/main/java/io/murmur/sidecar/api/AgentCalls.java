@@ -68,7 +68,7 @@ public final class AgentCalls {
                                 + (node.budget().swarm() == null
                                         ? "the agent's limits or memory"
                                         : "the limit that `murmur capacity` shows"));
-            case BUSY -> Problem.of(ProblemKind.BUSY, "earlier writes are waiting to be gossiped; retry later");
+            case BUSY -> Problem.of(ProblemKind.BUSY, "the other agents have yet to apply earlier writes; retry later");
             case LEAVING -> Problem.of(ProblemKind.LEAVING, "write to another agent");
             case CLOCK -> Problem.of(ProblemKind.CLOCK, node.troubles().reason(Trouble.CLOCK));
             case IDENTITY -> duplicateIdentity();

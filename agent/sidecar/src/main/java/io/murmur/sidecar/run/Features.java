@@ -92,6 +92,7 @@ import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.node.Observer;
 import io.murmur.sidecar.host.node.OverloadTrouble;
 import io.murmur.sidecar.host.node.Protocols;
+import io.murmur.sidecar.host.node.ThrottledTrouble;
 import io.murmur.sidecar.host.node.ValuesTrouble;
 import io.murmur.sidecar.host.refusal.Refusals;
 import io.murmur.sidecar.host.store.Store;
@@ -314,6 +315,7 @@ final class Features {
         add(Feature.every(1, () -> memory.check(node)));
         add(Feature.every(1, () -> ValuesTrouble.check(node)));
         add(Feature.every(1, () -> overload.tick(node.takeStallNanos())));
+        add(Feature.every(1, new ThrottledTrouble(node)::tick));
         add(Feature.every(1, () -> refusals.tick(node.view().roster())));
     }
 

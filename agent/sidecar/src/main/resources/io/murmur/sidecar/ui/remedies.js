@@ -2,6 +2,7 @@
 export const REMEDIES = {
   store: ['The disk is probably full or read-only. Free some space, and the agent will persist everything.', ['health']],
   clock: ['Correct the system clock, and keep it synchronised with a time server.', ['health']],
+  throttled: ['Look for an application at this agent that writes in a loop, or give the members more CPU.', ['health']],
   overload: ['Give the agent more CPU, or look for swapping, throttling and long garbage collections.', ['health']],
   identity: ['A data directory was copied. Stop the copy, and give it a new identity as the reason says.', ['health']],
   memory: ['Delete unneeded entries, or give all agents more memory (-Xmx in MURMUR_JAVA_OPTS).', ['list']],

@@ -148,7 +148,10 @@ class EarlierReleaseIT {
                 CommandRun.at(writer, command.split(" ", -1)).expect(0);
             }
             writer.node()
-                    .write((agent, now) -> MergingValues.of(agent).add(agent, now, "c", 3, null))
+                    .write(
+                            new byte[0],
+                            1,
+                            (agent, now) -> MergingValues.of(agent).add(agent, now, "c", 3, null))
                     .get();
             Eventually.until(() -> writer.node().view().parts().count(ValueKind.COUNTER) == 1);
             Eventually.until(() -> agents.api(0).root().equals(agents.api(1).root()));

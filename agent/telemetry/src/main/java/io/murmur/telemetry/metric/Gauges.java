@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Gauges implements AutoCloseable {
     /**
-     * One for each member status, trouble, reported dead member and tree level, one for the leader, and eight plain
+     * One for each member status, trouble, reported dead member and tree level, one for the leader, and nine plain
      * gauges.
      */
     public static final int SERIES =
-            Series.MEMBERS.size() + Series.TROUBLES.size() + AgentSnapshot.DEAD_MAX + 1 + Series.LEVELS.size() + 8;
+            Series.MEMBERS.size() + Series.TROUBLES.size() + AgentSnapshot.DEAD_MAX + 1 + Series.LEVELS.size() + 9;
 
     private final ObservableLongMeasurement entries;
     private final ObservableLongMeasurement bytes;
@@ -36,6 +36,7 @@ public final class Gauges implements AutoCloseable {
     private final ObservableLongMeasurement limit;
     private final ObservableDoubleMeasurement utilization;
     private final ObservableLongMeasurement missing;
+    private final ObservableDoubleMeasurement lag;
     private final ObservableLongMeasurement members;
     private final ObservableLongMeasurement dead;
     private final ObservableLongMeasurement leaders;
@@ -52,8 +53,8 @@ public final class Gauges implements AutoCloseable {
     private volatile int awareness;
     private volatile double clockAheadSeconds;
 
-    /** The limit on an agent's writes, the fraction of it that is used, and the large values that it lacks. */
-    public record Use(long limitBytes, double fill, int missingValues) {}
+    /** The limit on an agent's writes, the fraction of it that is used, the large values that it lacks, and its lag. */
+    public record Use(long limitBytes, double fill, int missingValues, long writeLagNanos) {}
 
     public Gauges(Meter meter) {
         entries = MurmurMetrics.stateSize(meter).buildObserver();
@@ -62,6 +63,7 @@ public final class Gauges implements AutoCloseable {
         limit = MurmurMetrics.stateLimit(meter).buildObserver();
         utilization = MurmurMetrics.stateUtilization(meter).buildObserver();
         missing = MurmurMetrics.contentMissing(meter).buildObserver();
+        lag = MurmurMetrics.stateLag(meter).buildObserver();
         members = MurmurMetrics.membershipSize(meter).buildObserver();
         dead = MurmurMetrics.memberDead(meter).buildObserver();
         leaders = MurmurMetrics.groupLeaders(meter).buildObserver();
@@ -77,6 +79,7 @@ public final class Gauges implements AutoCloseable {
                 limit,
                 utilization,
                 missing,
+                lag,
                 members,
                 dead,
                 leaders,
@@ -143,6 +146,7 @@ public final class Gauges implements AutoCloseable {
             limit.record(now.limitBytes());
             utilization.record(now.fill());
             missing.record(now.missingValues());
+            lag.record(now.writeLagNanos() / 1e9);
         }
         Supplier<Set<AgentTrouble>> known = troubleSource;
         if (known != null) {
@@ -168,6 +172,7 @@ public final class Gauges implements AutoCloseable {
                         ADMISSION,
                         PROGRAM,
                         OVERLOAD,
+                        THROTTLED,
                         BUFFERS,
                         DISCARDED,
                         HORIZON,

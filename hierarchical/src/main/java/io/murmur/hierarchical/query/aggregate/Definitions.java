@@ -52,9 +52,9 @@ public final class Definitions {
     }
 
     private void update(State state) {
-        state.trie().forEachMissing(indexed, this::remove);
-        indexed.forEachMissing(state.trie(), this::add);
-        indexed = state.trie();
+        state.marked().forEachMissing(indexed, this::remove);
+        indexed.forEachMissing(state.marked(), this::add);
+        indexed = state.marked();
     }
 
     private void remove(Entry entry) {

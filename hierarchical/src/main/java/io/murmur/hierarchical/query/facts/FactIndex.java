@@ -22,10 +22,10 @@ public final class FactIndex {
     /** Returns the facts in a state. The cost is proportional to what has changed since the last call. */
     @SuppressWarnings("ReferenceEquality") // tries and facts are immutable
     public Facts current(State state) {
-        if (decoded != state.trie()) {
-            Facts next = facts.after(decoded, state.trie());
+        if (decoded != state.marked()) {
+            Facts next = facts.after(decoded, state.marked());
             facts = next == facts ? facts : interner.intern(next);
-            decoded = state.trie();
+            decoded = state.marked();
         }
         return facts;
     }

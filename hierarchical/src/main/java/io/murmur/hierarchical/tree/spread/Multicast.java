@@ -15,6 +15,7 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Reserve;
 import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
@@ -56,6 +57,8 @@ final class Multicast {
     private final LinkedHashSet<Awaited> awaited = new LinkedHashSet<>();
     /** Null while there is nothing to send and no acknowledgement is outstanding. */
     private @Nullable MulticastQueue queue;
+    /** Null until this agent writes. */
+    private @Nullable OwnWrites written;
     /** The sequence number of the last job sent. */
     private int numbered;
 
@@ -93,14 +96,23 @@ final class Multicast {
 
     /** Multicasts an entry that this agent wrote. */
     void spread(Entry entry) {
-        Load load = load(entry, 0);
-        int top = tree.get().top();
-        if (top == 0) {
-            run(load, new Job(0, 0, 1));
-        } else {
-            climb(load, top);
+        written = written == null ? new OwnWrites() : written;
+        written.add(load(entry, 0), rate.isStreaming(), local.nowNanos());
+        if (Reserve.isUrgent(entry)) {
+            spreadWritten(written);
         }
         schedule();
+    }
+
+    private void spreadWritten(OwnWrites due) {
+        int top = tree.get().top();
+        for (Load load : due.removeAll()) {
+            if (top == 0) {
+                run(load, new Job(0, 0, 1));
+            } else {
+                climb(load, top);
+            }
+        }
     }
 
     /**
@@ -436,6 +448,9 @@ final class Multicast {
 
     void fire(long firedTurn) {
         if (firedTurn == turn) {
+            if (written != null && written.dueNanos() <= Math.max(dueNanos, local.nowNanos())) {
+                spreadWritten(written);
+            }
             dueNanos = Long.MAX_VALUE;
             if (queue != null) {
                 queue.send();
@@ -463,6 +478,9 @@ final class Multicast {
             release(queue);
         }
         long delay = queue == null ? Long.MAX_VALUE : queue.delayNanos();
+        if (written != null && written.dueNanos() != Long.MAX_VALUE) {
+            delay = Math.clamp(written.dueNanos() - local.nowNanos(), 0, delay);
+        }
         if (delay != Long.MAX_VALUE && local.nowNanos() + delay < dueNanos) {
             dueNanos = local.nowNanos() + delay;
             local.schedule(delay, Timer.token(timer, ++turn));

@@ -8,7 +8,9 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Reserve;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.Capability;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
@@ -94,6 +96,10 @@ final class MulticastQueue {
         return waiting.size() >= Math.max(settings.waitingMax(), payloadCapacity());
     }
 
+    private int capacity() {
+        return Math.max(WAITING_MAX, WAITING_INTERVALS * payloadCapacity());
+    }
+
     private int payloadCapacity() {
         return local.limiter().budget().payloadCapacity();
     }
@@ -103,8 +109,15 @@ final class MulticastQueue {
         return behind;
     }
 
-    /** Adds an entry to a batch for the target. */
+    /** Adds an entry to a batch for the target. An urgent one travels alone, and first. */
     void add(OutgoingBatch.Target target, OutgoingBatch.Load load) {
+        if (Reserve.isUrgent(load.entry()) && waiting.size() < 2 * capacity()) {
+            OutgoingBatch urgent = OutgoingBatch.urgent(target, ++sequence);
+            urgent.add(load);
+            enqueue(urgent);
+            updateBudget();
+            return;
+        }
         OutgoingBatch batch = open.get(target);
         if (batch == null || !batch.add(load)) {
             if (batch != null) {
@@ -119,11 +132,12 @@ final class MulticastQueue {
 
     /** Starts a batch, or returns null if the queue is full. */
     private @Nullable OutgoingBatch start(OutgoingBatch.Target target, OutgoingBatch.Load load) {
-        if (waiting.size() + lingering.size() >= Math.max(WAITING_MAX, WAITING_INTERVALS * payloadCapacity())) {
+        if (waiting.size() + lingering.size() >= capacity()) {
             local.observe(new SpreadEvent.Abandoned(target.to().id(), 1, load.entry()));
             return null;
         }
-        OutgoingBatch batch = new OutgoingBatch(target, ++sequence);
+        boolean inRuns = local.host().supports(target.to().address(), Capability.RUNS);
+        OutgoingBatch batch = new OutgoingBatch(target, ++sequence, inRuns);
         batch.add(load);
         open.put(target, batch);
         if (rate.isStreaming()) {

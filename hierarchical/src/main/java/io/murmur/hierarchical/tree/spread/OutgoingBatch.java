@@ -6,12 +6,13 @@ import io.murmur.hierarchical.tree.wire.SpreadMessage;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.DatagramWriter;
+import io.murmur.protocol.wire.SealedRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The entries for one agent, with their job. Ordered by descending job level, then by age. */
+/** The entries for one agent, with their job. Ordered by urgency, then by descending job level, then by age. */
 final class OutgoingBatch implements Comparable<OutgoingBatch> {
     /** The bytes available for entries in a datagram with a job. */
     private static final int CAPACITY_BYTES = 1_000;
@@ -19,6 +20,8 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
     final Target target;
     private final List<Load> loads = new ArrayList<>(1);
     private final long sequence;
+    private final boolean inRuns;
+    private boolean urgent;
     private int bytes;
     /** The job's number, the same for every attempt. */
     int number;
@@ -83,9 +86,18 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
         }
     }
 
-    OutgoingBatch(Target target, long sequence) {
+    /** @param inRuns whether the target reads runs. Another node may not, and is then offered what does not fit */
+    OutgoingBatch(Target target, long sequence, boolean inRuns) {
+        this.inRuns = inRuns;
         this.target = target;
         this.sequence = sequence;
+    }
+
+    /** Returns a batch that precedes all others. */
+    static OutgoingBatch urgent(Target target, long sequence) {
+        OutgoingBatch batch = new OutgoingBatch(target, sequence, false);
+        batch.urgent = true;
+        return batch;
     }
 
     private int level() {
@@ -108,7 +120,9 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
 
     @Override
     public int compareTo(OutgoingBatch other) {
-        int order = Integer.compare(other.level(), level());
+        int order = urgent != other.urgent
+                ? Boolean.compare(other.urgent, urgent)
+                : Integer.compare(other.level(), level());
         return order != 0 ? order : Long.compare(sequence, other.sequence);
     }
 
@@ -137,18 +151,27 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
 
     /** Adds an entry if it fits, with its expiry record unless no batch holds both. The first one always fits. */
     boolean add(Load load) {
-        int needed = Math.min(DatagramWriter.pushBytes(load.entry(), load.context()), CAPACITY_BYTES);
-        Entry record = missingRecord(load, CAPACITY_BYTES - needed);
-        needed += record == null ? 0 : DatagramWriter.pushBytes(record);
-        if (!loads.isEmpty() && bytes + needed > CAPACITY_BYTES) {
+        int alone = Math.min(DatagramWriter.pushBytes(load.entry(), load.context()), CAPACITY_BYTES);
+        Entry record = missingRecord(load, CAPACITY_BYTES - alone);
+        Load before = record == null ? null : new Load(record, null, load.hops(), null);
+        Load last = loads.isEmpty() ? null : loads.getLast();
+        int needed = before == null ? bytesAfter(last, load) : bytesAfter(last, before) + bytesAfter(before, load);
+        if (last != null && bytes + needed > CAPACITY_BYTES) {
             return false;
         }
-        if (record != null) {
-            loads.add(new Load(record, null, load.hops(), null));
+        if (before != null) {
+            loads.add(before);
         }
         loads.add(load);
         bytes += needed;
         return true;
+    }
+
+    private int bytesAfter(@Nullable Load last, Load load) {
+        if (inRuns && last != null && last.hops() == load.hops() && last.context() == null && load.context() == null) {
+            return Math.min(SealedRun.bytesAfter(last.entry(), load.entry()), CAPACITY_BYTES);
+        }
+        return Math.min(DatagramWriter.pushBytes(load.entry(), load.context()), CAPACITY_BYTES);
     }
 
     private @Nullable Entry missingRecord(Load load, int bytesMax) {
@@ -161,7 +184,7 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
 
     /** Returns whether another entry of the average size would not fit. */
     boolean isFull() {
-        return bytes + bytes / loads.size() > CAPACITY_BYTES;
+        return bytes + (inRuns ? loads.getLast().entry().unsealedLength() : bytes / loads.size()) > CAPACITY_BYTES;
     }
 
     /** Returns whether an entry fits into a datagram with a job. Larger entries are offered instead. */

@@ -17,6 +17,8 @@ final class UpdateRate {
     private static final int MEMORY_INTERVALS = 3;
     /** The relays' estimated backlog at which writes are rejected, in intervals. */
     private static final int BACKLOG_INTERVALS = 3;
+    /** Quiet writers are rejected too once the relays are saturated for this many. Noisy ones have stopped long before. */
+    private static final int SATURATED_INTERVALS = 15;
     /** An agent counts as behind for this many intervals after an overdue update, in which a probe compares roots. */
     private static final int BEHIND_INTERVALS = 10;
     /** The bytes on the wire for each byte of an entry, with the headers of its share of a datagram. */
@@ -30,6 +32,7 @@ final class UpdateRate {
     private final AgentContext local;
     private long updatesUntilNanos = Long.MIN_VALUE;
     private long backlogUntilNanos = Long.MIN_VALUE;
+    private long unsaturatedNanos;
     private long behindUntilNanos = Long.MIN_VALUE;
     private long arrivalNanos = Long.MIN_VALUE;
     private long catchingUpUntilNanos = Long.MIN_VALUE;
@@ -48,6 +51,7 @@ final class UpdateRate {
         long interval = budget.intervalNanos();
         updatesUntilNanos = filled(updatesUntilNanos, interval / SINGLE_MAX, (1 + MEMORY_INTERVALS) * interval);
         long sendingNanos = (long) (WIRE_FACTOR * relayedBytes / budget.payloadBytesMax() * interval);
+        unsaturatedNanos = isSaturated() ? unsaturatedNanos : local.nowNanos();
         backlogUntilNanos = filled(backlogUntilNanos, sendingNanos, 2 * BACKLOG_INTERVALS * interval);
     }
 
@@ -95,6 +99,11 @@ final class UpdateRate {
     /** Returns whether the relays are sending as much as their bandwidth allows. */
     boolean isSaturated() {
         return backlogUntilNanos > local.nowNanos() + BACKLOG_INTERVALS * intervalNanos();
+    }
+
+    /** Returns whether the relays stay saturated although all noisy writers have stopped. */
+    boolean isOverloaded() {
+        return isSaturated() && local.nowNanos() - unsaturatedNanos > SATURATED_INTERVALS * intervalNanos();
     }
 
     /** Returns whether all estimates have run out, so that a new instance would behave alike. */

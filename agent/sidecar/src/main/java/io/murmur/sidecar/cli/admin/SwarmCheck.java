@@ -100,6 +100,9 @@ record SwarmCheck(
             case VALUES ->
                 "values: " + member + " lacks large values, which have too few copies or are lost."
                         + " `murmur doctor` there names their keys and the remedy";
+            case THROTTLED ->
+                "throttled: an application at " + member + " writes faster than the swarm can take it, or did within"
+                        + " the last minute. Its writes wait, and those of others do not";
             case CAPACITY ->
                 "warning: " + member + " is sized for less than the swarm's capacity, and stops serving if the state"
                         + " outgrows it. Raise its heap and any limits that you have set, or lower the capacity to"

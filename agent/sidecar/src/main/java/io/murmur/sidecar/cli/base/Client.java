@@ -287,7 +287,7 @@ public final class Client {
     private byte[] requireSuccess(Response response) {
         byte[] body = read(response);
         if (response.status() >= 300) {
-            throw failure(response.status(), body);
+            throw failure(response.status(), body).withRetryAfter(response.header("Retry-After"));
         }
         return body;
     }

@@ -1,8 +1,10 @@
 package io.murmur.sidecar.cli.base;
 
 import io.murmur.sidecar.api.http.Problem;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Aborts a command with a message and an exit code. */
 public final class Failure extends RuntimeException {
@@ -24,6 +26,7 @@ public final class Failure extends RuntimeException {
 
     private final int code;
     private final String type;
+    private Duration retryAfter = Duration.ofSeconds(1);
 
     public Failure(int code, String message) {
         this(code, message, "");
@@ -75,6 +78,19 @@ public final class Failure extends RuntimeException {
     /** Returns whether the agent responded with this problem type. */
     public boolean is(String kind) {
         return type(kind).equals(type);
+    }
+
+    /** Records the header Retry-After, if it has a positive number of seconds. */
+    Failure withRetryAfter(@Nullable String header) {
+        if (header != null && header.matches("[1-9][0-9]{0,5}")) {
+            retryAfter = Duration.ofSeconds(Long.parseLong(header));
+        }
+        return this;
+    }
+
+    /** Returns how long to wait before a retry. */
+    public Duration retryAfter() {
+        return retryAfter;
     }
 
     public int code() {

@@ -12,11 +12,14 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.CodingErrorAction;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads an export, with one line in memory. */
 record ExportFile(InputFile input, FileChannel content) {
     static final String HEADER = "{\"murmurExport\":1}";
+
+    private static final Pattern END = Pattern.compile("\\{\\s*\"(records|partial)\"");
 
     /** The last line, without which an export is truncated. {@code partial} says why it may lack values. */
     record End(long records, @Nullable String partial) {}
@@ -35,7 +38,7 @@ record ExportFile(InputFile input, FileChannel content) {
             for (long count = 0; ; count++) {
                 String text = next(lines);
                 require(text.endsWith("}"), text.isEmpty() ? "the export is truncated" : "truncated, or not JSON");
-                if (text.matches("\\{\\s*\"(records|partial)\".*")) {
+                if (END.matcher(text).lookingAt()) {
                     End end = Json.readStrictly(text, End.class);
                     require(end.records == count, "records is " + end.records + ", but the file has " + count);
                     require(next(lines).isEmpty(), "the export has ended; import each file separately");

@@ -7,10 +7,13 @@ import io.murmur.protocol.state.Limits;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.feature.kv.BatchDocuments.WantedChange;
+import io.murmur.sidecar.feature.merging.MergingDocuments.WantedElement;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One record of an export. A number is a string too, because many JSON tools round 64-bit integers. */
@@ -23,6 +26,8 @@ record ExportLine(
         @Nullable String valueBase64,
         @Nullable String scope,
         @Nullable Long endsMillis) {
+    private static final Set<String> KINDS = Set.of("key", "counter", "set", "map", "maximum", "minimum");
+
     static String route(String kind) {
         return "/v1/" + (kind.equals("key") ? "entries" : (kind + "s").replace("imums", "ima"));
     }
@@ -47,16 +52,21 @@ record ExportLine(
         return new WantedChange(key, keyBase64, null, encoded, null, scope, null, ttl(), null, null, null);
     }
 
+    WantedElement wantedElement() {
+        String encoded = kind.equals("set") ? null : Encodings.base64(valueBytes());
+        return new WantedElement(Objects.requireNonNull(element), null, encoded);
+    }
+
     /** Throws an {@link IllegalArgumentException} if no agent would accept this record. */
     ExportLine checked() {
-        require(String.valueOf(kind).matches("key|counter|set|map|maximum|minimum"), "kind is missing or unknown");
+        require(KINDS.contains(String.valueOf(kind)), "kind is missing or unknown");
         require((kind.equals("set") || kind.equals("map")) == (element != null), "only sets and maps need an element");
         require(kind.equals("set") == (value == null && valueBase64 == null), "every kind but set needs a value");
         int keyLength = bytes(key, keyBase64).length;
         int valueLength = valueBytes().length;
         if (kind.equals("key")) {
             require(keyLength > 0 && keyLength <= Limits.KEY_BYTES_CEILING, "key must have 1 to 512 bytes");
-            require(scope == null || scope.matches("swarm|group"), "scope must be swarm or group");
+            require(scope == null || scope.equals("swarm") || scope.equals("group"), "scope must be swarm or group");
             long endMax = System.currentTimeMillis() + Lifetime.MILLIS_MAX;
             require(endsMillis == null || endsMillis <= endMax, "endsMillis is more than 3650 days ahead");
             return this;
@@ -65,7 +75,10 @@ record ExportLine(
         require(scope == null && endsMillis == null, "only the kind key has a scope or endsMillis");
         require(element == null || Part.isElement(element), "element must have 1 to 256 bytes");
         require(valueLength <= Limits.VALUE_BYTES_CEILING - Part.HEADER_BYTES_MAX, "value is too long for a " + kind);
-        boolean isLong = value != null && value.matches("-?[0-9]{1,19}") && new BigInteger(value).bitLength() < 64;
+        boolean isLong = element == null
+                && value != null
+                && value.matches("-?[0-9]{1,19}")
+                && new BigInteger(value).bitLength() < 64;
         require(element != null || isLong, "value must be a signed 64-bit integer");
         return this;
     }

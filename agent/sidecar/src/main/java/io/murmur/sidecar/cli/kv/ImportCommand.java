@@ -5,14 +5,17 @@ import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.InputFile;
 import io.murmur.sidecar.feature.admin.HealthDocuments.HealthDocument;
-import io.murmur.sidecar.feature.kv.BatchDocuments.ChangesDocument;
 import io.murmur.sidecar.feature.merging.CounterDocuments.AdditionDocument;
 import io.murmur.sidecar.feature.merging.CounterDocuments.CounterDocument;
 import io.murmur.sidecar.feature.merging.MergingDocuments.OfferDocument;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Arrays;
-import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -21,8 +24,13 @@ public final class ImportCommand extends TransferCommand {
     @Parameters(paramLabel = "FILE", arity = "0..1", description = "The export, or - for standard input (the default).")
     private String file = "-";
 
-    private final TreeMap<Integer, ExportLine> batch = new TreeMap<>();
-    private long records;
+    /** Sends one request at a time, which keeps the order of the lines, while the next is read. */
+    private final Executor sender =
+            Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory());
+
+    private CompletableFuture<Void> sent = CompletableFuture.completedFuture(null);
+    private ImportBatch batch = new ImportBatch();
+    private final AtomicLong records = new AtomicLong();
     private long expired;
     private int copies;
 
@@ -39,6 +47,7 @@ public final class ImportCommand extends TransferCommand {
             copies = Math.clamp(health.members(), 1, 128);
             export.read(this::add);
             flush();
+            awaitSent();
             String summary = "records imported: " + records + "; expired keys skipped: " + expired;
             warn(partial == null ? summary : summary + "; the export was partial: " + partial);
             return 0;
@@ -50,29 +59,43 @@ public final class ImportCommand extends TransferCommand {
     private void add(int number, ExportLine line) {
         if (line.endsMillis() != null && line.endsMillis() <= System.currentTimeMillis()) {
             expired++;
-        } else if (line.kind().equals("key") && line.valueBytes().length <= 4_096) { // 128 of these fit into a batch
-            batch.put(number, line);
-        } else {
+        } else if (!batch.add(number, line)) {
             flush();
-            write(number, line);
+            if (!batch.add(number, line)) {
+                start(() -> write(number, line));
+            }
         }
-        if (batch.size() == 128) {
-            flush();
-        }
-        showProgress(records);
+        showProgress(records.get());
     }
 
     private void flush() {
-        try {
-            send(api -> {
-                var changes = batch.values().stream().map(ExportLine::change).toList(); // each attempt has shorter TTLs
-                return changes.isEmpty() ? "" : api.post("/v1/entries", Json.bytes(new ChangesDocument(changes)));
-            });
-            records += batch.size();
-        } catch (Failure e) {
-            batch.forEach(this::write); // finds the line at fault, or succeeds if only the batch was
+        ImportBatch full = batch;
+        if (!full.lines().isEmpty()) {
+            batch = new ImportBatch();
+            start(() -> write(full));
         }
-        batch.clear();
+    }
+
+    private void start(Runnable request) {
+        awaitSent();
+        sent = CompletableFuture.runAsync(request, sender);
+    }
+
+    private void awaitSent() {
+        try {
+            sent.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof Failure failure ? failure : e;
+        }
+    }
+
+    private void write(ImportBatch full) {
+        try {
+            send(full::post);
+            records.addAndGet(full.lines().size());
+        } catch (Failure e) {
+            full.lines().forEach(this::write); // finds the line at fault, or succeeds if only the batch was
+        }
     }
 
     private void write(int number, ExportLine line) {
@@ -91,7 +114,7 @@ public final class ImportCommand extends TransferCommand {
             warn("not every member has confirmed the counters, so repeat this import only at this agent");
             copies = 1;
         }
-        records++;
+        records.incrementAndGet();
     }
 
     /** Writing an element again would take room, and leave a tombstone. */

@@ -12,21 +12,24 @@ import org.jspecify.annotations.Nullable;
 /** The base class of export and import, which retry under back-pressure, and show their progress. */
 abstract class TransferCommand extends ApiCommand {
     private static final long PROGRESS_NANOS = 500_000_000;
+    private static final long RETRY_NANOS = 60_000_000_000L;
 
     private @Nullable Client api;
     private long nextNanos = System.nanoTime() + PROGRESS_NANOS;
 
-    /** Repeats a request for a minute while the agent is busy. Such a request has had no effect. */
+    /** Repeats a request for a minute while the agent is busy, as often as its Retry-After allows. Such a request has had no effect. */
     <T> T send(Function<Client, T> request) {
         api = api == null ? client() : api;
-        for (long pauseMillis = 5; ; pauseMillis += 5) {
+        long startNanos = System.nanoTime();
+        while (true) {
             try {
                 return request.apply(api);
             } catch (Failure e) {
-                if (pauseMillis > 775 || !(e.is("busy") || e.is("bodies") || e.is("connections"))) {
+                boolean isBusy = e.is("busy") || e.is("bodies") || e.is("connections");
+                if (!isBusy || System.nanoTime() - startNanos + e.retryAfter().toNanos() > RETRY_NANOS) {
                     throw e;
                 }
-                LockSupport.parkNanos(pauseMillis * 1_000_000);
+                LockSupport.parkNanos(e.retryAfter().toNanos());
             }
         }
     }

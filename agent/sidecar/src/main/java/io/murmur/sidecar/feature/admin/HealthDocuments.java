@@ -26,6 +26,8 @@ public final class HealthDocuments {
      * @param progress what the agent is waiting for, while it is {@code joining}
      * @param missingValues the number of large values that it should store and lacks, including those that it is
      *     fetching; older releases omit it
+     * @param writeLagMillis how long the other agents take to apply this one's writes; absent unless it has just written
+     *     many
      */
     public record HealthDocument(
             boolean live,
@@ -39,7 +41,8 @@ public final class HealthDocuments {
             List<TroubleDocument> troubles,
             @Nullable Boolean provenSenders,
             @Nullable String progress,
-            @Nullable Integer missingValues) {
+            @Nullable Integer missingValues,
+            @Nullable Long writeLagMillis) {
         /** How {@code progress} begins once the agent has found its swarm. */
         public static final String SYNCHRONISING = "synchronising with its peers";
 

@@ -57,6 +57,7 @@ public final class HealthRoutes {
         Lifecycle stage = view.stage();
         boolean ready = stage == Lifecycle.READY && node.troubles().ready();
         boolean live = view.lifecycle() != Lifecycle.LEFT;
+        long lagMillis = node.writeLag().nanos() / 1_000_000;
         HealthDocument document = new HealthDocument(
                 live,
                 ready,
@@ -69,7 +70,8 @@ public final class HealthRoutes {
                 troubles,
                 node.config().security().envelopeMin() == Envelope.PAIRED,
                 stage == Lifecycle.JOINING ? progress(view) : null,
-                view.missing().total());
+                view.missing().total(),
+                lagMillis == 0 ? null : lagMillis);
         return ApiResponse.json((liveness ? live : ready) ? 200 : 503, document);
     }
 

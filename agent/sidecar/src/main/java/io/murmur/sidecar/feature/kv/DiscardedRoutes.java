@@ -73,7 +73,7 @@ public record DiscardedRoutes(Node node, DiscardedStore store, DiscardedWatch wa
                 values.stream().filter(value -> !isSecondBase(value)).toList();
         for (int at = 0; at < safe.size(); at += VALUES_PER_INPUT) {
             List<DiscardedValue> some = safe.subList(at, Math.min(safe.size(), at + VALUES_PER_INPUT));
-            AgentCalls.await(node.write((agent, now) -> {
+            AgentCalls.await(node.write(some.getFirst().entries().getFirst().keyBytes(), some.size(), (agent, now) -> {
                 agent.restore(
                         now,
                         some.stream()

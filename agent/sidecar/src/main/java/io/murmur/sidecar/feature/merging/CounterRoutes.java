@@ -8,6 +8,7 @@ import io.murmur.crdt.counter.AddOutcome;
 import io.murmur.crdt.counter.Counter;
 import io.murmur.crdt.counter.CounterWriter;
 import io.murmur.crdt.part.Part;
+import io.murmur.crdt.part.PartKey;
 import io.murmur.crdt.part.ValueKind;
 import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.state.Entry;
@@ -217,6 +218,8 @@ public final class CounterRoutes implements Feature {
             AddedDocument added = document(
                     name,
                     AgentCalls.await(node.write(
+                            PartKey.of(ValueKind.COUNTER, name, new byte[0]),
+                            1,
                             (agent, now) -> MergingValues.of(agent).add(agent, now, name, amount, id, firstNanos))));
             result = MergingOutcome.APPLIED;
             return added;

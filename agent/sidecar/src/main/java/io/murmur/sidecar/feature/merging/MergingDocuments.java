@@ -148,6 +148,32 @@ public final class MergingDocuments {
             String change, String field, @Nullable FieldDocument current) {}
 
     /**
+     * A batch of elements of a set, or of fields of a map.
+     *
+     * @param elements 1 to 128 different ones
+     */
+    public record ElementsDocument(List<WantedElement> elements) {}
+
+    /**
+     * An element of a set, or a field of a map with its value.
+     *
+     * @param element the element or the field
+     * @param value a field's value as text
+     * @param valueBase64 a field's value in Base64, instead of {@code value}
+     */
+    public record WantedElement(
+            String element,
+            @Nullable String value,
+            @Nullable String valueBase64) {}
+
+    /**
+     * The result of a batch of elements.
+     *
+     * @param written how many of them were absent, or had another value
+     */
+    public record ElementsWrittenDocument(int written) {}
+
+    /**
      * A maximum or a minimum.
      *
      * @param name its name

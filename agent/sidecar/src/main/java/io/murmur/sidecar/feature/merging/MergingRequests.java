@@ -120,13 +120,15 @@ public record MergingRequests(Node node, Entries entries, FeatureSignals signals
         }
     }
 
-    /** Returns the entries that a change wrote, which may be none only for the deletion of a counter. */
+    /** Returns the entries that a change wrote, which may be none only for a batch, or the deletion of a counter. */
     List<Entry> write(ValueChange change) throws ApiException {
         MergingOutcome result = MergingOutcome.REFUSED;
         try {
             AgentCalls.requireAdmitted(node);
-            ChangeOutcome outcome = AgentCalls.await(
-                    node.write((agent, now) -> MergingValues.of(agent).apply(agent, now, change)));
+            byte[] key = PartKey.of(change.kind(), change.name(), new byte[0]);
+            int size = change instanceof ValueChange.PutAll all ? all.puts().size() : 1;
+            ChangeOutcome outcome = AgentCalls.await(node.write(
+                    key, size, (agent, now) -> MergingValues.of(agent).apply(agent, now, change)));
             List<Entry> written = entriesOf(change, outcome);
             result = MergingOutcome.APPLIED;
             return written;

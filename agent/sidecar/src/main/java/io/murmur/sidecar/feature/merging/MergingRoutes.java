@@ -55,6 +55,9 @@ public record MergingRoutes(MergingRequests requests, Watches watches) implement
                         .parameters(LIMIT, AFTER, PROOF)
                         .responds(SetDocument.class)
                         .problems(WRONG_KIND),
+                new ElementBatches(requests, ValueKind.SET)
+                        .route("/v1/sets/{set}")
+                        .summary("Adds up to 128 elements to a set atomically, except those that it has."),
                 watch("/v1/sets/{set}/watch", sets, ElementChangeDocument.class)
                         .summary("Watches the changes to a set, as server-sent events."),
                 read(element, sets::get, ElementDocument.class).summary("Checks whether a set contains an element."),
@@ -76,6 +79,9 @@ public record MergingRoutes(MergingRequests requests, Watches watches) implement
                         .parameters(LIMIT, AFTER, PROOF)
                         .responds(MapDocument.class)
                         .problems(WRONG_KIND),
+                new ElementBatches(requests, ValueKind.MAP)
+                        .route("/v1/maps/{map}")
+                        .summary("Writes up to 128 fields of a map atomically, except those that have their values."),
                 watch("/v1/maps/{map}/watch", maps, FieldChangeDocument.class)
                         .summary("Watches the changes to a map, as server-sent events."),
                 read(field, maps::get, FieldDocument.class).summary("Reads a field of a map."),

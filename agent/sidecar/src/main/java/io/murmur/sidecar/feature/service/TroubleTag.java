@@ -9,6 +9,7 @@ public enum TroubleTag {
     MEMORY(Trouble.MEMORY, "murmur.memory", "full"),
     HORIZON(Trouble.HORIZON, "murmur.horizon", "short"),
     VALUES(Trouble.VALUES, "murmur.values", "missing"),
+    THROTTLED(Trouble.THROTTLED, "murmur.writes", "throttled"),
     /** Only a warning, and so no {@link Trouble}: the agent is healthy while the state fits. */
     CAPACITY(null, "murmur.capacity", "small");
 

@@ -182,7 +182,8 @@ public final class AgentTelemetry implements AgentSignals, AutoCloseable {
         telemetry.observeCapacity(() -> new Gauges.Use(
                 node.budget().writable().memoryBytesMax(),
                 node.budget().fill(),
-                node.view().missing().total()));
+                node.view().missing().total(),
+                node.writeLag().nanos()));
         telemetry.observeHorizon(() -> node.horizon().toSeconds());
         telemetry.observeSwarm(() -> {
             View view = node.view();
@@ -231,6 +232,7 @@ public final class AgentTelemetry implements AgentSignals, AutoCloseable {
         return switch (trouble) {
             case STORE -> AgentTrouble.STORE;
             case CLOCK -> AgentTrouble.CLOCK;
+            case THROTTLED -> AgentTrouble.THROTTLED;
             case OVERLOAD -> AgentTrouble.OVERLOAD;
             case IDENTITY -> AgentTrouble.IDENTITY;
             case MEMORY, RETENTION -> AgentTrouble.MEMORY;

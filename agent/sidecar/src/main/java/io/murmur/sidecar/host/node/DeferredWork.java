@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A FIFO queue of work that is deferred so that probes and elections are handled first. It advances in windows: the
  * datagrams of a window are prepared together, perhaps on another thread, and then handled in order. Greetings, and requests
- * that would wait behind a backlog, each have a queue and a time slice of their own, so that no kind holds up another. Confined to the event loop.
+ * or urgent entries that would wait behind a backlog, each have a queue and a time slice of their own, so that no kind holds up another. Confined to the event loop.
  */
 final class DeferredWork {
     /** About 5 MB of datagrams. Delayed responses slow the senders down long before this is reached. */
@@ -84,10 +84,15 @@ final class DeferredWork {
 
     /** Adds the work that handles a datagram. Returns false if there is no room. */
     boolean add(byte[] datagram, Runnable work) {
-        if ((behind || !requests.isEmpty()) && DatagramPeek.isRequest(datagram, 0, datagram.length)) {
+        if ((behind || !requests.isEmpty()) && isAwaited(datagram)) {
             return requests.size() < CAPACITY && requests.add(work);
         }
         return queue.size() < CAPACITY && queue.add(new Work(work, datagram));
+    }
+
+    private static boolean isAwaited(byte[] datagram) {
+        return DatagramPeek.isRequest(datagram, 0, datagram.length)
+                || DatagramPeek.hasUrgentEntry(datagram, 0, datagram.length);
     }
 
     /** Returns false if there is no room. */

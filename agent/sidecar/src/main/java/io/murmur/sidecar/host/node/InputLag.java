@@ -17,6 +17,9 @@ final class InputLag {
     /** A flood may keep the socket from ever being empty, and must not make all datagrams stale for ever. */
     private static final int BACKLOG_TURNS_MAX = 64;
 
+    /** An input that has waited this long in a queue counts as a stall too. Writers' windows keep the wait shorter. */
+    private static final long BACKLOG_NANOS_MIN = 2_000_000_000L;
+
     private static final long UNKNOWN = -1;
 
     private final EventLoop loop;
@@ -41,6 +44,9 @@ final class InputLag {
     /** Sets the lag of the next input. */
     void nanos(long lagNanos) {
         currentNanos = lagNanos;
+        if (lagNanos >= BACKLOG_NANOS_MIN) {
+            peakNanos.accumulateAndGet(lagNanos, Math::max);
+        }
     }
 
     /** Records that a timer is this late, and returns the lag of a datagram that is read now. */

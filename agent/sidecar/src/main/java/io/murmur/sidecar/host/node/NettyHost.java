@@ -5,6 +5,7 @@ import io.murmur.config.HeapShares;
 import io.murmur.config.TransportConfig;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Identity;
+import io.murmur.protocol.flow.WriteLag;
 import io.murmur.protocol.gossip.PublicKeyContent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Extension;
@@ -22,6 +23,7 @@ import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.Capability;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.sidecar.host.store.ContentStore;
 import io.murmur.sidecar.host.store.DiscardedStore;
@@ -97,6 +99,7 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
     private boolean writeTimeoutScheduled;
     private @Nullable Agent agent;
     private volatile long horizonNanos;
+    private volatile WriteLag writeLag = new WriteLag(0, 0);
 
     /** Binds the socket. Datagrams are ignored until {@link #start}. */
     NettyHost(
@@ -221,11 +224,11 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
         return result;
     }
 
-    /** Submits a write. The future completes once the agent has applied or rejected it. */
-    <T> void write(Command<T> write, CompletableFuture<T> outcome) {
+    /** Submits a write of some entries. The future completes once the agent has applied or rejected it. */
+    <T> void write(int lane, int entries, Command<T> write, CompletableFuture<T> outcome) {
         Agent running = running();
         traces.inputStarted();
-        writes.add(running, write, outcome, time.now(running));
+        writes.add(running, lane, entries, write, outcome, time.now(running));
         afterInput();
         scheduleWriteTimeout();
     }
@@ -408,6 +411,7 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
         protocols.publish(running);
         View now = views.publish(running, clock.getAsLong());
         horizonNanos = running.horizonNanos();
+        writeLag = running.writeLag();
         if (now != null) {
             discarded.onPublished(now.state());
         }
@@ -419,6 +423,16 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
     /** Returns the longest stall of the event loop since the last call. Thread-safe. */
     long takeStallNanos() {
         return lag.takePeakNanos();
+    }
+
+    /** Returns whether any write has had to wait since the last call. Thread-safe. */
+    boolean takeHasWaited() {
+        return writes.takeHasWaited();
+    }
+
+    /** Thread-safe. */
+    WriteLag writeLag() {
+        return writeLag;
     }
 
     /** Thread-safe. */
@@ -441,7 +455,12 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
     @Override
     public DatagramWriter borrowBuffer(Endpoint to) {
         writer.wrap(plain, Envelope.STAMP_BYTES, plain.length - Envelope.STAMP_BYTES);
-        return writer;
+        return writer.withRuns(supports(to.address(), Capability.RUNS));
+    }
+
+    @Override
+    public boolean supports(Address peer, Capability capability) {
+        return channel.has(peer, capability);
     }
 
     @Override

@@ -8,6 +8,8 @@ import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.expiry.Lifetime;
+import io.murmur.protocol.flow.Lane;
+import io.murmur.protocol.flow.WriteLag;
 import io.murmur.protocol.gossip.Convergence;
 import io.murmur.protocol.gossip.PublicKeyContent;
 import io.murmur.protocol.handover.HandedOver;
@@ -300,6 +302,16 @@ public final class Node implements AutoCloseable {
         return host.takeStallNanos();
     }
 
+    /** Returns whether any write has had to wait since the last call. */
+    boolean takeHasWaited() {
+        return host.takeHasWaited();
+    }
+
+    /** Returns how far the other agents are behind this one's writes. */
+    public WriteLag writeLag() {
+        return host.writeLag();
+    }
+
     /** Converts the agent's time to milliseconds since the Unix epoch. */
     public long wallMillis(long nanos) {
         return host.wallMillis(nanos);
@@ -494,15 +506,20 @@ public final class Node implements AutoCloseable {
         return durability.withRetry(() -> execute(bound), isLate);
     }
 
-    /** Runs a command that writes, once the agent is ready. Completes as {@code store.sync} demands. */
-    public <T> CompletableFuture<T> write(BiFunction<Agent, Long, T> command) {
+    /**
+     * Runs a command that writes some entries, once the agent is ready. Completes as {@code store.sync} demands.
+     *
+     * @param key that of the first entry, which determines the {@link Lane}
+     */
+    public <T> CompletableFuture<T> write(byte[] key, int entries, BiFunction<Agent, Long, T> command) {
         NotPersistedException rejection = durability.rejection();
         if (rejection != null) {
             return CompletableFuture.failedFuture(rejection);
         }
         CompletableFuture<T> outcome = new CompletableFuture<>();
         BiFunction<Agent, Long, T> bound = host.traces().bind(command);
-        onLoop(() -> host.write(bound::apply, outcome), outcome);
+        int lane = Lane.of(key, entries);
+        onLoop(() -> host.write(lane, entries, bound::apply, outcome), outcome);
         return outcome.thenCompose(applied -> {
             tasks.saveSoon(); // an addition to a counter may not change the view
             return durability.acknowledge(applied);

@@ -3,6 +3,7 @@ package io.murmur.sidecar.host.node;
 import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Verdict;
+import io.murmur.protocol.wire.DatagramPeek;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
 import io.murmur.sidecar.trust.security.SealVerifier;
@@ -41,7 +42,10 @@ final class SealWorker {
         List<SignedHash> signatures = new ArrayList<>();
         DatagramReader reader = tools.reader();
         for (byte[] datagram : datagrams) {
-            if (reader.read(datagram, 0, datagram.length) == null && reader.hasUpdates()) {
+            // decoding a run twice costs more than its one signature
+            if (!DatagramPeek.startsWithRun(datagram)
+                    && reader.read(datagram, 0, datagram.length) == null
+                    && reader.hasUpdates()) {
                 collect(reader, state, verifier, signatures);
             }
         }

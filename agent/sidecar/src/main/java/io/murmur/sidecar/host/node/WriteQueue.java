@@ -1,25 +1,37 @@
 package io.murmur.sidecar.host.node;
 
 import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.flow.Lane;
 import io.murmur.sidecar.host.node.NettyHost.Command;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues writes in order until the agent is ready for them. A writer is acknowledged only when its write is applied,
+ * Queues writes until the agent is ready for them. Each {@link Lane} keeps its order, and the lane that has written the
+ * fewest entries goes first. A writer is acknowledged only when its write is applied,
  * which gives backpressure without retries. The agent rejects a write that times out in the queue. Outcomes are
  * retained until {@link #removeFinished}, so that writers can read their own writes. Confined to the event loop.
  */
 final class WriteQueue {
     /** Beyond this, writes bypass the queue, and an agent that is not ready rejects them. */
-    private static final int CAPACITY = 1_024;
+    private static final int CAPACITY = 1_280;
 
     private long waitNanosMax;
-    private final Queue<Write<?>> queue = new ArrayDeque<>();
+    private final Map<Integer, Waiting> lanes = new LinkedHashMap<>();
+    private int size;
+
+    /** The position of the last write that left the queue. A lane that starts to wait gets no credit for the past. */
+    private long position;
+
+    private final AtomicBoolean hasWaited = new AtomicBoolean();
     private List<Finished<?>> finished = new ArrayList<>();
 
     WriteQueue(long waitNanosMax) {
@@ -31,7 +43,14 @@ final class WriteQueue {
         waitNanosMax = nanos;
     }
 
-    private record Write<T>(Command<T> command, CompletableFuture<T> outcome, long sinceNanos) {
+    /** The writes of one lane, and the position of the last one. */
+    private static final class Waiting {
+        final Queue<Write<?>> writes = new ArrayDeque<>();
+        long last;
+    }
+
+    /** @param position its lane's entries up to and including it, counted from when that began to wait */
+    private record Write<T>(Command<T> command, CompletableFuture<T> outcome, long position, long sinceNanos) {
         Finished<T> apply(Agent agent, long nowNanos) {
             try {
                 return new Finished<>(outcome, command.on(agent, nowNanos), null);
@@ -72,37 +91,73 @@ final class WriteQueue {
         return taken;
     }
 
-    /** Applies a write immediately, or queues it behind earlier ones. */
-    <T> void add(Agent agent, Command<T> command, CompletableFuture<T> outcome, long nowNanos) {
-        Write<T> write = new Write<>(command, outcome, nowNanos);
-        boolean waits = !queue.isEmpty() || !agent.ready();
-        if (waits && queue.size() < CAPACITY) {
-            queue.add(write);
+    /** Applies a write of some entries immediately, or queues it behind the earlier ones of its lane. */
+    <T> void add(Agent agent, int lane, int entries, Command<T> command, CompletableFuture<T> outcome, long nowNanos) {
+        boolean waits = lanes.containsKey(lane) || !agent.ready(nowNanos, lane);
+        hasWaited.compareAndSet(false, waits);
+        if (waits && size < CAPACITY) {
+            Waiting waiting = lanes.computeIfAbsent(lane, _ -> new Waiting());
+            waiting.last = Math.max(waiting.last, position) + entries;
+            waiting.writes.add(new Write<>(command, outcome, waiting.last, nowNanos));
+            size++;
         } else {
+            finished.add(new Write<>(command, outcome, position, nowNanos).apply(agent, nowNanos));
+        }
+    }
+
+    /** Applies the queued writes that the agent is ready for, and passes on those that have timed out. */
+    void drain(Agent agent, long nowNanos) {
+        for (int lane = next(agent, nowNanos); lane >= 0; lane = next(agent, nowNanos)) {
+            Queue<Write<?>> writes = Objects.requireNonNull(lanes.get(lane)).writes;
+            Write<?> write = writes.remove();
+            if (writes.isEmpty()) {
+                lanes.remove(lane);
+            }
+            size--;
+            position = Math.max(position, write.position);
             finished.add(write.apply(agent, nowNanos));
         }
     }
 
-    /** Applies queued writes while the agent is ready, and passes on those that have timed out. */
-    void drain(Agent agent, long nowNanos) {
-        while (!queue.isEmpty() && (agent.ready() || deadlineNanos() <= nowNanos)) {
-            finished.add(queue.remove().apply(agent, nowNanos));
+    /** Returns the lane whose first write is next, or -1. */
+    private int next(Agent agent, long nowNanos) {
+        int next = -1;
+        long lowest = Long.MAX_VALUE;
+        for (Map.Entry<Integer, Waiting> lane : lanes.entrySet()) {
+            Write<?> first = lane.getValue().writes.element();
+            if (first.position < lowest
+                    && (first.sinceNanos + waitNanosMax <= nowNanos || agent.ready(nowNanos, lane.getKey()))) {
+                next = lane.getKey();
+                lowest = first.position;
+            }
         }
+        return next;
     }
 
     boolean isEmpty() {
-        return queue.isEmpty();
+        return size == 0;
     }
 
     /** Returns when the oldest queued write times out. */
     long deadlineNanos() {
-        return queue.element().sinceNanos + waitNanosMax;
+        return waitNanosMax
+                + lanes.values().stream()
+                        .mapToLong(lane -> lane.writes.element().sinceNanos)
+                        .min()
+                        .orElseThrow();
+    }
+
+    /** Returns whether any write has had to wait since the last call. Thread-safe. */
+    boolean takeHasWaited() {
+        return hasWaited.getAndSet(false);
     }
 
     /** Fails all queued writes, because the agent has stopped. */
     void abandon() {
-        while (!queue.isEmpty()) {
-            queue.remove().outcome().completeExceptionally(NettyHost.notRunning());
+        for (Waiting lane : List.copyOf(lanes.values())) {
+            lane.writes.forEach(write -> write.outcome.completeExceptionally(NettyHost.notRunning()));
         }
+        lanes.clear();
+        size = 0;
     }
 }

@@ -14,7 +14,8 @@ public final class Writes {
     /** Runs a command that writes on the agent's event loop, and passes it the time in nanoseconds. */
     @FunctionalInterface
     public interface Runner {
-        <T> CompletableFuture<T> run(BiFunction<Agent, Long, T> command);
+        /** The command writes this many entries, the first of which has this key. */
+        <T> CompletableFuture<T> run(byte[] key, int entries, BiFunction<Agent, Long, T> command);
     }
 
     private final Runner runner;
@@ -36,7 +37,8 @@ public final class Writes {
     /** Writes a batch atomically, or nothing if any condition fails. No two entries may share a key and scope. */
     public CompletableFuture<BatchOutcome> write(List<GuardedDraft> guarded) {
         List<EntryDraft> drafts = guarded.stream().map(GuardedDraft::draft).toList();
-        return runner.run((agent, now) -> {
+        byte[] first = drafts.isEmpty() ? new byte[0] : drafts.getFirst().key().toArray();
+        return runner.run(first, drafts.size(), (agent, now) -> {
             for (int i = 0; i < drafts.size(); i++) {
                 EntryDraft draft = drafts.get(i);
                 guarded.get(i).condition().check(agent, draft.key().toArray(), draft.scope(), i);
@@ -52,7 +54,7 @@ public final class Writes {
 
     private CompletableFuture<Outcome> write(
             byte[] key, Scope scope, Condition condition, BiFunction<Agent, Long, Outcome> command) {
-        return runner.run((agent, now) -> {
+        return runner.run(key, 1, (agent, now) -> {
             condition.check(agent, key, scope, Condition.Unmet.ALONE);
             return command.apply(agent, now);
         });

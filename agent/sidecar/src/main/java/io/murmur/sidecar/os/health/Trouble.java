@@ -8,6 +8,8 @@ public enum Trouble {
     CLOCK(false),
     /** The agent repeatedly gets no CPU for a long time. */
     OVERLOAD(true),
+    /** Writes at this agent keep waiting for the other agents to apply the earlier ones. */
+    THROTTLED(true),
     /** Another agent has the same key pair. One of the two goes silent, and its lifecycle state makes it not ready. */
     IDENTITY(true),
     /** The agent is at or near its memory limits. */

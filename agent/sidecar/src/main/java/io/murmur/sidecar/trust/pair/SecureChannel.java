@@ -187,6 +187,13 @@ public final class SecureChannel {
         return Frame.startsWith(bytes[offset]);
     }
 
+    boolean has(Address peer, Capability capability) {
+        PairTable.Pair pair = table.at(peer);
+        return pair != null
+                ? capability.isIn(pair.capabilities)
+                : !required && capability.isIn(peers.at(peer).capabilities);
+    }
+
     boolean needsGreeting(Address peer) {
         return required && table.at(peer) == null;
     }

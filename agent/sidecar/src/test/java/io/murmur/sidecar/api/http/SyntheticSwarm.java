@@ -162,7 +162,8 @@ final class SyntheticSwarm implements AutoCloseable {
     }
 
     private HealthDocument health() {
-        return new HealthDocument(true, true, "ready", members.size(), KEYS, "", "", "ok", List.of(), true, null, 0);
+        return new HealthDocument(
+                true, true, "ready", members.size(), KEYS, "", "", "ok", List.of(), true, null, 0, null);
     }
 
     /** Starts generating changes at this rate. */

@@ -16,6 +16,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -101,6 +102,20 @@ class TransferIT {
         assertEquals("3", swarm.at(1, "counter", "get", "jobs").assertSuccess());
         swarm.awaitConvergence();
         assertEquals("3", swarm.at(0, "counter", "get", "jobs").assertSuccess());
+    }
+
+    @Test
+    void theLastLineOfAKeyOrFieldWinsWhateverItsSize() throws IOException {
+        start("{}");
+        String field = "{\"kind\":\"map\",\"key\":\"m\",\"element\":\"f\",\"value\":\"%s\"}";
+        List<String> lines = new ArrayList<>();
+        for (String value : List.of("1", "2".repeat(5_000), "3", "4")) {
+            lines.addAll(List.of(key("a", value), key("b", value), field.formatted(value), field.formatted(value)));
+        }
+        importAt(0, export(lines)).expect(0);
+        assertEquals(
+                export(List.of(field.formatted("4"), key("a", "4"), key("b", "4"))),
+                swarm.at(0, "export").expect(0));
     }
 
     @Test

@@ -34,7 +34,7 @@ class RejectedWritesIT {
     @Test
     @Timeout(30)
     void anAgentWithAFullGossipQueueRespondsBusyWithRetryAfter() throws Exception {
-        String slow = "gossip: {interval: 1d, newsInterval: 1d, hotInterval: 1d, newsMax: 2}";
+        String slow = "gossip: {interval: 1d, newsInterval: 1d, hotInterval: 1d, newsMax: 2}"; // 64 for a quiet writer
         Requests api = start(slow);
         start(slow);
         swarm.awaitMembers();
@@ -42,7 +42,7 @@ class RejectedWritesIT {
         while (api.put("/v1/entries/taken" + accepted, "1").statusCode() == 200) {
             accepted++;
         }
-        assertTrue(accepted >= 2 && accepted <= 3, accepted + " writes were accepted");
+        assertTrue(accepted >= 64 && accepted <= 65, accepted + " writes were accepted");
         String before = api.root();
         for (HttpResponse<String> rejected : List.of(
                 api.put("/v1/entries/other", "3"),

@@ -159,6 +159,12 @@ class TracedRoutesIT {
             new Call("DELETE /v1/sets/{set}/elements/{element}", "", "process", AGENTS - 1),
             new Call("PUT /v1/maps/{map}/fields/{field}", "value", "process", AGENTS - 1),
             new Call("DELETE /v1/maps/{map}/fields/{field}", "", "process", AGENTS - 1),
+            new Call("POST /v1/sets/{set}", "{\"elements\": [{\"element\": \"b\"}]}", "process", AGENTS - 1),
+            new Call(
+                    "POST /v1/maps/{map}",
+                    "{\"elements\": [{\"element\": \"b\", \"value\": \"1\"}]}",
+                    "process",
+                    AGENTS - 1),
             new Call("POST /v1/maxima/{maximum}", "{\"value\": 7}", "process", AGENTS - 1),
             new Call("POST /v1/minima/{minimum}", "{\"value\": 7}", "process", AGENTS - 1),
             new Call("POST /v1/counters/{counter}", "{\"amount\": 3}", "process", AGENTS - 1),

@@ -166,6 +166,7 @@ final class ApiModel {
     private Class<? extends ChangeOutcome> expect(ValueChange change) {
         Map<String, Bytes> fields = collections.computeIfAbsent(change.name(), _ -> new TreeMap<>());
         return switch (change) {
+            case ValueChange.PutAll _ -> throw new AssertionError("the model writes no batches");
             case ValueChange.Put put -> {
                 fields.put(put.element(), put.value());
                 yield ChangeOutcome.Written.class;

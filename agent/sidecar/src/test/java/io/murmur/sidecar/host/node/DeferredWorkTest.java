@@ -6,10 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.gossip.PublicKeyContent;
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Origin;
+import io.murmur.protocol.state.OwnedName;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.Writer;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Family;
 import io.murmur.protocol.wire.Message;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -128,6 +135,31 @@ class DeferredWorkTest {
         assertFalse(work.runSlice());
 
         assertEquals(requests, handled);
+    }
+
+    private static Message push(byte[] key) {
+        return new Message.Push(0, Entry.tombstone(new Origin(1, 1, Scope.SWARM), key, new Hasher()), null);
+    }
+
+    private static Message pushReserved(String name) {
+        byte[] reserved = (OwnedName.RESERVED + name).getBytes(StandardCharsets.UTF_8);
+        return push(OwnedName.of(List.of(new Writer(1, 2)), reserved).key());
+    }
+
+    @Test
+    void governingEntriesOvertakeOthers() {
+        List<byte[]> urgent = List.of(
+                datagram(pushReserved("revocation/a")),
+                datagram(extension(Family.SPREAD), pushReserved("keyring")),
+                datagram(pushReserved("ends/a"), pushReserved("join-token/a")));
+        List<byte[]> others = List.of(
+                datagram(pushReserved("tags")),
+                datagram(push((OwnedName.RESERVED + "revocation/a").getBytes(StandardCharsets.UTF_8))));
+        List<byte[]> handled = new ArrayList<>();
+        stall();
+        Stream.concat(others.stream(), urgent.stream()).forEach(bytes -> work.add(bytes, () -> handled.add(bytes)));
+        assertFalse(work.runSlice());
+        assertEquals(urgent, handled);
     }
 
     private Runnable slow(AtomicInteger runs) {

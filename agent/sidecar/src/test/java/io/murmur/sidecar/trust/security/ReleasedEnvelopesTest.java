@@ -48,7 +48,7 @@ class ReleasedEnvelopesTest {
         int length = receiver.seal(2, new byte[Envelope.STAMP_BYTES + 1], Envelope.STAMP_BYTES, 1, sealed);
         assertEquals(OpenResult.OPENED, receiver.open(sealed, 0, length));
         assertEquals(Capability.ALL, receiver.capabilities());
-        assertEquals("fffe", HexFormat.of().formatHex(receiver.plain(), 0, 2));
+        assertEquals("fff8", HexFormat.of().formatHex(receiver.plain(), 0, 2));
     }
 
     private OpenResult open(String hex) {

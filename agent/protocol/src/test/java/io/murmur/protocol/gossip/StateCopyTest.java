@@ -14,17 +14,22 @@ import io.murmur.protocol.state.Origin;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
+import io.murmur.protocol.testing.Datagram;
 import io.murmur.protocol.testing.Seals;
 import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.Message;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks how a new agent obtains a large state. */
-class CatchUpTest {
+class StateCopyTest {
     private static final int ENTRIES = 30_000;
     private static final long WRITTEN = Version.of(Swarm.START_NANOS / MILLI - 600_000, 0);
 
@@ -67,6 +72,45 @@ class CatchUpTest {
         assertCatchesUp(join(holders, Version.NEVER), 2 * SECOND);
         long repeated = swarm.history().events(Event.EntryIgnored.class).count();
         assertTrue(repeated < ENTRIES / 4, repeated + " entries were repeated");
+    }
+
+    private List<Message> responseTo(String hex) {
+        swarm.history().clear();
+        Message request = new Message.Extension(Bytes.of(HexFormat.of().parseHex(hex.replace(" ", ""))));
+        swarm.deliver(
+                Swarm.address(1),
+                0,
+                Datagram.from(Swarm.member(1).id(), request).encoded(),
+                0);
+        swarm.run(1);
+        return swarm.history().sendings().stream()
+                .flatMap(sending -> sending.datagram().messages().stream())
+                .toList();
+    }
+
+    @Test
+    void aSourceSortsInSlicesAndThenServesTheOldestEntriesFirst() {
+        join(2, Version.NEVER);
+        swarm.crash(2);
+        swarm.run(SECOND);
+        Message notReady = new Message.Extension(Bytes.of(HexFormat.of().parseHex("1402000000000000000000007530")));
+        for (int slice = 0; slice < ENTRIES / CopySource.SLICE; slice++) {
+            assertEquals(List.of(notReady), responseTo("14 01 00000000"));
+        }
+        List<Entry> served = responseTo("14 01 00000000").stream()
+                .flatMap(message -> message instanceof Message.Push push ? Stream.of(push.entry()) : Stream.empty())
+                .toList();
+        assertEquals(IntStream.range(0, CopyMessage.PAGE).mapToObj(this::entry).toList(), served);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"14", "14 01 00", "14 01 ffffffff", "14 03 00000000", "14 02 00000000"})
+    void aMalformedMessageIsRejected(String hex) {
+        swarm.join();
+        swarm.join(0);
+        swarm.run(SECOND);
+        assertEquals(List.of(), responseTo(hex));
+        assertEquals(1, swarm.history().count(Event.DatagramRejected.class, _ -> true));
     }
 
     @Test

@@ -1,0 +1,39 @@
+package io.murmur.protocol.flow;
+
+import java.util.Arrays;
+
+/**
+ * Lets quiet lanes write while the agent is busy. Each lane is a leaky bucket, stored as the time at which it is empty.
+ * Another bucket bounds what all lanes together write beyond the window.
+ */
+public final class Allowances {
+    /** A lane is quiet up to this many entries at once, and half as many a second. */
+    public static final int BURST = 32;
+
+    private static final long BURST_NANOS = 2_000_000_000L;
+
+    /** All lanes together get the allowance of this many. */
+    private static final int LANES_MAX = 8;
+
+    private final long[] emptyNanos = new long[Lane.COUNT];
+    private long excessEmptyNanos = Long.MIN_VALUE;
+
+    public Allowances() {
+        Arrays.fill(emptyNanos, Long.MIN_VALUE);
+    }
+
+    public boolean isQuiet(int lane, long nowNanos) {
+        return Math.max(emptyNanos[lane], excessEmptyNanos) < nowNanos + BURST_NANOS;
+    }
+
+    /** @param excess whether only its allowance has admitted the write */
+    public void charge(int lane, int entries, boolean excess, long nowNanos) {
+        long costNanos = entries * (BURST_NANOS / BURST);
+        emptyNanos[lane] = filled(emptyNanos[lane], costNanos, nowNanos);
+        excessEmptyNanos = excess ? filled(excessEmptyNanos, costNanos / LANES_MAX, nowNanos) : excessEmptyNanos;
+    }
+
+    private static long filled(long emptyNanos, long costNanos, long nowNanos) {
+        return Math.min(Math.max(emptyNanos, nowNanos) + costNanos, nowNanos + 2 * BURST_NANOS);
+    }
+}
