@@ -23,6 +23,7 @@ from measure import (
 )
 from measure.builds import Build, Unmeasured
 from measure.fleet import command as fleet
+from measure.fleet import cost
 from measure.options import positive
 from measure.table import Comparison, Sample, row
 
@@ -76,6 +77,7 @@ def figures(options: argparse.Namespace) -> dict[str, list[Measurement]]:
         ),
         "overwrites": installed("memory after overwrites", agents.overwrites),
         "writes": installed("writes by HTTP", agents.writes),
+        "writes-groups": installed("writes by HTTP, in groups of up to four", partial(agents.writes, own=agents.SMALL)),
         "telemetry": installed("writes with and without default telemetry", telemetry.writes),
         "calls": [
             Measurement(
@@ -102,7 +104,8 @@ def parser() -> argparse.ArgumentParser:
         prog="murmur measure",
         description="Measures two builds in turns, and prints their medians and ratios. A BUILD is a commit, whose "
         "packages are built once and cached, or the directory of an installation or a checkout.",
-        epilog="`murmur measure fleet` takes hundreds of real agents through faults; see its --help.",
+        epilog="`murmur measure fleet` takes hundreds of real agents through faults, and `murmur measure cost` "
+        "compares writes in warm JVMs; see their --help.",
     )
     add = parser.add_argument
     add("--build", metavar="BUILD", help="what to measure; default: the packages of this checkout")
@@ -121,6 +124,8 @@ def parser() -> argparse.ArgumentParser:
 def main() -> int:
     if sys.argv[1:2] == ["fleet"]:
         return fleet.main(sys.argv[2:])
+    if sys.argv[1:2] == ["cost"]:
+        return cost.main(sys.argv[2:], LAST_RELEASE)
     arguments = parser()
     options = arguments.parse_intermixed_args()
     known = figures(options)

@@ -2,7 +2,7 @@
 
 import shutil
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 from statistics import median
 
@@ -16,6 +16,7 @@ CONNECTIONS = 8
 """To each agent that is written to."""
 FIRST_WRITES = 10_000
 """Not scaled, because the cost of a cold agent depends on it."""
+SMALL = {"MURMUR_TREE_GROUP_MAX": "4", "MURMUR_TREE_GROUP_MIN": "2"}
 
 
 def idle(build: Build, size: int, scale: float) -> Sample:
@@ -65,23 +66,24 @@ def overwrites(build: Build, size: int, scale: float) -> Sample:
         return figures
 
 
-def writes(build: Build, size: int, scale: float) -> Sample:
-    with swarm(build, size) as agents, writing_to(agents, keys=1000) as writers:
+def writes(build: Build, size: int, scale: float, own: Mapping[str, str] | None = None) -> Sample:
+    with swarm(build, size, [own or {}] * size) as agents, writing_to(agents, keys=1000) as writers:
         started, in_first_period, cold_cpu = time.monotonic(), for_seconds(60 * scale), cpu_seconds(agents)
         cold = write_while(writers, lambda writes: writes < FIRST_WRITES)
         await_agreement(agents)
         cold_cpu = cpu_seconds(agents) - cold_cpu
         first = cold + write_while(writers, in_first_period)
+        first_seconds = time.monotonic() - started
+        await_agreement(agents)
         warm, own_cpu, cpu = time.monotonic(), time.process_time(), cpu_seconds(agents)
         count = write_while(writers, for_seconds(20 * scale))
         written, own_cpu = time.monotonic(), time.process_time() - own_cpu
-        cpu = cpu_seconds(agents) - cpu
         await_agreement(agents)
-        agreed = time.monotonic()
+        agreed, cpu = time.monotonic(), cpu_seconds(agents) - cpu
         verify(agents, writers)
         return {
             f"CPU of all for each of the first {FIRST_WRITES:,}, ms": 1000 * cold_cpu / cold,
-            f"writes a second in the first {60 * scale:g} s": first / (warm - started),
+            f"writes a second in the first {60 * scale:g} s": first / first_seconds,
             f"writes a second in the next {20 * scale:g} s": count / (written - warm),
             "CPU of all agents for each of those, ms": 1000 * cpu / max(1, count),
             "CPU of the load generator, % of a core": 100 * own_cpu / (written - warm),

@@ -180,7 +180,10 @@ class Machine:
         agents: list[Agent] = []
         for own in variables:
             agents.append(self.start(agents[:1], own))
-        wait_for("joining", lambda: all(has_joined(agent.get("health"), len(agents)) for agent in agents))
+        if group_max := int(variables[0].get("MURMUR_TREE_GROUP_MAX", 0)):
+            wait_for("splitting", lambda: all(is_in_group(agent.get("health"), group_max) for agent in agents))
+        else:
+            wait_for("joining", lambda: all(has_joined(agent.get("health"), len(agents)) for agent in agents))
         return agents
 
 
@@ -203,6 +206,10 @@ def swarm(build: Build, size: int, variables: Sequence[Mapping[str, str]] = ()) 
     """Starts agents, and waits until each is ready and knows all. `variables` has the own ones of each agent."""
     with machine(build) as host:
         yield host.start_swarm(variables or [{}] * size)
+
+
+def is_in_group(health: dict[str, Any], size_max: int) -> bool:
+    return bool(health["ready"] and 1 < health["members"] <= size_max)
 
 
 def has_joined(health: dict[str, Any], size: int) -> bool:

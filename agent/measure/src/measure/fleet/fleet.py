@@ -43,6 +43,8 @@ class Plan:
     round_trip: float = 0
     is_secure: bool = False
     """Whether the agents have the settings of `murmur init`, and enrol with one token."""
+    port_offset: int = 0
+    """Lets two fleets run at once."""
 
 
 def ip_address(agent: int) -> str:
@@ -117,7 +119,10 @@ class Fleet:
         return self.jvms[agent % self.plan.jvms]
 
     def port(self, agent: int) -> int:
-        return FIRST_PORT + agent % self.plan.jvms
+        return FIRST_PORT + self.plan.port_offset + agent % self.plan.jvms
+
+    def api(self, agent: int) -> str:
+        return f"127.0.0.1:{API_PORT + self.plan.port_offset + agent}"
 
     def advertised(self, agent: int) -> str:
         return f"{ip_address(agent)}:{relay.PORT if self.plan.round_trip else self.port(agent)}"
@@ -132,8 +137,8 @@ class Fleet:
             "agent.join": ",".join(map(self.advertised, SEEDS if self.is_founded else [agent])),
         }
         settings |= self.authority.provision(data, agent == ISSUER) if self.authority else {"security.keys": self.key}
-        if agent in SEEDS:
-            settings |= {"api.enabled": "true", "api.bind": f"127.0.0.1:{API_PORT + agent}"}
+        if agent in SEEDS or "api.enabled" in self.plan.settings:
+            settings |= {"api.enabled": "true", "api.bind": self.api(agent)}
         return {**settings, **self.plan.settings}
 
     def command(self, command: str, agent: int, then: Callable[[], object], *words: str) -> Response:
@@ -145,7 +150,7 @@ class Fleet:
         results([self.start(ISSUER)])
         if authority := self.authority:
             authority.delegate(self.data / str(ISSUER))
-            api = f"http://127.0.0.1:{API_PORT + ISSUER}"
+            api = f"http://{self.api(ISSUER)}"
             if not self.wait_for(lambda: self.states[ISSUER].ready and authority.invite(api), REQUEST_SECONDS):
                 raise Unmeasured(f"the first agent is no issuer after {REQUEST_SECONDS} s")
 
