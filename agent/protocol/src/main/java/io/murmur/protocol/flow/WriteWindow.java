@@ -65,6 +65,16 @@ public final class WriteWindow {
         return marks.isEmpty() || written - released < units || local.nowNanos() == burstNanos;
     }
 
+    /** Returns whether it awaits confirmations, and so limits the writer's rate. */
+    public boolean isPacing() {
+        return !marks.isEmpty();
+    }
+
+    /** Returns the size of some entries, in the window's units. */
+    public static int units(int entries, int bytes) {
+        return entries + bytes / UNIT_BYTES;
+    }
+
     public WriteLag lag() {
         long waitedNanos = marks.isEmpty() ? 0 : local.nowNanos() - marks.getFirst().writtenNanos;
         return isIdle() ? new WriteLag(0, unitsInitial) : new WriteLag(Math.max(delayNanos, waitedNanos), units);
@@ -83,7 +93,7 @@ public final class WriteWindow {
             releasedNanos = local.nowNanos();
             burstNanos = releasedNanos;
         }
-        written += 1 + entry.unsealedLength() / UNIT_BYTES;
+        written += units(1, entry.unsealedLength());
         if (written - marked >= units / MARKS) {
             marked = written;
             marks.add(new Mark(

@@ -92,6 +92,25 @@ class WriteWindowTest {
     }
 
     @Test
+    void theRoundTripsOfOneAgentDoNotSlowAWriter() {
+        swarm.rewriting((from, to, bytes) -> {
+            if (from != 1) {
+                return bytes;
+            }
+            swarm.deliver(Swarm.address(from), to, bytes, 180 * MILLI);
+            return Bytes.of(new byte[0]);
+        });
+        for (int step = 0; step < 200; step++) {
+            for (int i = 0; i < 20; i++) {
+                written += swarm.put(0, "noise/" + written % 500, new byte[900]) instanceof Outcome.Written ? 1 : 0;
+            }
+            swarm.run(10 * MILLI);
+            swarm.history().clear();
+        }
+        assertTrue(written > 3_500, written + " writes");
+    }
+
+    @Test
     void deadAgentsDoNotSlowAWriter() {
         IntStream.range(2, AGENTS).forEach(swarm::crash);
         assertEquals(8 * OFFERED, flood(8));
