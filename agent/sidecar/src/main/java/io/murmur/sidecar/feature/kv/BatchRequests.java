@@ -26,11 +26,15 @@ import io.murmur.sidecar.host.write.Condition;
 import io.murmur.sidecar.host.write.GuardedDraft;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Handles batch writes and bulk deletes. */
 final class BatchRequests {
     /** The maximum number of keys that one request deletes. That takes a second or two. */
     private static final int DELETED_MAX = 4_096;
+
+    /** A deletion that is slowed responds after this long, well before its client's timeout. */
+    private static final long DELETION_NANOS_MAX = TimeUnit.SECONDS.toNanos(4);
 
     private final Node node;
     private final Entries entries;
@@ -117,31 +121,40 @@ final class BatchRequests {
                 found.add(entry);
             }
         });
-        boolean more = found.size() > DELETED_MAX;
-        int deleted = delete(more ? found.subList(0, DELETED_MAX) : found, view);
+        int done = delete(found.subList(0, Math.min(found.size(), DELETED_MAX)), view);
+        boolean more = done < found.size();
         if (!more && Entries.mayLack(view, scope)) {
             throw new ApiException(
                     ProblemKind.INCOMPLETE,
                     "this agent deleted the matching keys that it had, but others may remain; repeat this at an agent that is ready");
         }
-        return ApiResponse.json(200, new DeletedDocument(deleted, more));
+        return ApiResponse.json(200, new DeletedDocument(visible(found.subList(0, done), view), more));
     }
 
-    /** Deletes entries, and returns how many of them were visible. */
+    /** Deletes entries in their order, and returns how many. It stops early if the agent is busy. */
     private int delete(List<Entry> found, View view) throws ApiException {
-        int deleted = 0;
-        for (int from = 0; from < found.size(); from += ChangeReader.CHANGES_MAX) {
-            List<Entry> batch = found.subList(from, Math.min(found.size(), from + ChangeReader.CHANGES_MAX));
+        long startNanos = System.nanoTime();
+        int done = 0;
+        while (done < found.size() && System.nanoTime() - startNanos < DELETION_NANOS_MAX) {
+            List<Entry> batch = found.subList(done, Math.min(found.size(), done + ChangeReader.CHANGES_MAX));
             try {
                 var _ = apply(batch.stream().map(BatchRequests::deletion).toList());
             } catch (ApiException e) {
-                throw deleted == 0
-                        ? e
-                        : new ApiException(e.problem().withContext(deleted + " keys were already deleted"));
+                if (done == 0) {
+                    throw e;
+                } else if (e.problem().is(ProblemKind.BUSY)) {
+                    break; // a 429 would say that the request had no effect
+                }
+                int deleted = visible(found.subList(0, done), view);
+                throw new ApiException(e.problem().withContext(deleted + " keys were already deleted"));
             }
-            deleted += (int) batch.stream().filter(view::isVisible).count();
+            done += batch.size();
         }
-        return deleted;
+        return done;
+    }
+
+    private static int visible(List<Entry> entries, View view) {
+        return (int) entries.stream().filter(view::isVisible).count();
     }
 
     private static GuardedDraft deletion(Entry entry) {

@@ -4,6 +4,7 @@ import static io.murmur.sidecar.api.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.api.http.Requests;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
@@ -54,6 +55,22 @@ class RejectedWritesIT {
         }
         assertEquals(before, api.root());
         assertEquals(404, api.get("/v1/entries/other").statusCode());
+    }
+
+    /** No write is ever sent, so the agent is busy after a batch or two. */
+    @Test
+    @Timeout(30)
+    void aDeletionByPrefixThatHasHadAnEffectIsNotRejectedAsBusy() throws Exception {
+        String slow = "gossip: {interval: 1d, newsInterval: 1d, hotInterval: 1d, newsMax: 402}";
+        Requests api = start(slow);
+        for (int i = 0; i < 400; i++) {
+            assertWritten(api.put("/v1/entries/old/" + i, "1"));
+        }
+        start(slow);
+        swarm.awaitMembers();
+        String response = api.delete("/v1/entries?prefix=old/").body();
+        int deleted = swarm.node(0).view().of(Scope.SWARM).tombstones();
+        assertEquals("{\"deleted\":" + deleted + ",\"more\":true}", response);
     }
 
     @Test
