@@ -15,7 +15,9 @@ import io.murmur.sidecar.feature.merging.MergingDocuments.ElementsDocument;
 import io.murmur.sidecar.feature.merging.MergingDocuments.ElementsWrittenDocument;
 import io.murmur.sidecar.feature.merging.MergingDocuments.WantedElement;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /** Writes batches of a set's elements, or of a map's fields. */
@@ -47,28 +49,29 @@ record ElementBatches(MergingRequests requests, ValueKind kind) {
 
     @SuppressWarnings("ConstantValue") // Jackson may leave a required field null
     private List<ValueChange.Put> read(String name, byte[] body) throws ApiException {
+        String where = "";
         try {
             List<WantedElement> wanted =
                     Json.readStrictly(body, ElementsDocument.class).elements();
             require(
-                    wanted != null
-                            && !wanted.isEmpty()
-                            && wanted.size() <= ELEMENTS_MAX
-                            && wanted.stream().noneMatch(Objects::isNull),
+                    wanted != null && !wanted.isEmpty() && wanted.size() <= ELEMENTS_MAX,
                     "elements must have 1 to " + ELEMENTS_MAX + " items");
-            require(
-                    wanted.stream().map(WantedElement::element).distinct().count() == wanted.size(),
-                    "duplicate element");
-            return wanted.stream().map(each -> put(name, each)).toList();
+            Map<String, ValueChange.Put> puts = new LinkedHashMap<>();
+            for (WantedElement each : wanted) {
+                where = "elements[" + puts.size() + "]: ";
+                ValueChange.Put put = put(name, each);
+                require(puts.putIfAbsent(put.element(), put) == null, "duplicate element");
+            }
+            return List.copyOf(puts.values());
         } catch (IllegalArgumentException e) {
-            throw ApiException.badRequest(String.valueOf(e.getMessage()));
+            throw ApiException.badRequest(where + e.getMessage());
         }
     }
 
     @SuppressWarnings("ConstantValue") // Jackson may leave a required field null
     private ValueChange.Put put(String name, WantedElement wanted) {
         require(
-                wanted.element() != null && Part.isElement(wanted.element()),
+                wanted != null && wanted.element() != null && Part.isElement(wanted.element()),
                 "an element or a field must have 1 to " + Part.ELEMENT_BYTES_MAX + " bytes of UTF-8");
         String text = wanted.value();
         String base64 = wanted.valueBase64();
