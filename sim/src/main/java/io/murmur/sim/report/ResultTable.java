@@ -57,7 +57,7 @@ public final class ResultTable {
         cutOff(List.of(result));
         FloodSummary flood = result.aftermath().flood();
         if (flood != null) {
-            row("noisy writes a second", whole(Math.round(flood.acceptedPerSecond())), "accepted");
+            row("noisy writes a second", whole(flood.acceptedPerSecond()), "accepted");
             row("longest lag in the flood", seconds(flood.lagSeconds()), "outside faults");
         }
         JobSummary jobs = result.aftermath().jobs();

@@ -1,10 +1,12 @@
 package io.murmur.crdt.part;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.protocol.flow.Lane;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
@@ -30,6 +32,18 @@ class PartsTest {
 
     private Entry entry(String keyHex, String valueHex) {
         return Entry.put(origin(Scope.SWARM), HEX.parseHex(keyHex), HEX.parseHex(valueHex), hasher);
+    }
+
+    @Test
+    void aPartHasTheLaneOfItsNameUpToTheFirstSlash() {
+        assertEquals(lane("billing", "a"), lane("billing", "b/c"));
+        assertEquals(lane("billing/open", ""), lane("billing/paid", "a"));
+        assertNotEquals(lane("billing/open", "a"), lane("shop/open", "a"));
+        assertNotEquals(lane("billing", "a"), lane("shop", "a"));
+    }
+
+    private static int lane(String name, String rest) {
+        return Lane.of(PartKey.of(ValueKind.SET, name, Swarm.bytes(rest)), 1);
     }
 
     private Origin origin(Scope scope) {

@@ -15,7 +15,10 @@ public final class Allowances {
     /** All lanes together get the allowance of this many. */
     private static final int LANES_MAX = 8;
 
-    private final long[] emptyNanos = new long[Lane.COUNT];
+    /** Lanes that are equal modulo this prime share a bucket. */
+    private static final int BUCKETS = 251;
+
+    private final long[] emptyNanos = new long[BUCKETS];
     private long excessEmptyNanos = Long.MIN_VALUE;
 
     public Allowances() {
@@ -23,13 +26,13 @@ public final class Allowances {
     }
 
     public boolean isQuiet(int lane, long nowNanos) {
-        return Math.max(emptyNanos[lane], excessEmptyNanos) < nowNanos + BURST_NANOS;
+        return Math.max(emptyNanos[lane % BUCKETS], excessEmptyNanos) < nowNanos + BURST_NANOS;
     }
 
-    /** @param excess whether only its allowance has admitted the write */
+    /** Counts a write. It is in excess if only its allowance has admitted it. */
     public void charge(int lane, int entries, boolean excess, long nowNanos) {
         long costNanos = entries * (BURST_NANOS / BURST);
-        emptyNanos[lane] = filled(emptyNanos[lane], costNanos, nowNanos);
+        emptyNanos[lane % BUCKETS] = filled(emptyNanos[lane % BUCKETS], costNanos, nowNanos);
         excessEmptyNanos = excess ? filled(excessEmptyNanos, costNanos / LANES_MAX, nowNanos) : excessEmptyNanos;
     }
 

@@ -151,6 +151,7 @@ class EarlierReleaseIT {
                     .write(
                             new byte[0],
                             1,
+                            0,
                             (agent, now) -> MergingValues.of(agent).add(agent, now, "c", 3, null))
                     .get();
             Eventually.until(() -> writer.node().view().parts().count(ValueKind.COUNTER) == 1);

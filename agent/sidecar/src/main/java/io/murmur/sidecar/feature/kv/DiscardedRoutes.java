@@ -73,15 +73,16 @@ public record DiscardedRoutes(Node node, DiscardedStore store, DiscardedWatch wa
                 values.stream().filter(value -> !isSecondBase(value)).toList();
         for (int at = 0; at < safe.size(); at += VALUES_PER_INPUT) {
             List<DiscardedValue> some = safe.subList(at, Math.min(safe.size(), at + VALUES_PER_INPUT));
-            AgentCalls.await(node.write(some.getFirst().entries().getFirst().keyBytes(), some.size(), (agent, now) -> {
-                agent.restore(
-                        now,
-                        some.stream()
-                                .filter(store::contains)
-                                .flatMap(value -> value.entries().stream())
-                                .toList());
-                return true;
-            }));
+            AgentCalls.await(node.write(
+                    some.getFirst().entries().getFirst().keyBytes(), some.size(), 0, (agent, now) -> {
+                        agent.restore(
+                                now,
+                                some.stream()
+                                        .filter(store::contains)
+                                        .flatMap(value -> value.entries().stream())
+                                        .toList());
+                        return true;
+                    }));
         }
         watch.updateHealth();
         int failed = (int) values.stream().filter(store::contains).count();

@@ -220,6 +220,7 @@ public final class CounterRoutes implements Feature {
                     AgentCalls.await(node.write(
                             PartKey.of(ValueKind.COUNTER, name, new byte[0]),
                             1,
+                            0,
                             (agent, now) -> MergingValues.of(agent).add(agent, now, name, amount, id, firstNanos))));
             result = MergingOutcome.APPLIED;
             return added;

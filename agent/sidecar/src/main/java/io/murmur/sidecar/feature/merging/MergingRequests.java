@@ -126,9 +126,17 @@ public record MergingRequests(Node node, Entries entries, FeatureSignals signals
         try {
             AgentCalls.requireAdmitted(node);
             byte[] key = PartKey.of(change.kind(), change.name(), new byte[0]);
-            int size = change instanceof ValueChange.PutAll all ? all.puts().size() : 1;
+            List<ValueChange.Put> puts = switch (change) {
+                case ValueChange.PutAll all -> all.puts();
+                case ValueChange.Put put -> List.of(put);
+                default -> List.of();
+            };
+            int bytes = puts.stream().mapToInt(put -> put.value().length()).sum();
             ChangeOutcome outcome = AgentCalls.await(node.write(
-                    key, size, (agent, now) -> MergingValues.of(agent).apply(agent, now, change)));
+                    key,
+                    Math.max(1, puts.size()),
+                    bytes,
+                    (agent, now) -> MergingValues.of(agent).apply(agent, now, change)));
             List<Entry> written = entriesOf(change, outcome);
             result = MergingOutcome.APPLIED;
             return written;

@@ -224,11 +224,11 @@ final class NettyHost implements Host, Channels.Kernel, DatagramPort.Receiver {
         return result;
     }
 
-    /** Submits a write of some entries. The future completes once the agent has applied or rejected it. */
-    <T> void write(int lane, int entries, Command<T> write, CompletableFuture<T> outcome) {
+    /** Submits a write of some units. The future completes once the agent has applied or rejected it. */
+    <T> void write(int lane, int units, Command<T> write, CompletableFuture<T> outcome) {
         Agent running = running();
         traces.inputStarted();
-        writes.add(running, lane, entries, write, outcome, time.now(running));
+        writes.add(running, lane, units, write, outcome, time.now(running));
         afterInput();
         scheduleWriteTimeout();
     }

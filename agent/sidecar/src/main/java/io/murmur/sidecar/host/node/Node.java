@@ -10,6 +10,7 @@ import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.flow.Lane;
 import io.murmur.protocol.flow.WriteLag;
+import io.murmur.protocol.flow.WriteWindow;
 import io.murmur.protocol.gossip.Convergence;
 import io.murmur.protocol.gossip.PublicKeyContent;
 import io.murmur.protocol.handover.HandedOver;
@@ -510,8 +511,9 @@ public final class Node implements AutoCloseable {
      * Runs a command that writes some entries, once the agent is ready. Completes as {@code store.sync} demands.
      *
      * @param key that of the first entry, which determines the {@link Lane}
+     * @param bytes the length of their values
      */
-    public <T> CompletableFuture<T> write(byte[] key, int entries, BiFunction<Agent, Long, T> command) {
+    public <T> CompletableFuture<T> write(byte[] key, int entries, int bytes, BiFunction<Agent, Long, T> command) {
         NotPersistedException rejection = durability.rejection();
         if (rejection != null) {
             return CompletableFuture.failedFuture(rejection);
@@ -519,7 +521,7 @@ public final class Node implements AutoCloseable {
         CompletableFuture<T> outcome = new CompletableFuture<>();
         BiFunction<Agent, Long, T> bound = host.traces().bind(command);
         int lane = Lane.of(key, entries);
-        onLoop(() -> host.write(lane, entries, bound::apply, outcome), outcome);
+        onLoop(() -> host.write(lane, WriteWindow.units(entries, bytes), bound::apply, outcome), outcome);
         return outcome.thenCompose(applied -> {
             tasks.saveSoon(); // an addition to a counter may not change the view
             return durability.acknowledge(applied);

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Queues writes until the agent is ready for them. Each {@link Lane} keeps its order, and the lane that has written the
- * fewest entries goes first. A writer is acknowledged only when its write is applied,
- * which gives backpressure without retries. The agent rejects a write that times out in the queue. Outcomes are
+ * least goes first. A writer is acknowledged only when its write is applied, which
+ * gives backpressure without retries. The agent rejects a write that times out in the queue. Outcomes are
  * retained until {@link #removeFinished}, so that writers can read their own writes. Confined to the event loop.
  */
 final class WriteQueue {
@@ -49,7 +49,7 @@ final class WriteQueue {
         long last;
     }
 
-    /** @param position its lane's entries up to and including it, counted from when that began to wait */
+    /** @param position its lane's units up to and including it, counted from when that began to wait */
     private record Write<T>(Command<T> command, CompletableFuture<T> outcome, long position, long sinceNanos) {
         Finished<T> apply(Agent agent, long nowNanos) {
             try {
@@ -91,13 +91,13 @@ final class WriteQueue {
         return taken;
     }
 
-    /** Applies a write of some entries immediately, or queues it behind the earlier ones of its lane. */
-    <T> void add(Agent agent, int lane, int entries, Command<T> command, CompletableFuture<T> outcome, long nowNanos) {
+    /** Applies a write of some units immediately, or queues it behind the earlier ones of its lane. */
+    <T> void add(Agent agent, int lane, int units, Command<T> command, CompletableFuture<T> outcome, long nowNanos) {
         boolean waits = lanes.containsKey(lane) || !agent.ready(nowNanos, lane);
         hasWaited.compareAndSet(false, waits);
         if (waits && size < CAPACITY) {
             Waiting waiting = lanes.computeIfAbsent(lane, _ -> new Waiting());
-            waiting.last = Math.max(waiting.last, position) + entries;
+            waiting.last = Math.max(waiting.last, position) + units;
             waiting.writes.add(new Write<>(command, outcome, waiting.last, nowNanos));
             size++;
         } else {

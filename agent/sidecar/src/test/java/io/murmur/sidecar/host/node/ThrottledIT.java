@@ -9,6 +9,7 @@ import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Requests;
+import io.murmur.sidecar.host.write.Condition;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.TestSwarm;
@@ -39,7 +40,7 @@ class ThrottledIT {
 
     private CompletableFuture<Outcome> write(String key) {
         byte[] bytes = key.getBytes(UTF_8);
-        return swarm.node(0).write(bytes, 1, (agent, now) -> agent.put(now, bytes, bytes, Scope.SWARM));
+        return swarm.node(0).write(bytes, 1, bytes.length, (agent, now) -> agent.put(now, bytes, bytes, Scope.SWARM));
     }
 
     private List<CompletableFuture<Outcome>> flood(String prefix, int writes) {
@@ -55,6 +56,17 @@ class ThrottledIT {
             assertInstanceOf(Outcome.Written.class, write.get());
         }
         assertTrue(noise.stream().filter(CompletableFuture::isDone).count() < 450);
+    }
+
+    @Test
+    void aSmallWriteOvertakesTheLargeOnesOfAnApplicationWithManyPrefixes() {
+        List<CompletableFuture<Outcome>> noise = IntStream.range(0, 1_200)
+                .mapToObj(i -> swarm.node(0)
+                        .writes()
+                        .put((i + "/key").getBytes(UTF_8), new byte[600], Scope.SWARM, Condition.NONE))
+                .toList();
+        assertInstanceOf(Outcome.Written.class, write("quiet/a").join());
+        assertTrue(noise.stream().filter(CompletableFuture::isDone).count() < 900);
     }
 
     @Test
