@@ -28,8 +28,11 @@ final class WriteQueue {
     private final Map<Integer, Waiting> lanes = new LinkedHashMap<>();
     private int size;
 
-    /** The position of the last write that left the queue. A lane that starts to wait gets no credit for the past. */
-    private long position;
+    /**
+     * The units that a lane would have written if all had been served evenly: the virtual time of fair queueing (Demers
+     * et al. 1989). A lane that starts to wait gets no credit for the past.
+     */
+    private double position;
 
     private final AtomicBoolean hasWaited = new AtomicBoolean();
     private List<Finished<?>> finished = new ArrayList<>();
@@ -46,11 +49,12 @@ final class WriteQueue {
     /** The writes of one lane, and the position of the last one. */
     private static final class Waiting {
         final Queue<Write<?>> writes = new ArrayDeque<>();
-        long last;
+        double last;
     }
 
     /** @param position its lane's units up to and including it, counted from when that began to wait */
-    private record Write<T>(Command<T> command, CompletableFuture<T> outcome, long position, long sinceNanos) {
+    private record Write<T>(
+            Command<T> command, CompletableFuture<T> outcome, int units, double position, long sinceNanos) {
         Finished<T> apply(Agent agent, long nowNanos) {
             try {
                 return new Finished<>(outcome, command.on(agent, nowNanos), null);
@@ -98,10 +102,10 @@ final class WriteQueue {
         if (waits && size < CAPACITY) {
             Waiting waiting = lanes.computeIfAbsent(lane, _ -> new Waiting());
             waiting.last = Math.max(waiting.last, position) + units;
-            waiting.writes.add(new Write<>(command, outcome, waiting.last, nowNanos));
+            waiting.writes.add(new Write<>(command, outcome, units, waiting.last, nowNanos));
             size++;
         } else {
-            finished.add(new Write<>(command, outcome, position, nowNanos).apply(agent, nowNanos));
+            finished.add(new Write<>(command, outcome, units, position, nowNanos).apply(agent, nowNanos));
         }
     }
 
@@ -110,11 +114,11 @@ final class WriteQueue {
         for (int lane = next(agent, nowNanos); lane >= 0; lane = next(agent, nowNanos)) {
             Queue<Write<?>> writes = Objects.requireNonNull(lanes.get(lane)).writes;
             Write<?> write = writes.remove();
+            position += (double) write.units / lanes.size();
             if (writes.isEmpty()) {
                 lanes.remove(lane);
             }
             size--;
-            position = Math.max(position, write.position);
             finished.add(write.apply(agent, nowNanos));
         }
     }
@@ -122,7 +126,7 @@ final class WriteQueue {
     /** Returns the lane whose first write is next, or -1. */
     private int next(Agent agent, long nowNanos) {
         int next = -1;
-        long lowest = Long.MAX_VALUE;
+        double lowest = Double.MAX_VALUE;
         for (Map.Entry<Integer, Waiting> lane : lanes.entrySet()) {
             Write<?> first = lane.getValue().writes.element();
             if (first.position < lowest

@@ -63,10 +63,11 @@ class ThrottledIT {
         List<CompletableFuture<Outcome>> noise = IntStream.range(0, 1_200)
                 .mapToObj(i -> swarm.node(0)
                         .writes()
-                        .put((i + "/key").getBytes(UTF_8), new byte[600], Scope.SWARM, Condition.NONE))
+                        .put((i + "/key").getBytes(UTF_8), new byte[1_000], Scope.SWARM, Condition.NONE))
                 .toList();
+        noise.get(200).join();
         assertInstanceOf(Outcome.Written.class, write("quiet/a").join());
-        assertTrue(noise.stream().filter(CompletableFuture::isDone).count() < 900);
+        assertTrue(noise.stream().filter(CompletableFuture::isDone).count() < 1_000);
     }
 
     @Test
