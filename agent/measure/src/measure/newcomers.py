@@ -29,10 +29,9 @@ def catch_up(build: Build, seals: str, scale: float) -> Sample:
         holders = host.start_swarm([variables] * 2)
         for written, count in (0, few), (few, many):
             fill(holders, range(written, count))
-            root = holders[0].get("health")["swarmRoot"]
             newcomer = host.start(holders, variables)
             started, cpu = time.monotonic(), [agent.cpu_seconds() for agent in (newcomer, *holders)]
-            wait_for("catching up", partial(has_root, newcomer, root), 600, POLL_SECONDS)
+            wait_for("catching up", partial(agree, newcomer, holders[0]), 600, POLL_SECONDS)
             figures[f"{count:,} entries, s"] = time.monotonic() - started
             figures[f"CPU of the new agent for {count:,}, s"] = newcomer.cpu_seconds() - cpu[0]
             figures[f"CPU of the others for {count:,}, s"] = sum(map(Agent.cpu_seconds, holders)) - sum(cpu[1:])
@@ -41,8 +40,9 @@ def catch_up(build: Build, seals: str, scale: float) -> Sample:
     return {**figures, "time for ten times the entries, as a multiple": ratio}
 
 
-def has_root(agent: Agent, root: str) -> bool:
-    return bool(agent.get("health")["swarmRoot"] == root)
+def agree(one: Agent, other: Agent) -> bool:
+    """An enrolment changes the root, so it cannot be read in advance."""
+    return bool(one.get("health")["swarmRoot"] == other.get("health")["swarmRoot"])
 
 
 def roll(build: Build, scale: float) -> Sample:
