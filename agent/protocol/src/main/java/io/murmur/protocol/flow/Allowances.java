@@ -15,9 +15,10 @@ public final class Allowances {
     /** All lanes together get the allowance of this many. */
     private static final int LANES_MAX = 8;
 
-    /** Lanes that are equal modulo this prime share a bucket. */
+    /** Of the lanes that are equal modulo this prime, the fullest has the bucket. The others count as empty. */
     private static final int BUCKETS = 251;
 
+    private final int[] lanes = new int[BUCKETS];
     private final long[] emptyNanos = new long[BUCKETS];
     private long excessEmptyNanos = Long.MIN_VALUE;
 
@@ -26,14 +27,22 @@ public final class Allowances {
     }
 
     public boolean isQuiet(int lane, long nowNanos) {
-        return Math.max(emptyNanos[lane % BUCKETS], excessEmptyNanos) < nowNanos + BURST_NANOS;
+        return Math.max(emptyNanos(lane), excessEmptyNanos) < nowNanos + BURST_NANOS;
     }
 
     /** Counts a write. It is in excess if only its allowance has admitted it. */
     public void charge(int lane, int entries, boolean excess, long nowNanos) {
         long costNanos = entries * (BURST_NANOS / BURST);
-        emptyNanos[lane % BUCKETS] = filled(emptyNanos[lane % BUCKETS], costNanos, nowNanos);
+        long nextNanos = filled(emptyNanos(lane), costNanos, nowNanos);
+        if (nextNanos >= emptyNanos[lane % BUCKETS]) {
+            lanes[lane % BUCKETS] = lane;
+            emptyNanos[lane % BUCKETS] = nextNanos;
+        }
         excessEmptyNanos = excess ? filled(excessEmptyNanos, costNanos / LANES_MAX, nowNanos) : excessEmptyNanos;
+    }
+
+    private long emptyNanos(int lane) {
+        return lanes[lane % BUCKETS] == lane ? emptyNanos[lane % BUCKETS] : Long.MIN_VALUE;
     }
 
     private static long filled(long emptyNanos, long costNanos, long nowNanos) {

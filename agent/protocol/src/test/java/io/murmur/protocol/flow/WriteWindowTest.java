@@ -3,6 +3,7 @@ package io.murmur.protocol.flow;
 import static io.murmur.protocol.testing.Swarm.MILLI;
 import static io.murmur.protocol.testing.Swarm.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -130,6 +131,17 @@ class WriteWindowTest {
         assertInstanceOf(Outcome.Written.class, swarm.delete(0, "quiet/key"));
         assertInstanceOf(Outcome.Written.class, swarm.put(1, "noise/key", "v"));
         assertEquals(BUSY, swarm.put(0, "noise/0", "v"));
+    }
+
+    @Test
+    void noOtherLaneIsChargedForANoisyOne() {
+        Allowances allowances = new Allowances();
+        allowances.charge(1, 1_000, false, 0);
+        for (int lane = 2; lane < 2_000; lane++) {
+            assertTrue(allowances.isQuiet(lane, 0));
+            allowances.charge(lane, 1, false, 0);
+        }
+        assertFalse(allowances.isQuiet(1, 0));
     }
 
     @Test
