@@ -102,7 +102,7 @@ public final class TraceRoutes implements Feature {
         int limit = request.number(LIMIT);
         requireBuffer();
         SpanBuffer buffer = Objects.requireNonNull(recent.current());
-        SpanReader reader = new SpanReader(request.caller().role(), true, true);
+        SpanReader reader = new SpanReader(request.caller().generalRole(), true, true);
         return ApiResponse.json(
                 200,
                 new RecentTracesDocument(buffer.traces(_ -> true).reversed().entrySet().stream()
@@ -134,7 +134,7 @@ public final class TraceRoutes implements Feature {
             throw ApiException.badRequest("a trace id has 32 hexadecimal digits");
         }
         boolean settle = request.choice(SETTLE).equals("true");
-        TraceCollector collector = collector(id, request.caller().role(), request.duration(WITHIN));
+        TraceCollector collector = collector(id, request.caller().generalRole(), request.duration(WITHIN));
         requireBuffer();
         awaitTurn();
         try {

@@ -28,6 +28,11 @@ public record Caller(String name, AccessRole role, Set<String> serves, Set<Strin
         return !serves.isEmpty() || !calls.isEmpty();
     }
 
+    /** Returns its role for everything but its services. */
+    public AccessRole generalRole() {
+        return isLimited() ? AccessRole.READ : role;
+    }
+
     public boolean mayServe(String service) {
         return !isLimited() || serves.contains(service);
     }

@@ -309,6 +309,23 @@ class TraceIT {
     }
 
     @Test
+    void aLimitedTokenSeesNoMoreThanAReader(@TempDir Path folder) throws Exception {
+        String tokens = Tokens.line("app", AccessRole.WRITE, "app".repeat(15)) + "\n"
+                + Tokens.line("worker", AccessRole.WRITE, "worker".repeat(8)) + " serve=summarise";
+        start("api: {tokens: '" + Files.writeString(folder.resolve("tokens"), tokens) + "'}");
+        String[] app = {"Authorization", "Bearer " + "app".repeat(15)};
+        String[] worker = {"Authorization", "Bearer " + "worker".repeat(8)};
+        send(swarm.agent(0), "POST", "/v1/queries/acme?within=100ms", "traceparent", PARENT, app[0], app[1]);
+
+        for (String path : List.of("/v1/traces", "/v1/traces/" + TRACE, "/v1/traces/" + TRACE + "/waterfall")) {
+            assertHas("/v1/queries/acme", send(swarm.agent(0), "GET", path, app).body());
+            HttpResponse<String> limited = send(swarm.agent(0), "GET", path, worker);
+            assertEquals(200, limited.statusCode());
+            assertFalse(limited.body().contains("/v1/queries/acme"), limited.body());
+        }
+    }
+
+    @Test
     void anAgentThatExportsOnlyMetricsKeepsSpansToo(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("otel.yaml"), "file_format: '1.2'");
         start(
