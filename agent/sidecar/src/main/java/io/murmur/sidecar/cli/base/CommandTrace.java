@@ -8,6 +8,7 @@ import io.murmur.telemetry.trace.TraceIds;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
@@ -18,6 +19,10 @@ public final class CommandTrace {
 
     /** Covers the search for agents, their responses, and the wait for a write. */
     public static final Duration FETCH_WAIT = Duration.ofSeconds(10);
+
+    // the flags of W3C Trace Context
+    private static final int SAMPLED = 1;
+    private static final int RANDOM = 2;
 
     private final Map<String, String> headers;
     private final AtomicInteger responses = new AtomicInteger();
@@ -33,8 +38,9 @@ public final class CommandTrace {
         Map<String, String> headers = new HashMap<>(TraceVariables.headers(environment));
         ThreadLocalRandom random = ThreadLocalRandom.current();
         String fresh = "00-" + TraceIds.ofCommand(random.nextLong()) + "-" + Encodings.hex(random.nextLong() | 1);
-        headers.put(
-                "traceparent", "00" + headers.getOrDefault("traceparent", fresh).substring(2, fresh.length()) + "-01");
+        String parent = headers.getOrDefault("traceparent", fresh + "-00");
+        int flags = HexFormat.fromHexDigits(parent, fresh.length() + 1, fresh.length() + 3);
+        headers.put("traceparent", "00" + parent.substring(2, fresh.length()) + "-0" + (SAMPLED | (flags & RANDOM)));
         return new CommandTrace(headers);
     }
 
@@ -72,17 +78,17 @@ public final class CommandTrace {
             }
         }
         try {
-            String response = get(client.tracedBy(null), "/" + id() + "/waterfall?settle=true");
+            String response = get(client, "/" + id() + "/waterfall?settle=true");
             WaterfallText.print(Json.read(response, WaterfallDocument.class), out);
         } catch (Failure | JsonException e) {
             out.println("murmur: cannot show the trace " + id() + ": " + e.getMessage());
         }
     }
 
-    /** Requests a path below the route of traces. */
+    /** Requests a path below the route of traces. The request joins no trace, because it would distort that. */
     public static String get(Client client, String path) {
         try {
-            return client.get("/v1/traces" + path, FETCH_WAIT);
+            return client.tracedBy(new CommandTrace(Map.of())).get("/v1/traces" + path, FETCH_WAIT);
         } catch (Failure e) {
             throw e.is("not-found") && String.valueOf(e.getMessage()).contains("no such path")
                     ? new Failure(Failure.NEGATIVE, "the agent runs release 0.6 or earlier, which keeps no traces")

@@ -47,9 +47,26 @@ final class Waterfall {
         List<AgentSpans> present = trace.agents().stream()
                 .filter(agent -> !agent.startedAfter(firstNanos))
                 .toList();
-        this.roots = SpanNode.roots(present.isEmpty() ? trace.agents() : present);
+        this.roots = withoutRepeated(SpanNode.roots(present.isEmpty() ? trace.agents() : present));
         this.startNanos = roots.getFirst().startNanos;
         this.names = trace.names();
+    }
+
+    /** A command that is forbidden over TCP repeats its request through the Unix socket. That is no failure. */
+    private static List<SpanNode> withoutRepeated(List<SpanNode> roots) {
+        Set<List<Object>> permitted = new HashSet<>();
+        List<SpanNode> kept = new ArrayList<>();
+        for (SpanNode root : roots.reversed()) {
+            List<Object> request = List.of(root.agent.id(), SpanLabels.name(root.span));
+            boolean forbidden = "status 403".equals(SpanLabels.refusal(root.span));
+            if (!forbidden) {
+                permitted.add(request);
+            }
+            if (!forbidden || !permitted.contains(request)) {
+                kept.add(root);
+            }
+        }
+        return kept.reversed();
     }
 
     /** The trace must have a span. The slowest path is shown even if it alone exceeds {@code rowsMax}. */
@@ -58,10 +75,8 @@ final class Waterfall {
     }
 
     private WaterfallDocument layOut(int rowsMax) {
-        slowest.add(Collections.max(roots, Comparator.comparingLong(root -> root.lastNanos - root.startNanos)));
-        for (SpanNode next = slowestChild(slowest.getLast()); next != null; next = slowestChild(next)) {
-            slowest.add(next);
-        }
+        slowest.addAll(slowestPath(
+                Collections.max(roots, Comparator.comparingLong(root -> root.lastNanos - root.startNanos))));
         List<SpanNode> all = new ArrayList<>(roots);
         for (int i = 0; i < all.size(); i++) {
             all.addAll(all.get(i).children);
@@ -85,6 +100,10 @@ final class Waterfall {
                 all.size() > 1 ? slowestStep() : null,
                 trace.gaps(),
                 rows);
+    }
+
+    private static List<SpanNode> slowestPath(SpanNode first) {
+        return Stream.iterate(first, Objects::nonNull, Waterfall::slowestChild).toList();
     }
 
     private static @Nullable SpanNode slowestChild(SpanNode parent) {
@@ -201,15 +220,21 @@ final class Waterfall {
     /** Names the longest stretch of the slowest path: the work of one span, or the way to the next. */
     private String slowestStep() {
         NavigableMap<Long, String> steps = new TreeMap<>();
-        for (int i = 0; i < slowest.size(); i++) {
-            SpanNode node = slowest.get(i);
+        addSteps(slowest, steps);
+        return "Slowest step: " + time(steps.lastKey()) + " "
+                + steps.lastEntry().getValue() + ".";
+    }
+
+    private void addSteps(List<SpanNode> path, Map<Long, String> steps) {
+        for (int i = 0; i < path.size(); i++) {
+            SpanNode node = path.get(i);
             String subject = SpanLabels.subject(node.span);
             String work = "in " + SpanLabels.name(node.span) + (subject == null ? "" : " " + subject) + " at "
                     + node.agent.name();
-            if (node.span.kind() == SpanKind.CLIENT && i + 1 == slowest.size()) {
+            if (node.span.kind() == SpanKind.CLIENT && i + 1 == path.size()) {
                 work += ", waiting for a response";
             }
-            SpanNode next = i + 1 < slowest.size() ? slowest.get(i + 1) : node;
+            SpanNode next = i + 1 < path.size() ? path.get(i + 1) : node;
             String sender = next.span.kind() == SpanKind.CONSUMER
                     ? names.get(String.valueOf(next.span.text(MurmurAttributes.PEER_ID)))
                     : null;
@@ -219,9 +244,18 @@ final class Waterfall {
                     : "before " + SpanLabels.name(next.span) + " at " + node.agent.name();
             steps.put(next.startNanos - node.endNanos(), way);
             steps.put(node.ownNanos(), remote && node.span.kind() == SpanKind.CLIENT ? way : work);
+            for (SpanNode child : node.children) {
+                // the path follows the child that ends last, which may have waited for a longer one
+                if (next != node && child != next && child.agent.id() == node.agent.id() && precedes(child, next)) {
+                    addSteps(slowestPath(child), steps);
+                }
+            }
         }
-        return "Slowest step: " + time(steps.lastKey()) + " "
-                + steps.lastEntry().getValue() + ".";
+    }
+
+    /** Returns whether most of a span is over when another starts. */
+    private static boolean precedes(SpanNode one, SpanNode other) {
+        return one.startNanos + one.nanos() / 2 < other.startNanos;
     }
 
     private static String time(long nanos) {

@@ -36,6 +36,17 @@ class TraceVariablesTest {
     }
 
     @Test
+    void aTracedCommandSetsTheFlagSampledAndKeepsTheFlagRandom() {
+        String ids = PARENT.substring(0, PARENT.length() - 2);
+        Map.of("00", "01", "02", "03", "03", "03", "fd", "01")
+                .forEach((given, sent) -> assertEquals(
+                        ids + sent,
+                        CommandTrace.start(Map.of("TRACEPARENT", ids + given))
+                                .headers()
+                                .get("traceparent")));
+    }
+
+    @Test
     void aMalformedStateDoesNotEndTheTrace() {
         assertEquals(Map.of("traceparent", PARENT), headers(PARENT, "a=b\r\nHost: other"));
     }

@@ -7,6 +7,7 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.roster.Zone;
+import io.murmur.schema.MurmurAttributes;
 import io.murmur.sidecar.cli.base.Output;
 import io.murmur.sidecar.cli.base.WaterfallText;
 import io.murmur.sidecar.feature.trace.TraceDocuments.SpanRowDocument;
@@ -148,6 +149,32 @@ class WaterfallProperties {
         add(0, 4, 0, "GET", SpanKind.SERVER, 300, 2);
 
         assertEquals("Slowest step: 25.0 ms in replicate at a1.", layOut(24).slowest());
+    }
+
+    @Example
+    void theSlowestStepNeedNotEndLast() {
+        add(0, 1, 0, "POST", SpanKind.SERVER, 0, 1_030);
+        add(0, 2, 1, "keys add", SpanKind.INTERNAL, 1, 1_021);
+        add(0, 3, 1, "gather", SpanKind.INTERNAL, 1_020, 4);
+
+        assertEquals("Slowest step: 1021 ms in keys add at a0.", layOut(24).slowest());
+    }
+
+    @Example
+    void aForbiddenRequestIsShownUnlessItWasRepeatedWithPermission() {
+        Map<String, Object> forbidden = Map.of(MurmurAttributes.HTTP_RESPONSE_STATUS_CODE.getKey(), 403L);
+        add(0, 1, 0, "POST", SpanKind.SERVER, 5, 1);
+        for (String name : List.of("POST", "DELETE")) {
+            Objects.requireNonNull(spans.get(0))
+                    .add(new BufferedSpan(
+                            name.length(), 0, name, SpanKind.SERVER, EPOCH, EPOCH + 1, false, forbidden, List.of()));
+        }
+
+        assertEquals(
+                List.of("DELETE status 403", "POST null"),
+                layOut(24).rows().stream()
+                        .map(row -> row.name() + " " + row.note())
+                        .toList());
     }
 
     @Example
