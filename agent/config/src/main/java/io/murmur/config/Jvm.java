@@ -60,6 +60,11 @@ final class Jvm implements Platform {
 
     /** The container image has no launcher, which would read Murmur's own variable. */
     @Override
+    public List<String> unusedSignals() {
+        return List.of("USR1", "ALRM"); // HotSpot uses USR2
+    }
+
+    @Override
     public String optionsVariable() {
         return Boolean.getBoolean("murmur.image") ? "JDK_JAVA_OPTIONS" : "MURMUR_JAVA_OPTS";
     }

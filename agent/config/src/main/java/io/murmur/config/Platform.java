@@ -37,6 +37,9 @@ public interface Platform {
     /** Empty if the collector does not report it. */
     Optional<OldGeneration> oldGeneration();
 
+    /** Returns the names of the signals that tools send, and that neither an agent nor its runtime uses. */
+    List<String> unusedSignals();
+
     /** Returns the environment variable in which users set {@code -Xmx}. */
     String optionsVariable();
 }

@@ -49,6 +49,11 @@ public final class NativePlatform implements Platform {
     }
 
     @Override
+    public List<String> unusedSignals() {
+        return List.of("USR1", "USR2", "ALRM");
+    }
+
+    @Override
     public String optionsVariable() {
         return OPTIONS_VARIABLE;
     }

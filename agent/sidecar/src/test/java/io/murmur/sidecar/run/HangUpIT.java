@@ -10,12 +10,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** SIGHUP makes an agent reload its configuration. */
+/** SIGHUP makes an agent reload its configuration, and other signals without a meaning do not end it. */
 @Timeout(180)
 class HangUpIT {
     @Test
@@ -30,6 +31,13 @@ class HangUpIT {
         Path file = Files.writeString(folder.resolve("murmur.yaml"), yaml);
         try (Program agent = Launched.start(folder, "ada", Map.of(), "--config", file.toString())) {
             agent.await("it runs", () -> agent.log().contains("API at"));
+            for (String harmless : List.of("-USR1", "-USR2", "-ALRM")) {
+                assertEquals(
+                        0,
+                        new ProcessBuilder(kill, harmless, "" + agent.pid())
+                                .start()
+                                .waitFor());
+            }
             Files.writeString(file, yaml + "log: {level: debug}\n");
             assertEquals(
                     0,

@@ -70,6 +70,9 @@ public final class AgentProcess {
      */
     public void run(Config config, Loader loader, boolean devKey) throws InterruptedException {
         Runtime.getRuntime().addShutdownHook(new Thread(this::shutDown));
+        for (String signal : Platform.CURRENT.unusedSignals()) {
+            var _ = SignalHandlers.handle(signal, () -> {}); // log rotators send these, and by default they are fatal
+        }
         HangUpHandler.handle(() -> {
             // A SIGHUP during startup is deferred until the agent runs.
             var _ = started.thenAccept(AgentProcess::reload);
