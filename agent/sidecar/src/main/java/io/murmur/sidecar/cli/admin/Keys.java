@@ -77,7 +77,7 @@ public final class Keys {
     /** Returns the development key's file, creating it if necessary. */
     static Path devKeyFile() throws IOException {
         // The JDK derives user.home from the account and ignores HOME.
-        Path file = devKeyFile(System.getenv().getOrDefault("HOME", ""), System.getProperty("user.home"));
+        Path file = devKeyFile(InputFile.home().toString(), System.getProperty("user.home"));
         createDevKey(file);
         return file;
     }

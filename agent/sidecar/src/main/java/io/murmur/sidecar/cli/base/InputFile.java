@@ -42,7 +42,13 @@ public record InputFile(String name) {
 
     /** Returns the user's home directory. */
     public static Path home() {
-        return Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home")));
+        String home = System.getenv().getOrDefault("HOME", "");
+        Path ofAccount = Path.of(System.getProperty("user.home")); // "?" for a user without an account
+        if (home.isEmpty() && !ofAccount.isAbsolute()) {
+            throw new Failure(
+                    Failure.MISUSE, "this user has no home directory: set HOME, or name the path with an option");
+        }
+        return home.isEmpty() ? ofAccount : Path.of(home);
     }
 
     /** Converts an argument. Shells leave the tilde in {@code --dir=~/swarm}, so it is expanded unless that path exists. */

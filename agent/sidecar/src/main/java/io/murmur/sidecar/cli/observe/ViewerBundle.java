@@ -1,6 +1,7 @@
 package io.murmur.sidecar.cli.observe;
 
 import io.murmur.disk.DurableFiles;
+import io.murmur.sidecar.cli.base.InputFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,9 +61,8 @@ final class ViewerBundle {
     }
 
     private static Path cache() {
-        String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
         String given = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
-        return (given.isEmpty() ? Path.of(home, ".cache") : Path.of(given)).resolve("murmur");
+        return (given.isEmpty() ? InputFile.home().resolve(".cache") : Path.of(given)).resolve("murmur");
     }
 
     private static String hash(Path sources) throws IOException {
