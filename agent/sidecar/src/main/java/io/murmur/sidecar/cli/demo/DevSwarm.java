@@ -4,8 +4,10 @@ import io.murmur.config.ConfigReader;
 import io.murmur.config.Destinations;
 import io.murmur.config.HostPort;
 import io.murmur.config.text.ConfigException;
+import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.identity.Passport;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.CommandTrace;
@@ -18,6 +20,7 @@ import io.murmur.sidecar.feature.ledger.LedgerDocuments.TransactionResultDocumen
 import io.murmur.sidecar.feature.service.ServiceDocuments.InstancesDocument;
 import io.murmur.sidecar.feature.service.ServiceDocuments.RegistrationDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.VotersDocument;
+import io.murmur.sidecar.host.write.Condition;
 import io.murmur.sidecar.os.transport.Addresses;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.trust.authority.Authority;
@@ -150,6 +153,10 @@ final class DevSwarm implements AutoCloseable {
                 agents.running().stream().map(DevSwarm::describe).toList();
         waitingFor = "a traced write";
         TracedWrite write = tracedWrite(agents.running().getFirst());
+        awaitEach(
+                "the traced write",
+                agent -> !client(agent).get(Client.entry(TRACED_KEY)).isEmpty());
+        awaitEach("its deletion", DevSwarm::deleteTracedKey);
         waitingFor = "the first metrics and spans";
         List<String> ids = described.stream().map(AgentDocument::id).toList();
         return new SwarmDocument(
@@ -167,6 +174,15 @@ final class DevSwarm implements AutoCloseable {
         Instant start = Instant.now();
         client(agent).tracedBy(trace).put(Client.entry(TRACED_KEY), bytes(trace.id()));
         return new TracedWrite(trace.id(), span, start, Instant.now(), address(agent) + "/ui/#/traces/" + trace.id());
+    }
+
+    /** A new swarm has no keys. */
+    private static boolean deleteTracedKey(Sidecar agent) {
+        return agent.node()
+                        .writes()
+                        .delete(bytes(TRACED_KEY), Scope.SWARM, Condition.NONE)
+                        .join()
+                instanceof Outcome.Written;
     }
 
     private Path authorityFile() {
