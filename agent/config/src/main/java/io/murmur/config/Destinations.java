@@ -96,6 +96,10 @@ public record Destinations(
                 ignored.put(name, "telemetry.endpoint takes precedence, and uses OTLP over HTTP");
             }
         });
+        for (String signal : OtelVariables.SIGNALS) { // an application's debugging must not end the agent's export
+            variables.computeIfPresent(
+                    exporter(signal), (_, given) -> given.contains("console") ? given + ",otlp" : given);
+        }
         variables.put(OTLP + "ENDPOINT", endpoint.replaceFirst("/+$", ""));
     }
 

@@ -221,7 +221,7 @@ class OtelVariablesTest {
             prometheus,console| OTEL_METRICS_EXPORTER |                                    | metrics to the console, metrics at localhost:9464
             otlp,console      | OTEL_TRACES_EXPORTER  | OTEL_EXPORTER_OTLP_ENDPOINT=vendor | traces to the console
             console           | OTEL_TRACES_EXPORTER  | OTEL_SDK_DISABLED=true             | nothing
-            console           | OTEL_LOGS_EXPORTER    | MURMUR_TELEMETRY_ENDPOINT=http://localhost | traces to http://localhost, metrics to http://localhost, logs to the console
+            console           | OTEL_LOGS_EXPORTER    | MURMUR_TELEMETRY_ENDPOINT=http://localhost | traces to http://localhost, metrics to http://localhost, logs to http://localhost, logs to the console
             """)
     void theConsoleIsADestinationAloneOrBesideOthers(String value, String name, @Nullable String other, String exports)
             throws Exception {
