@@ -97,7 +97,9 @@ final class TreeChanges {
     private void onGroupResponse(TreeMessage.GroupResponse response, long from, Reply reply) {
         reply.flush();
         groups.heardFrom(from, response.group());
-        if (duties != null || groups.losses() != null || !AwaitedMembers.list(local).isEmpty()) {
+        if (duties != null
+                || groups.losses() != null
+                || !AwaitedMembers.list(local).isEmpty()) {
             groups.absences().onResponse(response, from, reply.to());
         }
         for (LeaderChecks.Claim claim : groups.onResponse(response, from)) {

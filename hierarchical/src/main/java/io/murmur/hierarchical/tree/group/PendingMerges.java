@@ -44,7 +44,9 @@ public final class PendingMerges {
                 pending.remove(each); // it has missed the order, or this agent has not led meanwhile
             } else if (ageNanos > settings.vanishedNanos() + local.patienceNanos()) {
                 pending.remove(each);
-                groups.absences().losses().record(new Loss(group, Loss.State.SILENT, local.wallMillis(), each.group.node(0)));
+                groups.absences()
+                        .losses()
+                        .record(new Loss(group, Loss.State.SILENT, local.wallMillis(), each.group.node(0)));
             } else {
                 each.group.nodes().forEach(this::request);
                 if (ageNanos > settings.reportNanos()) {
