@@ -116,7 +116,7 @@ class TourTest(WorkspaceTest):
                     merged[name] = merged.get(name, {}) | section if isinstance(section, dict) else section
             command = re.sub(r" -c \S+", "", command) + " -c /dev/stdin --print-config"
             sections = yaml.safe_load(run("bash", "-c", command, env=self.env, stdin=json.dumps(merged)))
-            top = {"ephemeral": sections.pop("ephemeral")}
+            top = {"ephemeral": sections.pop("ephemeral", False)}
             return top | {f"{name}.{key}": value for name, each in sections.items() for key, value in each.items()}
 
         defaults = settings("murmur agent")

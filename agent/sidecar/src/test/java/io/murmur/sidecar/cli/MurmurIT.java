@@ -348,8 +348,9 @@ class MurmurIT {
 
     @Test
     void agentPrintsAndAcceptsTheDefaultConfiguration() {
-        assertContains(
-                "newsInterval: 5ms", CommandRun.of("agent", "--print-config").expect(0));
+        String printed = CommandRun.of("agent", "--print-config").expect(0);
+        assertContains("newsInterval: 5ms", printed);
+        assertTrue(printed.lines().noneMatch(line -> line.matches("\\w+: .*")), "it has only sections");
         assertContains("is valid", CommandRun.of("agent", "--check-config").expect(0));
     }
 

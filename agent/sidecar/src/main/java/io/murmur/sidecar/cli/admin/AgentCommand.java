@@ -252,7 +252,9 @@ public final class AgentCommand implements Callable<Integer> {
             if (file != null) { // the template has no place for a misspelt setting
                 var _ = ConfigReader.read(file.toString(), document, options, System.getenv());
             }
-            String template = ConfigTemplate.with(document, values);
+            // scripts may take every top-level key for a section
+            String template =
+                    ConfigTemplate.with(document, values).replace("\nephemeral: false\n", "\n# ephemeral: false\n");
             String printed = template.replaceFirst("(?m)^(  endpoint: .https?://)[^/\\n]*@", "$1");
             if (!printed.equals(template)) {
                 spec.commandLine().getErr().println("murmur: omitting the user and password of telemetry.endpoint");
