@@ -66,6 +66,10 @@ public final class ContentIndex {
     private long recheckedNanos;
     private long progressNanos;
     private long reunionNanos;
+
+    /** From this time on the agent counts as alone, unless it has a peer again. */
+    private long aloneNanos = Long.MIN_VALUE;
+
     private long evictedNanos = Long.MIN_VALUE;
     private boolean reviewing;
 
@@ -390,7 +394,10 @@ public final class ContentIndex {
     }
 
     private void reviewReadiness() {
-        boolean alone = local.peers() == 0 && !gossip.extension().hasOtherGroups();
+        if (local.peers() > 0 || gossip.extension().hasOtherGroups()) {
+            aloneNanos = local.nowNanos() + STALL_NANOS; // the last member of a merging group briefly has no peers
+        }
+        boolean alone = local.nowNanos() >= aloneNanos;
         boolean reunites =
                 local.nowNanos() < reunionNanos && !gossip.extension().allGroupsReachable();
         if (!gossip.sync().isSynchronised() || (reunites && !alone)) {
