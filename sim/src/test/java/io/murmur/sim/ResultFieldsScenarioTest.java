@@ -37,6 +37,7 @@ class ResultFieldsScenarioTest {
             "availability",
             "coverage",
             "cutOff",
+            "flood",
             "jobs",
             "operations",
             "footprints",
@@ -98,6 +99,7 @@ class ResultFieldsScenarioTest {
         collect("", result("--scenario", tree, "--tracing", "counted"), written);
         collect("", result("--agents", "20", "--runs", "2", "--tracing", "all"), written);
         collect("", result("--scenario", "jobs"), written);
+        collect("", result("--scenario", "tree-flood"), written);
         collect(
                 "",
                 result("--agents", "20", "--with", "timing=network,machines.agents=10,workload.from=5,workload.to=5"),
