@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A local entry that stands for all earlier ones. Half of a few random agents, its witnesses, must confirm that they have
- * it. A request is a Want for its end, which only an agent that has it answers. A Ping, which bypasses any backlog, tells
- * a witness that is behind from one that is unreachable.
+ * it. A request is a Want for its end, to which only an agent that has it responds. A Ping, which bypasses any backlog,
+ * distinguishes a witness that is behind from one that is unreachable.
  */
 final class Mark {
     private static final int WITNESSES = 3;
