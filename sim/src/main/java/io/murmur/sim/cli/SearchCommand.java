@@ -104,6 +104,9 @@ final class SearchCommand implements Callable<Integer> {
     @Option(names = "--floods", description = "Draws only small swarms with noisy applications and too little CPU.")
     boolean floods;
 
+    @Option(names = "--rotations", description = "Draws only small swarms whose key is rotated amid faults.")
+    boolean rotations;
+
     @Option(
             names = "--config",
             paramLabel = "FILE",
@@ -215,12 +218,15 @@ final class SearchCommand implements Callable<Integer> {
         require(
                 !floods || (!jobs && !data && !deep && !late && config == null),
                 "--floods excludes --jobs, --data, --deep, --late and --config");
+        require(
+                !rotations || (!floods && !jobs && !data && !deep && !late && config == null),
+                "--rotations excludes --floods, --jobs, --data, --deep, --late and --config");
         if (config == null) {
             // a program may need more room than those agents have
-            boolean mixed = !data && !deep && !jobs && !floods && program.type == null;
+            boolean mixed = !data && !deep && !jobs && !floods && !rotations && program.type == null;
             return mixed
-                    ? new Space(agentsMin, agentsMax, null, late, null, null, null, null, null, overrides)
-                    : new Space(agentsMin, agentsMax, null, late, data, deep, jobs, floods, null, overrides);
+                    ? new Space(agentsMin, agentsMax, null, late, null, null, null, null, null, null, overrides)
+                    : new Space(agentsMin, agentsMax, null, late, data, deep, jobs, floods, rotations, null, overrides);
         }
         try {
             Config read = ConfigReader.read(config, Map.of(), Map.of());
@@ -236,7 +242,17 @@ final class SearchCommand implements Callable<Integer> {
             }
             require(!late || read.hierarchical(), "--late draws only trees, but --config has a flat swarm");
             return new Space(
-                    agentsMin, agentsMax, read.hierarchical(), late, false, false, false, false, settings, overrides);
+                    agentsMin,
+                    agentsMax,
+                    read.hierarchical(),
+                    late,
+                    false,
+                    false,
+                    false,
+                    false,
+                    false,
+                    settings,
+                    overrides);
         } catch (ConfigException e) {
             throw new ParameterException(command(), "--config: " + e.getMessage(), e);
         }

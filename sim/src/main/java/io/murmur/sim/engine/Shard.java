@@ -64,6 +64,7 @@ final class Shard implements ShardPrograms.Shard {
     private final PendingTimers pending = new PendingTimers();
     private @Nullable Toolkit tools;
     private @Nullable Clocks clocks;
+    private @Nullable KeyRings rings;
     private @Nullable Signer signer;
     /** Null until an agent in this shard is paused. */
     private @Nullable PausedAgents pausedAgents;
@@ -116,6 +117,11 @@ final class Shard implements ShardPrograms.Shard {
     /** Timestamps datagrams with their sender's wall clock from now on. */
     void setClocks(@Nullable Clocks of) {
         clocks = of;
+    }
+
+    /** Drops datagrams under a key that their receiver lacks from now on. */
+    void setKeyRings(@Nullable KeyRings of) {
+        rings = of;
     }
 
     /** Returns the shard's state between intervals, without its agents. */
@@ -410,6 +416,9 @@ final class Shard implements ShardPrograms.Shard {
         if (datagrams != null) {
             datagrams.received(first + local, length);
         }
+        if (rings != null) {
+            rings.onReceived(first + local, sender);
+        }
         pair(sender);
         if (paths == null) {
             pass(sender, source.of(sender), sentMillis, bytes, length);
@@ -572,6 +581,11 @@ final class Shard implements ShardPrograms.Shard {
     /** Sends a packet of the current agent, or loses it if there is no such receiver. */
     void post(int receiver, byte[] bytes, int offset, int length, boolean hasUpdates) {
         boolean exists = receiver >= 0 && receiver < layout.agents();
+        if (exists && rings != null && !rings.decrypts(current(), receiver)) {
+            lose(receiver);
+            sent[current]++;
+            return;
+        }
         if (machines != null && pairs != null && exists && !pairs.has(current(), receiver)) {
             machines.greetings.await(this, receiver, Bytes.copyOf(bytes, offset, length));
             sent[current]++;

@@ -54,6 +54,9 @@ public final class Swarm implements AutoCloseable {
     /** Null unless datagrams are timestamped. */
     private @Nullable Clocks clocks;
 
+    /** Null unless the swarm rotates its key. */
+    private @Nullable KeyRings rings;
+
     private BitSet dishonest = new BitSet();
     private NetworkConditions conditions;
     /** The interval in which the current scenario started. */
@@ -217,6 +220,16 @@ public final class Swarm implements AutoCloseable {
         for (Shard shard : shards) {
             shard.setClocks(all);
         }
+    }
+
+    /** Returns the agents' swarm keys. From the first call on, the network drops datagrams under an unknown one. */
+    public KeyRings keyRings() {
+        KeyRings all = rings == null ? new KeyRings(capacity()) : rings;
+        rings = all;
+        for (Shard shard : shards) {
+            shard.setKeyRings(all);
+        }
+        return all;
     }
 
     /** Returns whether clocks can be wrong. */
@@ -645,10 +658,11 @@ public final class Swarm implements AutoCloseable {
             BitSet dishonest,
             Map<Integer, Address> moved,
             Map<Integer, Long> renewed,
-            @Nullable Clocks clocks) {}
+            @Nullable Clocks clocks,
+            @Nullable KeyRings rings) {}
 
     Globals globals() {
-        return new Globals(conditions, startRound, dishonest, population.moved(), population.renewed(), clocks);
+        return new Globals(conditions, startRound, dishonest, population.moved(), population.renewed(), clocks, rings);
     }
 
     void globals(Globals kept) {
@@ -659,8 +673,10 @@ public final class Swarm implements AutoCloseable {
         population.moved().putAll(kept.moved);
         population.renewed().putAll(kept.renewed);
         clocks = kept.clocks;
+        rings = kept.rings;
         for (Shard shard : shards) {
             shard.setClocks(kept.clocks);
+            shard.setKeyRings(kept.rings);
         }
     }
 

@@ -9,6 +9,7 @@ import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.expiry.Lifetime;
+import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Publishes the agents' facts as their hosts would, and remembers what each has published. */
 final class FactPublisher {
@@ -100,6 +102,17 @@ final class FactPublisher {
     void publishKeys(int agent, List<Integer> numbers) {
         changedKeys.put(agent, new HeldKeys(numbers, (int) swarm.rounds()));
         publish(agent, FactEntries.keys(numbers));
+    }
+
+    /** Publishes a ready agent's keys, unless its state has them. */
+    void reconcileKeys(int index, List<Integer> numbers) {
+        Agent agent = Objects.requireNonNull(swarm.agent(index));
+        Fact fact = FactEntries.keys(numbers);
+        Entry held = agent.state().get(scope, fact.key(agent.id()), agent.hasher());
+        if (agent.lifecycle() == Lifecycle.READY
+                && (held == null || !Bytes.of(held.value()).equals(fact.value()))) {
+            publishKeys(index, numbers);
+        }
     }
 
     void register(int agent, String service) {

@@ -2,6 +2,7 @@ package io.murmur.sim.operation;
 
 import io.murmur.hierarchical.agent.FlatSwarm;
 import io.murmur.hierarchical.agent.Hierarchy;
+import io.murmur.hierarchical.keys.KeyTally;
 import io.murmur.hierarchical.query.aggregate.Definition;
 import io.murmur.hierarchical.query.facts.FactIndex;
 import io.murmur.hierarchical.query.facts.Facts;
@@ -16,6 +17,7 @@ import io.murmur.hierarchical.query.gather.question.GroupState;
 import io.murmur.hierarchical.query.gather.question.HolderQuery;
 import io.murmur.hierarchical.query.gather.question.MemberFilter;
 import io.murmur.hierarchical.query.gather.question.MemberQuery;
+import io.murmur.hierarchical.query.gather.question.Page;
 import io.murmur.hierarchical.query.gather.question.SignedQuery;
 import io.murmur.hierarchical.query.gather.question.TallyQuery;
 import io.murmur.protocol.agent.Agent;
@@ -32,16 +34,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Starts gathers, and finishes their runs with the {@link GatherJudge}'s verdict. */
 final class Gathers {
     private static final long NANOS_PER_MILLI = 1_000_000L;
+    private static final long KEY_TALLY_NANOS = 3_000 * NANOS_PER_MILLI;
 
     private final Swarm swarm;
     private final Truth truth;
     private final GatherJudge judge;
     private final Map<Long, Pending> pending = new HashMap<>();
+
+    /** The tallies that commands have started, and their results once they arrive. */
+    private final Map<Long, @Nullable KeyTally> keyTallies = new HashMap<>();
+
     private long numbers;
 
     /** A gather without a result. {@code holders} had the entry that it counts when it started. */
@@ -69,17 +77,46 @@ final class Gathers {
         }
         long number = ++numbers;
         pending.put(number, new Pending(run, query instanceof HolderQuery held ? judge.holders(held) : new BitSet()));
-        long withinNanos = operation.deadlineMillis() * NANOS_PER_MILLI;
         if (start.agent() >= 0) {
-            swarm.command(start.agent(), agent -> {
-                if (agent.extension() instanceof Hierarchy tree) {
-                    tree.gather(swarm.nowNanos(), number, query, withinNanos);
-                } else {
-                    complete(start.agent(), number, query, answerAlone(agent, query));
-                }
-            });
+            ask(start.agent(), number, query, operation.deadlineMillis() * NANOS_PER_MILLI);
         }
         return run;
+    }
+
+    private void ask(int index, long number, GatherQuery<?> query, long withinNanos) {
+        swarm.command(index, agent -> {
+            if (agent.extension() instanceof Hierarchy tree) {
+                tree.gather(swarm.nowNanos(), number, query, withinNanos);
+            } else {
+                complete(index, number, query, answerAlone(agent, query));
+            }
+        });
+    }
+
+    /** Starts a tally for a command at a running agent, and returns its number. */
+    long startKeyTally(int agent) {
+        keyTallies.put(++numbers, null);
+        ask(agent, numbers, KeyTally.query(), KEY_TALLY_NANOS);
+        return numbers;
+    }
+
+    /** Returns the result of such a tally once, or null if there is none yet. */
+    @Nullable
+    KeyTally takeKeyTally(long number) {
+        return keyTallies.get(number) == null ? null : keyTallies.remove(number);
+    }
+
+    private KeyTally keyTally(int index, Page<?> page, Gathered<?> result) {
+        int lost = Objects.requireNonNull(swarm.agent(index)).extension() instanceof Hierarchy tree
+                ? tree.view().lost().size()
+                : 0;
+        int missing =
+                result.outcome() == Gathered.Outcome.PARTIAL ? result.coverage().missingGroups() : 0;
+        return new KeyTally(
+                page.rows().stream()
+                        .map(row -> KeyTally.ring((TallyQuery.Row) row))
+                        .toList(),
+                KeyTally.Extent.of(result.partial(), missing, lost));
     }
 
     /** In a flat swarm an agent answers from its own roster and state, as its host does. */
@@ -125,7 +162,7 @@ final class Gathers {
                 new AggregateQuery(
                         new Definition(FactPlan.readingName(aggregate.reading()), aggregate.with(), false),
                         aggregate.proof() && other >= 0 ? swarm.population().id(other) : 0);
-            case Operation.Tally _ -> new TallyQuery(filter(""), TallyQuery.By.KEYS);
+            case Operation.Tally _ -> KeyTally.query();
         };
     }
 
@@ -139,6 +176,9 @@ final class Gathers {
     }
 
     private void complete(int agent, long number, GatherQuery<?> query, Gathered<?> result) {
+        if (query instanceof TallyQuery && keyTallies.containsKey(number)) {
+            keyTallies.put(number, keyTally(agent, (Page<?>) result.answer(), result));
+        }
         Pending asked = pending.get(number);
         if (asked == null || asked.run.agent != agent || !asked.run.isOpen()) {
             return;

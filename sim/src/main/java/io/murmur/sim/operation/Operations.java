@@ -22,6 +22,7 @@ import io.murmur.sim.scenario.Scenario;
 import io.murmur.voting.census.CensusEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,11 @@ public final class Operations {
     private final int groupMax;
     private final @Nullable OmissionChecker omissions;
     private @Nullable RollupDriver rollup;
+
+    /** Null unless the scenario rotates the swarm's key. */
+    private final @Nullable KeyFiles keyFiles;
+
+    private final List<RotateCommand> rotations = new ArrayList<>();
     private final List<Run> runs = new ArrayList<>();
     private final List<Measurement> measurements = new ArrayList<>();
     private final List<Footprint> footprints = new ArrayList<>();
@@ -73,6 +79,9 @@ public final class Operations {
         omissions =
                 scenario.expectations().omittedRoundsMax() > 0 ? new OmissionChecker(scenario, swarm, checks) : null;
         lookups = new Lookups(swarm, truth, new LookupJudge(swarm, truth, facts), checks, runs);
+        keyFiles = scenario.operations().stream().anyMatch(Operation.Rotate.class::isInstance)
+                ? new KeyFiles(swarm, facts)
+                : null;
         counted = swarm.counters();
         if (!inPlace) {
             live().forEach(facts::publishInitial);
@@ -97,6 +106,9 @@ public final class Operations {
             truth.update().stream().forEach(facts::publishInitial);
             lookups.onFaults();
         }
+        if (keyFiles != null) {
+            keyFiles.tick();
+        }
         counted = swarm.counters();
         for (int number = 0; number < scenario.operations().size(); number++) {
             Operation operation = scenario.operations().get(number);
@@ -106,6 +118,8 @@ public final class Operations {
                 }
             }
         }
+        rotations.removeIf(rotation -> !rotation.run.isOpen());
+        rotations.forEach(RotateCommand::advance);
         if (rollup != null) {
             rollup.flush();
         }
@@ -114,7 +128,7 @@ public final class Operations {
         }
         boolean counting = censuses.vote();
         boolean defined = publications.define();
-        return facts.flush() || defined || counting;
+        return facts.flush() || defined || counting || !rotations.isEmpty();
     }
 
     private void start(Operation operation, long randomBits, @Nullable Entry firstWrite) {
@@ -131,6 +145,8 @@ public final class Operations {
                 some(report.share(), randomBits).forEach(index -> facts.values().report(index, randomBits));
             case Operation.Keys keys ->
                 some(keys.share(), randomBits).forEach(index -> facts.publishKeys(index, keys.holds()));
+            case Operation.Rotate rotate ->
+                rotate(rotate, startAt(rotate.agent(), randomBits, index -> !swarm.isJob(index)));
             case Operation.Census census ->
                 runs.add(censuses.start(census, startAt(census.agent(), randomBits, swarm::honest), randomBits));
             case Operation.Lookup lookup -> lookups.start(lookup, startAt(lookup.agent(), randomBits));
@@ -142,6 +158,14 @@ public final class Operations {
             }
             case Operation.Measure measure ->
                 measurements.add(new Measurement(new FootprintMeter(swarm), measure.rounds()));
+        }
+    }
+
+    private void rotate(Operation.Rotate rotate, Run.Start start) {
+        Run run = new Run("rotate", "", start, Family.GATHER, rotate.expect());
+        runs.add(run);
+        if (start.agent() >= 0) {
+            rotations.add(new RotateCommand(run, swarm, Objects.requireNonNull(keyFiles), gathers));
         }
     }
 

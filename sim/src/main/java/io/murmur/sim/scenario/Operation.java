@@ -99,6 +99,9 @@ public sealed interface Operation {
      */
     record Keys(List<Integer> at, List<Integer> holds, double share) implements Operation {}
 
+    /** Replaces the swarm's key. It is exact if all running agents then have only the new key, and none was cut off. */
+    record Rotate(List<Integer> at, int agent, Expected expect) implements Operation {}
+
     /**
      * Looks up the instances of a service.
      *

@@ -165,6 +165,14 @@ final class OperationKeys {
                     DEADLINE,
                     EXPECT),
             kind(
+                    "rotate",
+                    Operation.Rotate.class,
+                    "replaces the swarm's key, as `murmur keys rotate`; exact if all running agents then have only the new key, and none was cut off",
+                    "at: 10",
+                    AT,
+                    AGENT,
+                    EXPECT),
+            kind(
                     "report",
                     Operation.Report.class,
                     "agents report new values, as `murmur report`",

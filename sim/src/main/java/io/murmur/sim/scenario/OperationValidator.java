@@ -56,6 +56,7 @@ final class OperationValidator {
                         name + "has nothing to expect: no earlier lookup watches " + register.service());
             }
             case Operation.Keys keys -> require(keys.share() > 0, name + "changes no agent's keys: give it a share");
+            case Operation.Rotate rotate -> checkExpected(name, rotate.expect(), false);
             case Operation.Publish publish -> {
                 checkExpected(name, publish.expect(), false);
                 checkReading(name, publish.reading());

@@ -90,6 +90,9 @@ public final class RandomScenario {
         if (hasFlood(seed, space)) {
             return FloodScenario.draw(seed, space);
         }
+        if (hasRotations(seed, space)) {
+            return RotationScenario.draw(seed, space);
+        }
         if (isData(seed, space)) {
             return data(seed, space);
         }
@@ -120,6 +123,11 @@ public final class RandomScenario {
     private static boolean hasFlood(long seed, Space space) {
         boolean free = isFree(space) && space.agentsMin() <= FloodScenario.AGENTS_MAX;
         return Objects.requireNonNullElse(space.floods(), free && new Draws(seed ^ 0xF10).chance(0.04));
+    }
+
+    private static boolean hasRotations(long seed, Space space) {
+        boolean free = isFree(space) && space.agentsMin() <= RotationScenario.AGENTS_MAX;
+        return Objects.requireNonNullElse(space.rotations(), free && new Draws(seed ^ 0x4E7).chance(0.04));
     }
 
     /** Like the other special kinds, it is drawn only if no option selects a kind. */

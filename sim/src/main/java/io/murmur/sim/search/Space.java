@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param deep whether all scenarios are deep trees of tiny groups, or none is; null for some
  * @param jobs whether all scenarios have jobs, or none has; null for some
  * @param floods whether all scenarios have a flood, or none has; null for some
+ * @param rotations whether all scenarios rotate the swarm's key, or none does; null for some
  * @param settings the keys under {@code settings} that all scenarios have, or null to draw them
  * @param overrides values that replace drawn ones, by their paths
  */
@@ -24,6 +25,7 @@ public record Space(
         @Nullable Boolean deep,
         @Nullable Boolean jobs,
         @Nullable Boolean floods,
+        @Nullable Boolean rotations,
         @Nullable Map<String, Object> settings,
         Map<String, String> overrides) {
     public static final int AGENTS_MIN = 3;
@@ -31,5 +33,5 @@ public record Space(
 
     /** The space without any option. */
     public static final Space DEFAULT =
-            new Space(AGENTS_MIN, AGENTS_MAX, null, false, null, null, null, null, null, Map.of());
+            new Space(AGENTS_MIN, AGENTS_MAX, null, false, null, null, null, null, null, null, Map.of());
 }

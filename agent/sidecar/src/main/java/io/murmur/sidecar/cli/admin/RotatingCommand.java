@@ -1,5 +1,8 @@
 package io.murmur.sidecar.cli.admin;
 
+import io.murmur.hierarchical.keys.KeyStep;
+import io.murmur.hierarchical.keys.KeyTally;
+import io.murmur.hierarchical.keys.Rotation;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.api.http.Json;
 import io.murmur.sidecar.cli.admin.KeysCommand.Step;
@@ -8,30 +11,24 @@ import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.StepTimeout;
 import io.murmur.sidecar.feature.admin.HealthDocuments.VersionDocument;
-import io.murmur.sidecar.feature.admin.KeyRotation;
 import io.murmur.sidecar.feature.admin.OperationDocuments.KeySetDocument;
 import io.murmur.sidecar.feature.admin.OperationDocuments.KeysDocument;
 import io.murmur.sidecar.trust.authority.Authority;
 import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.security.Keyring;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * A command that replaces the swarm's keys.
- *
- * <p>Keeps no state. A repeated command generates another key, and does not finish with that of an interrupted one, which
- * an agent that was revoked in between may hold.
- */
+/** A command that replaces the swarm's keys: it requests the steps of a {@link Rotation} from its agent. */
 abstract class RotatingCommand extends ApiCommand {
     private static final String AGAIN = "The swarm keeps working; run this command again to finish";
     private static final Duration PERMIT = Duration.ofHours(1);
@@ -46,7 +43,8 @@ abstract class RotatingCommand extends ApiCommand {
     @Mixin
     private final StepTimeout steps = new StepTimeout();
 
-    private String added = "";
+    private final Rotation rotation = new Rotation();
+    private boolean finished;
 
     /** Validates the options, and returns the value of {@code --grace}. */
     Duration grace() {
@@ -62,26 +60,10 @@ abstract class RotatingCommand extends ApiCommand {
         if (authorityKey != null) {
             permit(authorityKey);
         }
-        List<String> left = own();
-        if (left.size() >= KeyRotation.KEYS_MAX) {
-            remove(left.getLast()); // interrupted rotations have filled the keyring
+        while (!finished) {
+            await(() -> advance(pause));
         }
-        await(() -> {
-            added = String.valueOf(Json.read(client().post("/v1/keys", new byte[0], Step.WAIT), KeysDocument.class)
-                    .key());
-            return "";
-        });
-        say("added the key " + added);
-        // The agent rejects each step until all live agents have taken the one before.
-        step(() -> client().put("/v1/keys/" + added + "/use", new byte[0], Step.WAIT));
-        say("switched to the key " + added);
-        Thread.sleep(pause);
-        for (String old : own()) {
-            if (!old.equals(added)) {
-                remove(old);
-            }
-        }
-        await(this::unconfirmed);
+        String added = Keyring.formatId(rotation.key());
         show(client().get("/v1/keys"), KeysDocument.class, (keys, out) -> {
             out.println("all live agents have only the key " + added);
             Step.reportDead(keys, held -> held.equals(List.of(added)), out);
@@ -98,40 +80,90 @@ abstract class RotatingCommand extends ApiCommand {
         return Json.read(client().get("/v1/version"), VersionDocument.class).agent();
     }
 
-    private List<String> own() {
-        return Json.read(client().get("/v1/keys?group=true"), KeysDocument.class)
-                .agents()
-                .getFirst()
-                .keys();
+    /** Attempts the next step. Returns what it waits for, or the empty string. */
+    private String advance(Duration pause) throws InterruptedException {
+        List<Integer> own = own(keys("/v1/keys?group=true"));
+        if (rotation.isSuperseded(own)) {
+            throw new Failure(
+                    Failure.NEGATIVE,
+                    "the agent has lost the key " + Keyring.formatId(rotation.key())
+                            + " to another change of keys, or cannot save it: see `murmur doctor`. " + AGAIN);
+        }
+        KeyStep step = rotation.next(own);
+        String refusal = step == null ? "" : request(step);
+        if (step != null && refusal.isEmpty()) {
+            say(report(step));
+            Thread.sleep(step.kind() == KeyStep.Kind.USE ? pause : Duration.ZERO);
+            return "";
+        }
+        KeysDocument keys = keys("/v1/keys");
+        finished = step == null && rotation.isFinished(tally(keys));
+        KeyStep repair = Rotation.repair(own(keys), tally(keys));
+        if (repair != null && !rotation.isSuperseded(own(keys))) {
+            var _ = request(repair);
+        }
+        return finished || step != null ? refusal : unconfirmed(keys);
     }
 
-    private void remove(String key) throws IOException, InterruptedException {
-        step(() -> own().contains(key) ? client().delete("/v1/keys/" + key, Step.WAIT) : "");
-        say("removed the key " + key);
+    private String report(KeyStep step) {
+        return switch (step.kind()) {
+            case ADD, SHARE -> "added the key " + Keyring.formatId(rotation.key());
+            case USE -> "switched to the key " + Keyring.formatId(step.key());
+            case REMOVE -> "removed the key " + Keyring.formatId(step.key());
+        };
     }
 
-    private void step(Supplier<String> request) throws IOException, InterruptedException {
-        await(() -> {
-            try {
-                var _ = request.get();
-                return "";
-            } catch (Failure e) {
-                if (e.is("cut")) {
-                    return String.valueOf(e.getMessage());
-                }
-                throw e;
+    /** Returns why the agent refuses a step for now, or the empty string. */
+    private String request(KeyStep step) {
+        String path = "/v1/keys/" + Keyring.formatId(step.key());
+        try {
+            String response = switch (step.kind()) {
+                case ADD -> client().post("/v1/keys", new byte[0], Step.WAIT);
+                case SHARE -> client().put(path, new byte[0], Step.WAIT);
+                case USE -> client().put(path + "/use", new byte[0], Step.WAIT);
+                case REMOVE -> client().delete(path, Step.WAIT);
+            };
+            String key = String.valueOf(Json.read(response, KeysDocument.class).key());
+            rotation.onAccepted(new KeyStep(step.kind(), HexFormat.fromHexDigits(key)));
+            return "";
+        } catch (Failure e) {
+            if (e.is("cut") || e.is("not-found")) { // a concurrent change may have removed the key
+                return String.valueOf(e.getMessage());
             }
-        });
+            throw e;
+        }
     }
 
-    private String unconfirmed() {
-        KeysDocument keys = Json.read(client().get("/v1/keys"), KeysDocument.class);
+    private KeysDocument keys(String path) {
+        return Json.read(client().get(path), KeysDocument.class);
+    }
+
+    private static List<Integer> own(KeysDocument keys) {
+        return ring(keys.agents().getFirst().keys());
+    }
+
+    private static List<Integer> ring(List<String> keys) {
+        return keys.stream().map(HexFormat::fromHexDigits).toList();
+    }
+
+    private static Stream<KeySetDocument> sets(KeysDocument keys) {
+        return Stream.ofNullable(keys.sets()).flatMap(List::stream);
+    }
+
+    private static KeyTally tally(KeysDocument keys) {
+        CoverageDocument coverage = keys.coverage();
+        return new KeyTally(
+                sets(keys).map(set -> ring(set.keys())).toList(),
+                coverage != null && coverage.partial() ? KeyTally.Extent.PARTIAL : KeyTally.Extent.WHOLE);
+    }
+
+    private String unconfirmed(KeysDocument keys) {
         CoverageDocument coverage = keys.coverage();
         if (coverage != null && coverage.partial()) {
             return "the count is partial: " + coverage.explanation();
         }
-        return Objects.requireNonNullElse(keys.sets(), List.<KeySetDocument>of()).stream()
-                .filter(set -> !set.keys().equals(List.of(added)))
+        return sets(keys)
+                .filter(set -> !ring(set.keys()).equals(List.of(rotation.key())))
                 .map(set -> set.example() + (set.agents() > 1 ? " and " + (set.agents() - 1) + " more" : "")
                         + " still with the keys " + KeysCommand.text(set.keys()))
                 .collect(Collectors.joining("; "));

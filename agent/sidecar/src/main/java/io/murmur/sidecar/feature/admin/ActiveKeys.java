@@ -1,13 +1,16 @@
 package io.murmur.sidecar.feature.admin;
 
 import io.murmur.config.Config;
+import io.murmur.hierarchical.keys.KeyDeliveries;
+import io.murmur.hierarchical.keys.KeyPlan;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.trust.security.Keyring;
+import org.jspecify.annotations.Nullable;
 
 /** The keyring that a running agent uses. Callers synchronise on this object while they change it. */
 public final class ActiveKeys {
     private final Node node;
-    private final DroppedKeys dropped = new DroppedKeys();
+    private final KeyDeliveries deliveries = new KeyDeliveries();
     private volatile Keyring ring;
 
     public ActiveKeys(Node node, Keyring ring) {
@@ -30,12 +33,11 @@ public final class ActiveKeys {
 
     void apply(Config config, Keyring next, boolean delivered) {
         node.reload(config, next).join();
-        dropped.record(ring.encoded(), next.encoded(), delivered, System.nanoTime());
+        deliveries.onRingChanged(ring.keyIds(), next.keyIds(), delivered, System.nanoTime());
         ring = next;
     }
 
-    /** Returns whether the agent has a key, or must not return to it. */
-    boolean knows(String key) {
-        return ring.encoded().contains(key) || dropped.refuses(key, System.nanoTime());
+    boolean accepts(Keyring delivered, @Nullable KeyPlan newest) {
+        return deliveries.accepts(delivered.keyIds().getFirst(), ring.keyIds(), newest, System.nanoTime());
     }
 }

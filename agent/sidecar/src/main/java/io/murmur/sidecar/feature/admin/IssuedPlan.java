@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.admin;
 
+import io.murmur.hierarchical.keys.KeyPlan;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.trust.authority.KeyPermit;
@@ -20,7 +21,7 @@ record IssuedPlan(KeyPlan plan, @Nullable KeyPermit permit) {
         if (permit != null) {
             to.u8(PERMITTED).bytes(permit.encode());
         }
-        return to.bytes(Bytes.of(plan.encode())).toBytes();
+        return to.bytes(plan.encode()).toBytes();
     }
 
     /** Decodes a value, or returns null if it is malformed. */

@@ -1,5 +1,9 @@
 package io.murmur.sidecar.feature.admin;
 
+import io.murmur.hierarchical.keys.KeyPlan;
+import io.murmur.hierarchical.keys.KeyPlanner;
+import io.murmur.hierarchical.keys.KeyStep;
+import io.murmur.hierarchical.keys.Rotation;
 import io.murmur.hierarchical.query.facts.FactNames;
 import io.murmur.hierarchical.query.facts.MemberFacts;
 import io.murmur.protocol.agent.Outcome;
@@ -7,9 +11,7 @@ import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.WriteRejection;
 import io.murmur.protocol.identity.Revocation;
-import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.Feature;
-import io.murmur.sidecar.api.gather.GatherRequest;
 import io.murmur.sidecar.feature.admin.OperationException.Reason;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.publish.FactPublisher;
@@ -19,7 +21,7 @@ import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.authority.KeyPermit;
 import io.murmur.sidecar.trust.security.KeyFile;
 import io.murmur.sidecar.trust.security.Keyring;
-import io.murmur.sidecar.trust.security.WrappedKey;
+import io.murmur.sidecar.trust.security.PlannedKeys;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.nio.file.FileSystemException;
@@ -29,18 +31,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rotates the keys of a running swarm. The agent that receives an operator's request publishes a {@link KeyPlan}. Every
- * agent saves the plan's keys to its key file, starts using them, and publishes their numbers. A step that would cut
- * off a live agent is rejected. Thread-safe.
+ * Hosts the kernel's key rotation. The agent that receives an operator's request publishes a {@link KeyPlan}. Every
+ * agent saves the plan's keys to its key file, starts using them, and publishes their numbers. Thread-safe.
  */
 public final class KeyRotation implements Feature {
-    /** The number of keys that a swarm can have at once. */
-    public static final int KEYS_MAX = KeyPlan.KEYS_MAX;
-
     private static final Logger LOG = System.getLogger("io.murmur.sidecar.admin.KeyRotation");
 
     private final Node node;
@@ -110,122 +107,97 @@ public final class KeyRotation implements Feature {
         entries.plans().stream()
                 .findFirst()
                 .filter(newest -> newest.version() != refused && !permits.allows(newest))
-                .filter(newest -> !newest.value().plan().applyTo(keys.ring()).equals(keys.ring()))
+                .filter(newest -> changesKeys(newest.value().plan()))
                 .ifPresent(newest -> {
                     refused = newest.version();
                     node.refuse(newest.owner(), Refusal.KEY_CHANGE);
                 });
     }
 
+    private boolean changesKeys(KeyPlan plan) {
+        return !PlannedKeys.apply(plan, keys.ring()).equals(keys.ring());
+    }
+
     /** Generates a key, distributes it to all agents, and returns its number. */
     public int add() throws OperationException {
-        int number;
-        synchronized (keys) {
-            requireFile();
-            requireCapacity();
-            KeyPlan before = currentPlan();
-            String key = Keyring.generate(random);
-            while (before.known().contains(Keyring.keyId(key))) {
-                key = Keyring.generate(random);
-            }
-            number = Keyring.keyId(key);
-            publishPlan(before.plus(item(key)));
-        }
-        swarm.await(held -> held.contains(number));
-        return number;
+        requireFile();
+        return take(KeyStep.Kind.ADD, Rotation.NO_KEY);
     }
 
     /** Distributes a key from this agent's key file to all agents. */
     public void share(int number) throws OperationException {
-        synchronized (keys) {
-            requireKey(number);
-            KeyPlan before = currentPlan();
-            List<Integer> others =
-                    before.numbers().stream().filter(other -> other != number).toList();
-            String key = keys.ring().only(List.of(number)).encoded().getFirst();
-            if (others.isEmpty() || keys.ring().keyIds().getFirst() == number) {
-                throw new OperationException(
-                        Reason.CUT, "the agent encrypts with this key, so all others already have it");
-            }
-            publishPlan(KeyPlan.of(others, before).plus(item(key)));
-        }
-        swarm.await(held -> held.contains(number));
-    }
-
-    private KeyPlan.Item item(String key) {
-        return new KeyPlan.Item(Keyring.keyId(key), Bytes.of(WrappedKey.wrap(keys.ring(), key, random)));
+        var _ = take(KeyStep.Kind.SHARE, number);
     }
 
     /** Makes a key the primary, with which all agents encrypt. Every live agent must already have it. */
     public void use(int number) throws OperationException {
-        SwarmKeys.Tally tally = tally(number);
-        synchronized (keys) {
-            requireKey(number);
-            swarm.require(
-                    tally,
-                    /* despiteLostGroups= */ true,
-                    held -> held.contains(number),
-                    "these agents have not reported the key " + Keyring.formatId(number)
-                            + ", and would be cut off: %s. Add it to their key files and run `murmur reload` there");
-            KeyPlan before = currentPlan();
-            List<Integer> numbers = Stream.concat(Stream.of(number), before.numbers().stream())
-                    .distinct()
-                    .toList();
-            publishPlan(KeyPlan.of(numbers, before));
-        }
-        swarm.await(held -> held.indexOf(number) == 0);
+        var _ = take(KeyStep.Kind.USE, number);
     }
 
     /** Removes a key from all agents. It must not be any live agent's primary. */
     public void remove(int number) throws OperationException {
-        SwarmKeys.Tally tally = tally(number);
+        var _ = take(KeyStep.Kind.REMOVE, number);
+    }
+
+    /** Publishes a step's plan, waits for the agents to follow it, and returns the number of its key. */
+    private int take(KeyStep.Kind kind, int number) throws OperationException {
+        tick();
+        publishKeys().exceptionally(rejected -> null).join();
+        SwarmKeys.Survey survey = swarm.survey(); // a gather takes time, so hold no lock
+        KeyStep step;
         synchronized (keys) {
-            requireKey(number);
-            KeyPlan before = currentPlan();
-            List<Integer> numbers =
-                    before.numbers().stream().filter(other -> other != number).toList();
-            swarm.require(
-                    tally,
-                    /* despiteLostGroups= */ false,
-                    held -> !numbers.isEmpty()
-                            && !held.isEmpty()
-                            && numbers.contains(held.getFirst())
-                            && held.contains(numbers.getFirst()),
-                    "these agents encrypt with the key " + Keyring.formatId(number)
-                            + " or have not reported their keys, and would be cut off: %s. Switch to another with `murmur keys use`");
-            publishPlan(KeyPlan.of(numbers, before));
+            tick();
+            KeyPlan newest = plan();
+            boolean adds = kind == KeyStep.Kind.ADD;
+            Keyring secrets = adds ? PlannedKeys.plusNew(keys.ring(), newest, random) : keys.ring();
+            step = new KeyStep(kind, adds ? secrets.keyIds().getLast() : number);
+            KeyPlanner planner = new KeyPlanner(keys.ring().keyIds(), newest, survey.keys());
+            KeyPlanner.Refusal refusal = planner.refusal(step);
+            if (refusal != null) {
+                throw explain(refusal, step, survey);
+            }
+            if (newest != null && changesKeys(newest)) {
+                throw new OperationException(
+                        Reason.KEY_FILE,
+                        "this agent could not apply the last key change: see its log, or use another agent");
+            }
+            IssuedPlan next =
+                    new IssuedPlan(planner.plan(step, PlannedKeys.wrapper(secrets, random)), permits.require("keys"));
+            if (!next.plan().equals(newest)) {
+                publish(next);
+            }
         }
-        swarm.await(held -> !held.contains(number));
+        swarm.await(step);
+        return step.key();
     }
 
-    /** Returns this agent's keys as a successor of the swarm's newest plan. Throws if it could not apply that plan. */
-    private KeyPlan currentPlan() throws OperationException {
-        tick();
-        KeyPlan newest = plan();
-        if (newest != null && !newest.applyTo(keys.ring()).equals(keys.ring())) {
-            throw new OperationException(
-                    Reason.KEY_FILE,
-                    "this agent could not apply the last key change: see its log, or use another agent");
-        }
-        return KeyPlan.of(keys.ring().keyIds(), newest);
-    }
-
-    private void requireCapacity() throws OperationException {
-        if (keys.ring().keyIds().size() >= KeyPlan.KEYS_MAX) {
-            throw new OperationException(
-                    Reason.CUT, "the swarm has " + KeyPlan.KEYS_MAX + " keys already: remove one that is not in use");
-        }
-    }
-
-    private void requireKey(int number) throws OperationException {
-        tick();
-        if (!keys.ring().keyIds().contains(number)) {
-            String cause = node.troubles().reason(Trouble.KEYRING);
-            throw new OperationException(
-                    Reason.UNKNOWN_KEY,
-                    "this agent has no key " + Keyring.formatId(number) + "; "
-                            + (cause.isEmpty() ? "see `murmur keys`" : cause));
-        }
+    private OperationException explain(KeyPlanner.Refusal refusal, KeyStep step, SwarmKeys.Survey survey) {
+        String key = Keyring.formatId(step.key());
+        String trouble = node.troubles().reason(Trouble.KEYRING);
+        return switch (refusal) {
+            case FULL ->
+                new OperationException(
+                        Reason.CUT,
+                        "the swarm has " + KeyPlan.KEYS_MAX + " keys already: remove one that is not in use");
+            case UNKNOWN_KEY ->
+                new OperationException(
+                        Reason.UNKNOWN_KEY,
+                        "this agent has no key " + key + "; " + (trouble.isEmpty() ? "see `murmur keys`" : trouble));
+            case SHARED_ALREADY ->
+                new OperationException(Reason.CUT, "the agent encrypts with this key, so all others already have it");
+            case CUTS_OFF -> {
+                String names = survey.names(other -> step.cutsOff(keys.ring().keyIds(), other));
+                yield new OperationException(
+                        Reason.CUT,
+                        step.kind() == KeyStep.Kind.USE
+                                ? "these agents have not reported the key " + key + ", and would be cut off: " + names
+                                        + ". Add it to their key files and run `murmur reload` there"
+                                : "these agents encrypt with the key " + key
+                                        + " or have not reported their keys, and would be cut off: " + names
+                                        + ". Switch to another with `murmur keys use`");
+            }
+            case PARTIAL -> new OperationException(Reason.BUSY, swarm.whyPartial(survey.tally()));
+        };
     }
 
     private void requireFile() throws OperationException {
@@ -237,18 +209,10 @@ public final class KeyRotation implements Feature {
         }
     }
 
-    /** Counts the swarm's keys once this agent's own are published. A gather takes time, so hold no lock. */
-    private SwarmKeys.Tally tally(int number) throws OperationException {
-        requireKey(number);
-        publishKeys().exceptionally(rejected -> null).join();
-        return swarm.tally(GatherRequest.SWARM);
-    }
-
-    private void publishPlan(KeyPlan plan) throws OperationException {
-        Bytes value = new IssuedPlan(plan, permits.require("keys")).encode();
+    private void publish(IssuedPlan plan) throws OperationException {
         try {
             Outcome outcome = publisher
-                    .writeOnce(KeyEntries.PLAN, value, Lifetime.FOREVER)
+                    .writeOnce(KeyPlan.NAME, plan.encode(), Lifetime.FOREVER)
                     .join();
             if (outcome instanceof Outcome.Rejected(WriteRejection reason)) {
                 throw new OperationException(Reason.BUSY, "the agent cannot accept writes: " + reason);
@@ -293,7 +257,7 @@ public final class KeyRotation implements Feature {
      * following the plan, or the empty string.
      */
     private String adopt(KeyPlan plan) {
-        Keyring next = plan.applyTo(keys.ring());
+        Keyring next = PlannedKeys.apply(plan, keys.ring());
         if (!next.equals(keys.ring())) {
             try {
                 save(next);
@@ -306,26 +270,23 @@ public final class KeyRotation implements Feature {
             keys.apply(node.config(), next);
             LOG.log(Logger.Level.INFO, "the swarm has changed its keys: this agent now has {0}", text(next.keyIds()));
         }
-        List<Integer> lacking = plan.lacking(next);
+        List<Integer> lacking = plan.lacking(next.keyIds());
         return lacking.isEmpty()
                 ? ""
                 : "this agent lacks the swarm's key " + text(lacking)
                         + ": copy the key file of an agent that has it, and run `murmur reload`";
     }
 
-    /**
-     * Takes the keys that an issuer has delivered, if this agent lacks their primary. An issuer that was off itself may
-     * deliver a key that the swarm has retired, and that changes nothing. Returns whether the keys have changed.
-     */
+    /** Takes the keys that an issuer has delivered, if they are later ones. Returns whether the keys have changed. */
     public boolean receive(List<String> delivered) {
         synchronized (keys) {
             Keyring next = Keyring.of(node.config().swarm().id(), delivered);
-            int primary = next.keyIds().getFirst();
-            if (keys.knows(delivered.getFirst())
-                    || entries.plans().stream()
-                            .filter(permits::allows)
-                            .limit(1)
-                            .anyMatch(newest -> newest.value().plan().retired().contains(primary))) {
+            KeyPlan newest = entries.plans().stream()
+                    .filter(permits::allows)
+                    .findFirst()
+                    .map(issued -> issued.value().plan())
+                    .orElse(null);
+            if (!keys.accepts(next, newest)) {
                 return false;
             }
             try {

@@ -1,5 +1,7 @@
 package io.murmur.sidecar.feature.admin;
 
+import io.murmur.hierarchical.keys.KeyStep;
+import io.murmur.hierarchical.keys.KeyTally;
 import io.murmur.hierarchical.query.gather.question.GatherQuery;
 import io.murmur.hierarchical.query.gather.question.GroupState;
 import io.murmur.hierarchical.query.gather.question.MemberFilter;
@@ -7,7 +9,6 @@ import io.murmur.hierarchical.query.gather.question.MemberQuery;
 import io.murmur.hierarchical.query.gather.question.Page;
 import io.murmur.hierarchical.query.gather.question.TallyQuery;
 import io.murmur.protocol.roster.Member;
-import io.murmur.protocol.roster.Zone;
 import io.murmur.sidecar.api.gather.CoverageDocuments.CoverageDocument;
 import io.murmur.sidecar.api.gather.Covered;
 import io.murmur.sidecar.api.gather.GatherRequest;
@@ -15,7 +16,6 @@ import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.feature.admin.OperationException.Reason;
 import io.murmur.sidecar.host.node.Node;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,9 +27,6 @@ import java.util.stream.Stream;
 
 /** Asks the swarm which keys its agents have. Calls block. Thread-safe. */
 public final class SwarmKeys {
-    private static final TallyQuery BY_KEYS =
-            new TallyQuery(MemberFilter.live(Zone.NONE, List.of()), TallyQuery.By.KEYS);
-
     /** How long a step waits for all agents. The response then shows which ones lag behind. */
     static final long STEP_TIMEOUT_MILLIS = 5_000;
 
@@ -56,12 +53,27 @@ public final class SwarmKeys {
     record KeySet(Holder example, int agents) {}
 
     /** The keys of the live agents that a gather has covered. */
-    record Tally(List<KeySet> sets, CoverageDocument coverage) {
-        /** Returns the sets that do not match. */
-        List<KeySet> others(Predicate<List<Integer>> wanted) {
-            return sets.stream()
-                    .filter(set -> !wanted.test(set.example.numbers))
-                    .toList();
+    record Tally(List<KeySet> sets, CoverageDocument coverage) {}
+
+    /** A tally, and the live members of this agent's group, whose keys it knows without a gather. */
+    record Survey(Tally tally, List<Holder> group, KeyTally.Extent extent) {
+        private Stream<Holder> holders() {
+            return Stream.concat(group.stream(), tally.sets.stream().map(KeySet::example));
+        }
+
+        KeyTally keys() {
+            return new KeyTally(holders().map(Holder::numbers).distinct().toList(), extent);
+        }
+
+        /** Names some of the agents whose keys match, and counts the others. */
+        String names(Predicate<List<Integer>> matches) {
+            List<Holder> named = distinct(holders().filter(holder -> matches.test(holder.numbers)));
+            int all = tally.sets.stream()
+                    .filter(set -> matches.test(set.example.numbers))
+                    .mapToInt(KeySet::agents)
+                    .sum();
+            return named.stream().map(holder -> holder.member.name()).collect(Collectors.joining(", "))
+                    + (all > named.size() ? " and " + (all - named.size()) + " more" : "");
         }
     }
 
@@ -130,88 +142,58 @@ public final class SwarmKeys {
     }
 
     Tally tally(GatherRequest request) throws OperationException {
-        Covered<Page<TallyQuery.Row>> found = run(request, BY_KEYS);
+        Covered<Page<TallyQuery.Row>> found = run(request, KeyTally.query());
         if (found.answer().more()) {
             throw new OperationException(Reason.BUSY, "the agents have too many different sets of keys to count");
         }
         List<KeySet> sets = found.answer().rows().stream()
-                .map(row -> new KeySet(new Holder(row.example(), numbers(row.value())), row.count()))
+                .map(row -> new KeySet(new Holder(row.example(), KeyTally.ring(row)), row.count()))
                 .toList();
         return new Tally(sets, found.coverage());
     }
 
-    /** A malformed value from another agent counts as unknown keys. */
-    private static List<Integer> numbers(String value) {
-        try {
-            return Arrays.stream(value.split(",", -1)).map(Integer::valueOf).toList();
-        } catch (NumberFormatException e) {
-            return List.of();
-        }
-    }
-
-    /**
-     * Throws unless a tally covers the swarm, and the keys of every live agent match.
-     *
-     * @param why a format for the agents that do not
-     */
-    void require(Tally tally, boolean despiteLostGroups, Predicate<List<Integer>> wanted, String why)
-            throws OperationException {
-        List<KeySet> others = tally.others(wanted);
-        List<Holder> named = distinct(Stream.concat(
-                group().stream().filter(holder -> holder.member.status().live() && !wanted.test(holder.numbers)),
-                others.stream().map(KeySet::example)));
-        if (!named.isEmpty()) {
-            int unnamed = others.stream().mapToInt(KeySet::agents).sum() - named.size();
-            String names = named.stream().map(holder -> holder.member.name()).collect(Collectors.joining(", "));
-            throw new OperationException(
-                    Reason.CUT, why.formatted(names + (unnamed > 0 ? " and " + unnamed + " more" : "")));
-        }
-        if (node.config().hierarchical() && node.view().flatAgents() != null) {
-            throw new OperationException(
-                    Reason.BUSY,
-                    "the swarm still has flat agents, whose keys a tree cannot count: finish the switch first");
-        }
-        if (despiteLostGroups ? !coversAllButLostGroups(tally.coverage) : tally.coverage.partial()) {
-            throw new OperationException(
-                    Reason.BUSY,
-                    "the keys of some agents are unknown, so the change might cut them off. The count is partial: "
-                            + tally.coverage.explanation() + remedy());
-        }
-    }
-
-    /** A lost group must not block a change of the primary key, because that loss may be the reason for it. */
-    private boolean coversAllButLostGroups(CoverageDocument coverage) {
+    Survey survey() throws OperationException {
+        Tally tally = tally(GatherRequest.SWARM);
         var tree = node.view().tree();
-        return !coverage.partial()
-                || (tree != null
-                        && "missing".equals(coverage.reason())
-                        && coverage.missingGroups() == tree.lost().size());
+        int missing = "missing".equals(tally.coverage.reason()) ? tally.coverage.missingGroups() : 0;
+        return new Survey(
+                tally,
+                group().stream().filter(holder -> holder.member.status().live()).toList(),
+                node.config().hierarchical() && node.view().flatAgents() != null
+                        ? KeyTally.Extent.PARTIAL
+                        : KeyTally.Extent.of(
+                                tally.coverage.partial(),
+                                missing,
+                                tree == null ? 0 : tree.lost().size()));
     }
 
-    private String remedy() {
+    String whyPartial(Tally tally) {
         var tree = node.view().tree();
-        if (node.view().flatAgents() != null) {
-            return ". The swarm is switching to a tree: finish that first";
+        boolean switches = node.view().flatAgents() != null;
+        if (switches && node.config().hierarchical()) {
+            return "the swarm still has flat agents, whose keys a tree cannot count: finish the switch first";
         }
-        return tree == null || tree.lost().isEmpty()
-                ? ""
-                : ". If a lost group is gone for good, forget it with `murmur forget --group`";
+        String remedy = switches
+                ? ". The swarm is switching to a tree: finish that first"
+                : tree == null || tree.lost().isEmpty()
+                        ? ""
+                        : ". If a lost group is gone for good, forget it with `murmur forget --group`";
+        return "the keys of some agents are unknown, so the change might cut them off. The count is partial: "
+                + tally.coverage.explanation() + remedy;
     }
 
-    /** Waits until the keys of every live agent match, or until the timeout. */
-    void await(Predicate<List<Integer>> wanted) {
+    /** Waits until every live agent has taken a step, or until the timeout. */
+    void await(KeyStep step) {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(STEP_TIMEOUT_MILLIS);
         long pollMillis = node.config().hierarchical() ? POLL_MILLIS_TREE : POLL_MILLIS_FLAT;
         do {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pollMillis));
-        } while (!Thread.currentThread().isInterrupted() && !isApplied(wanted) && System.nanoTime() - deadline < 0);
+        } while (!Thread.currentThread().isInterrupted() && !isApplied(step) && System.nanoTime() - deadline < 0);
     }
 
-    private boolean isApplied(Predicate<List<Integer>> wanted) {
+    private boolean isApplied(KeyStep step) {
         try {
-            Tally tally = tally(GatherRequest.SWARM);
-            return coversAllButLostGroups(tally.coverage)
-                    && tally.others(wanted).isEmpty();
+            return survey().keys().confirms(step);
         } catch (OperationException e) {
             return false; // the step is published, so it must not be reported as rejected
         }

@@ -46,8 +46,7 @@ public final class WrappedKey {
         }
     }
 
-    /** Returns the id of the wrapping key. */
-    public static int wrappingKeyId(byte[] wrapped) {
+    private static int wrappingKeyId(byte[] wrapped) {
         return (short) Gcm.SHORTS.get(wrapped, 0) & 0xFFFF;
     }
 

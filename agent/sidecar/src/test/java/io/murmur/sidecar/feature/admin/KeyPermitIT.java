@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.hierarchical.keys.KeyPlan;
+import io.murmur.hierarchical.keys.KeyPlanner;
+import io.murmur.hierarchical.keys.KeyStep;
+import io.murmur.hierarchical.keys.KeyTally;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.expiry.Lifetime;
 import io.murmur.protocol.state.Entry;
@@ -19,7 +23,7 @@ import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.trust.authority.KeyPermit;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.security.Keyring;
-import io.murmur.sidecar.trust.security.WrappedKey;
+import io.murmur.sidecar.trust.security.PlannedKeys;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
@@ -55,10 +59,12 @@ class KeyPermitIT {
     private static void forge(Sidecar liar, @Nullable KeyPermit permit, Sidecar honest) {
         Keyring ring = liar.operations().keys().ring();
         String key = Keyring.generate(new SecureRandom());
-        KeyPlan plan = KeyPlan.of(ring.keyIds(), null)
-                .plus(new KeyPlan.Item(Keyring.keyId(key), Bytes.of(WrappedKey.wrap(ring, key, new SecureRandom()))));
+        KeyPlan plan = new KeyPlanner(ring.keyIds(), null, new KeyTally(List.of(), KeyTally.Extent.WHOLE))
+                .plan(
+                        new KeyStep(KeyStep.Kind.ADD, Keyring.keyId(key)),
+                        PlannedKeys.wrapper(ring.plus(key), new SecureRandom()));
         Outcome outcome = new Publisher(liar.node())
-                .writeOnce(KeyEntries.PLAN, new IssuedPlan(plan, permit).encode(), Lifetime.FOREVER)
+                .writeOnce(KeyPlan.NAME, new IssuedPlan(plan, permit).encode(), Lifetime.FOREVER)
                 .join();
         Entry written = assertInstanceOf(Outcome.Written.class, outcome).entry();
         Eventually.until(() -> written.equals(honest.node().view().state().get(written.key())));

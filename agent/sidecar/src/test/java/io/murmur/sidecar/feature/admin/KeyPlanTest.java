@@ -5,8 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.hierarchical.keys.KeyPlan;
+import io.murmur.hierarchical.keys.KeyPlanner;
+import io.murmur.hierarchical.keys.KeyStep;
+import io.murmur.hierarchical.keys.KeyTally;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.trust.security.Keyring;
+import io.murmur.sidecar.trust.security.PlannedKeys;
 import io.murmur.sidecar.trust.security.WrappedKey;
 import java.security.SecureRandom;
 import java.util.Arrays;
@@ -14,6 +19,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class KeyPlanTest {
@@ -22,15 +28,19 @@ class KeyPlanTest {
     private static final String NEW = Keyring.generate(RANDOM);
 
     private final Keyring old = ring(OLD);
-    private final KeyPlan added = KeyPlan.of(old.keyIds(), null)
-            .plus(new KeyPlan.Item(Keyring.keyId(NEW), Bytes.of(WrappedKey.wrap(old, NEW, RANDOM))));
+    private final KeyPlan added = after(null, old, KeyStep.Kind.ADD, NEW);
+
+    private static KeyPlan after(@Nullable KeyPlan before, Keyring ring, KeyStep.Kind kind, String key) {
+        return new KeyPlanner(ring.keyIds(), before, new KeyTally(List.of(), KeyTally.Extent.WHOLE))
+                .plan(new KeyStep(kind, Keyring.keyId(key)), PlannedKeys.wrapper(ring(OLD, NEW), RANDOM));
+    }
 
     private static Keyring ring(String... keys) {
         return Keyring.of("plan", List.of(keys));
     }
 
     private static KeyPlan sent(KeyPlan plan) {
-        KeyPlan read = KeyPlan.read(plan.encode());
+        KeyPlan read = KeyPlan.read(plan.encode().toArray());
         assertNotNull(read);
         assertEquals(plan, read);
         return read;
@@ -38,16 +48,19 @@ class KeyPlanTest {
 
     @Test
     void anAgentDecryptsANewKeyWithAnOldOne() {
-        assertEquals(ring(OLD, NEW), sent(added).applyTo(old));
+        assertEquals(ring(OLD, NEW), PlannedKeys.apply(sent(added), old));
     }
 
     @Test
     void anAgentWithOnlyTheOldKeyCatchesUpUntilThatKeyIsRemoved() {
-        KeyPlan used = KeyPlan.of(List.of(Keyring.keyId(NEW), Keyring.keyId(OLD)), added);
-        assertEquals(ring(NEW, OLD), sent(used).applyTo(old));
-        KeyPlan removed = KeyPlan.of(List.of(Keyring.keyId(NEW)), used);
-        assertEquals(ring(NEW), sent(removed).applyTo(ring(NEW, OLD)));
-        assertEquals(old, sent(removed).applyTo(old), "it cannot open the new one any more, and keeps what it has");
+        KeyPlan used = after(added, ring(OLD, NEW), KeyStep.Kind.USE, NEW);
+        assertEquals(ring(NEW, OLD), PlannedKeys.apply(sent(used), old));
+        KeyPlan removed = after(used, ring(NEW, OLD), KeyStep.Kind.REMOVE, OLD);
+        assertEquals(ring(NEW), PlannedKeys.apply(sent(removed), ring(NEW, OLD)));
+        assertEquals(
+                old,
+                PlannedKeys.apply(sent(removed), old),
+                "it cannot open the new one any more, and keeps what it has");
     }
 
     @Test
@@ -65,14 +78,15 @@ class KeyPlanTest {
     @Test
     void aKeyringEditedByHandOverridesThePlan() {
         Keyring byHand = ring(OLD, Keyring.generate(RANDOM));
-        assertEquals(byHand, added.applyTo(byHand));
+        assertEquals(byHand, PlannedKeys.apply(added, byHand));
     }
 
     @Test
     void nonMembersCannotDecryptTheNewKey() {
         Keyring nonMember = Keyring.of("plan", List.of(Keyring.generate(RANDOM)));
-        assertNull(added.items().getLast().open(nonMember));
-        assertNull(added.items().getLast().open(Keyring.of("other swarm", List.of(OLD))));
+        byte[] wrapped = added.items().getLast().wrapped().toArray();
+        assertNull(WrappedKey.unwrap(nonMember, wrapped));
+        assertNull(WrappedKey.unwrap(Keyring.of("other swarm", List.of(OLD)), wrapped));
     }
 
     /**
@@ -93,7 +107,8 @@ class KeyPlanTest {
         String first = Base64.getEncoder().encodeToString(Arrays.copyOf(bytes, 32));
         String second = Base64.getEncoder().encodeToString(Arrays.copyOfRange(bytes, 32, 64));
         assertEquals(
-                Keyring.of("fixture", List.of(second, first)), read.applyTo(Keyring.of("fixture", List.of(first))));
+                Keyring.of("fixture", List.of(second, first)),
+                PlannedKeys.apply(read, Keyring.of("fixture", List.of(first))));
         assertEquals(List.of(0x1234), read.retired());
     }
 

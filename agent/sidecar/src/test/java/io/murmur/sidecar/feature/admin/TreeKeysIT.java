@@ -95,7 +95,8 @@ class TreeKeysIT {
             Tally tally = tally();
             return applied.getAsBoolean()
                     && !tally.coverage().partial()
-                    && tally.others(wanted::equals).isEmpty();
+                    && tally.sets().stream()
+                            .allMatch(set -> set.example().numbers().equals(wanted));
         });
     }
 

@@ -1,0 +1,36 @@
+package io.murmur.hierarchical.keys;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.protocol.wire.Bytes;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class KeyDeliveriesTest {
+    private static final int OLD = 1;
+    private static final int NEW = 2;
+    private static final List<Integer> RING = List.of(NEW);
+
+    private final KeyDeliveries deliveries = new KeyDeliveries();
+
+    @Test
+    void aKeyThatTheOperatorHasRemovedStaysRefused() {
+        deliveries.onRingChanged(List.of(NEW, OLD), RING, false, 0);
+        assertFalse(deliveries.accepts(OLD, RING, null, Long.MAX_VALUE));
+        assertTrue(deliveries.accepts(3, RING, null, 0));
+    }
+
+    @Test
+    void aKeyThatADeliveryHasReplacedIsRefusedForAWhile() {
+        deliveries.onRingChanged(List.of(OLD), RING, true, 0);
+        assertFalse(deliveries.accepts(OLD, RING, null, KeyDeliveries.DELIVERY_NANOS - 1));
+        assertTrue(deliveries.accepts(OLD, RING, null, KeyDeliveries.DELIVERY_NANOS));
+    }
+
+    @Test
+    void aKeyThatThePlanHasRetiredIsRefusedAfterARestartToo() {
+        KeyPlan plan = new KeyPlan(List.of(new KeyPlan.Item(NEW, Bytes.NONE)), List.of(OLD));
+        assertFalse(deliveries.accepts(OLD, RING, plan, 0));
+    }
+}
