@@ -387,7 +387,7 @@ public final class DiskStore implements Store, Saver.Source {
         SavedState saved;
         List<DiscardedValue> restorable;
         synchronized (discarded) {
-            saved = source == null ? null : source.get();
+            saved = source == null ? null : file.heartbeats.toWrite(source.get());
             restorable = discarded.all();
         }
         boolean membersDue = saved != null && file.members.isDue(saved, System.nanoTime());

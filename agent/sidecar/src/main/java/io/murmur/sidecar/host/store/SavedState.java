@@ -33,4 +33,16 @@ public record SavedState(
         List<Member> awaited,
         SavedTree tree,
         long lastVersion,
-        History history) {}
+        History history) {
+    /** Compares all but the replicated entries, and what changes with their versions. */
+    @SuppressWarnings("ReferenceEquality") // equals would hash the states
+    boolean hasSameMembersAndHomeAs(SavedState other) {
+        return home == other.home
+                && roster == other.roster
+                && contacts.equals(other.contacts)
+                && keepsPeers == other.keepsPeers
+                && dead.equals(other.dead)
+                && awaited.equals(other.awaited)
+                && tree.equals(other.tree);
+    }
+}

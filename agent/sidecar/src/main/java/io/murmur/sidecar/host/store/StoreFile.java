@@ -47,6 +47,7 @@ final class StoreFile {
     final MVMap<Long, byte[]> elections;
     final MVMap<String, byte[]> decisions;
     final StoredMembers members;
+    final Heartbeats heartbeats = new Heartbeats();
 
     private final MVStore file;
     private final long openedBytes;
