@@ -26,8 +26,19 @@ public final class MemberFinder {
         this.recent = new RecentGathers(node);
     }
 
+    /**
+     * The members with some ids.
+     *
+     * @param whole whether every group has responded, so that an agent that is not listed is no member
+     */
+    public record Found(Map<Long, Member> members, boolean whole) {}
+
     /** Returns the members with some ids. Omits those that no responding group lists. */
     public Map<Long, Member> byId(Collection<Long> ids) throws ApiException {
+        return find(ids).members;
+    }
+
+    public Found find(Collection<Long> ids) throws ApiException {
         Roster roster = node.view().roster();
         Map<Long, Member> found = new HashMap<>();
         List<Long> elsewhere = new ArrayList<>();
@@ -40,29 +51,31 @@ public final class MemberFinder {
                 elsewhere.add(id);
             }
         }
-        if (RecentGathers.hasOtherGroups(node)) {
-            gather(elsewhere, found);
-        }
-        return found;
+        return new Found(found, !RecentGathers.hasOtherGroups(node) || gather(elsewhere, found));
     }
 
-    private void gather(List<Long> ids, Map<Long, Member> found) throws ApiException {
+    /** Returns whether the answers were whole. */
+    private boolean gather(List<Long> ids, Map<Long, Member> found) throws ApiException {
+        boolean whole = true;
         // While a group is missing, each gather takes its full time. This bounds their sum.
         long deadlineNanos = node.nowNanos() + GatherRequest.WITHIN_DEFAULT.toNanos();
         for (int from = 0; from < ids.size(); from += MemberFilter.IDS_MAX) {
             MemberFilter filter =
                     MemberFilter.ofIds(ids.subList(from, Math.min(ids.size(), from + MemberFilter.IDS_MAX)));
             long after = 0;
-            for (boolean more = true; more && node.nowNanos() < deadlineNanos; ) {
-                Page<MemberQuery.Row> page = recent.get(new MemberQuery(filter, after, PagedQuery.LIMIT_MAX))
-                        .answer();
-                for (MemberQuery.Row row : page.rows()) {
+            boolean more = true;
+            while (more && node.nowNanos() < deadlineNanos) {
+                Covered<Page<MemberQuery.Row>> page = recent.get(new MemberQuery(filter, after, PagedQuery.LIMIT_MAX));
+                for (MemberQuery.Row row : page.answer().rows()) {
                     after = row.member().id();
                     found.put(after, row.member());
                 }
-                more = page.more();
+                more = page.answer().more();
+                whole &= !page.coverage().partial();
             }
+            whole &= !more;
         }
+        return whole;
     }
 
     /**

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
         name = "doctor",
         description = {
             "Diagnose an agent and its swarm, and suggest fixes.",
-            "Also says which protection against lying members the agent has. With --config it also works when the agent is not running. Exits with 1 if it finds a problem. A dead member is counted, but is no problem by itself. Only a shard's leader reports its missing replicas; `murmur ledger status` shows them at any agent."
+            "Also says which protection against lying members the agent has. With --config it also works when the agent is not running. Exits with 1 if it finds a problem. A dead member is counted, and an absent voter is named, but neither is a problem by itself. Only a shard's leader reports its missing replicas; `murmur ledger status` shows them at any agent."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  murmur doctor", "  murmur doctor --config murmur.yaml"})
@@ -32,14 +32,15 @@ public final class DoctorCommand extends ApiCommand {
             description = "Also check this configuration file, and the ports, seeds and disk that it names.")
     private @Nullable Path file;
 
-    /** The JSON output. Each finding describes one problem; the lines about the capacity are none. The swarm and the protection are absent if the agent does not respond. */
+    /** The JSON output. Each finding describes one problem; the lines about the capacity are none, and nor is that about absent voters while a quorum remains. The swarm and the protection are absent if the agent does not respond. */
     record Diagnosis(
             boolean well,
             List<String> findings,
             @Nullable SwarmDocument swarm,
             @Nullable String protection,
             @Nullable String exposure,
-            List<String> capacity) {}
+            List<String> capacity,
+            @Nullable String voters) {}
 
     @Override
     public Integer call() {
@@ -47,6 +48,7 @@ public final class DoctorCommand extends ApiCommand {
         List<String> notes = new ArrayList<>();
         List<String> capacity = List.of();
         SwarmCheck swarm = null;
+        VoterCheck voters = null;
         boolean running = true;
         try {
             swarm = examine(findings);
@@ -57,6 +59,7 @@ public final class DoctorCommand extends ApiCommand {
             if (findings.stream().noneMatch(finding -> finding.contains(": its passport is revoked"))) {
                 findings.addAll(setup.findings());
                 notes.addAll(setup.notes());
+                voters = VoterCheck.of(agent());
             }
         } catch (Failure failure) {
             if (failure.code() == Failure.MISUSE) {
@@ -65,6 +68,9 @@ public final class DoctorCommand extends ApiCommand {
             running = failure.code() != Failure.UNREACHABLE;
             findings.add(failure.getMessage()
                     + (file == null ? ". Run `murmur doctor --config FILE` to check its configuration" : ""));
+        }
+        if (voters != null) {
+            (voters.lost() ? findings : notes).add(voters.line());
         }
         if (file != null) {
             findings.addAll(new MachineCheck(file, running).findings());
@@ -81,11 +87,12 @@ public final class DoctorCommand extends ApiCommand {
                     swarm == null ? null : swarm.swarm(),
                     admission == null ? null : admission.protection(),
                     exposure,
-                    capacity)));
+                    capacity,
+                    voters == null ? null : voters.line())));
         } else {
             findings.forEach(out()::println);
             if (swarm != null && admission != null) {
-                describe(swarm, findings.isEmpty());
+                describe(swarm, findings.isEmpty(), voters == null);
                 capacity.forEach(out()::println);
                 notes.forEach(out()::println);
                 admission.notes().forEach(out()::println);
@@ -94,10 +101,10 @@ public final class DoctorCommand extends ApiCommand {
         return findings.isEmpty() ? 0 : Failure.NEGATIVE;
     }
 
-    private void describe(SwarmCheck swarm, boolean well) {
+    private void describe(SwarmCheck swarm, boolean well, boolean allVoters) {
         if (well) {
             // A dead member is not a finding, so it leaves the exit code at 0.
-            out().println((swarm.swarm().dead() == 0 ? "all is well: " : "") + swarm.summary());
+            out().println((swarm.swarm().dead() == 0 && allVoters ? "all is well: " : "") + swarm.summary());
         } else if (swarm.swarm().coverage().agents() > 1) {
             out().println(swarm.summary());
         }

@@ -2,7 +2,6 @@ package io.murmur.sidecar.feature.voting;
 
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.roster.Member;
-import io.murmur.protocol.roster.Status;
 import io.murmur.sidecar.host.node.View;
 import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.os.health.Troubles;
@@ -12,6 +11,7 @@ import io.murmur.voting.chain.DecisionView;
 import io.murmur.voting.epoch.Epoch;
 import io.murmur.voting.epoch.EpochVoter;
 import io.murmur.voting.epoch.SignedEpoch;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,29 +37,22 @@ public final class QuorumTrouble {
     }
 
     /**
-     * Returns whether a voter is reachable, or null if this agent cannot know.
+     * Returns whether a voter is a live member, or null if that is unknown.
      *
-     * @param isStalled whether this trouble is active. In a tree, a member that is dead in this group may be alive in
-     *     another, so it counts as unreachable only then
+     * @param member its member as far as it was found
+     * @param whole whether the search covered the swarm. In a tree, a member that is dead here may be alive elsewhere
      */
-    public static @Nullable Boolean reachable(EpochVoter voter, View view, boolean isStalled) {
-        Member member = view.roster().find(OwnerKey.idOf(voter.key()));
-        if (member != null && member.status().live()) {
-            return true;
-        }
-        // A flat roster contains every live member, and eventually drops the dead.
-        boolean isKnown = view.tree() == null
-                ? view.lifecycle() == Lifecycle.READY
-                : isStalled && member != null && member.status() == Status.DEAD;
-        return isKnown ? false : null;
+    static @Nullable Boolean reachable(@Nullable Member member, boolean whole) {
+        boolean live = member != null && member.status().live();
+        return live || whole ? live : null;
     }
 
-    /** Returns whether the {@link #reachable} voters hold a quorum; null if that depends on the unknown ones. */
-    public static @Nullable Boolean hasQuorum(Epoch epoch, View view, boolean isStalled) {
+    /** Returns whether the reachable voters hold a quorum; null if that depends on the unknown ones. */
+    static @Nullable Boolean hasQuorum(Epoch epoch, LongFunction<@Nullable Member> members, boolean whole) {
         long known = 0;
         long unknown = 0;
         for (EpochVoter voter : epoch.voters()) {
-            Boolean reachable = reachable(voter, view, isStalled);
+            Boolean reachable = reachable(members.apply(OwnerKey.idOf(voter.key())), whole);
             if (reachable == null) {
                 unknown += voter.weight();
             } else if (reachable) {
@@ -81,7 +74,9 @@ public final class QuorumTrouble {
         }
         Epoch epoch = founding.epoch();
         long latest = decisions.certificates().keySet().stream().reduce(0L, Math::max);
-        boolean isLost = Boolean.FALSE.equals(hasQuorum(epoch, view, false));
+        // Only an operator's request may cost a gather.
+        boolean listsAll = view.tree() == null || view.tree().tree().top() == 0;
+        boolean isLost = Boolean.FALSE.equals(hasQuorum(epoch, view.roster()::find, listsAll));
         boolean isWaiting = latest == height && isDue(decisions, epoch.voterSet(), nowMillis);
         height = latest;
         unreachableSeconds = isLost ? unreachableSeconds + 1 : 0;

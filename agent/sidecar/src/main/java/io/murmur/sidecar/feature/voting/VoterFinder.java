@@ -10,7 +10,6 @@ import io.murmur.sidecar.feature.voting.DecisionDocuments.VotersDocument;
 import io.murmur.sidecar.feature.voting.FactorDocuments.FactorDocument;
 import io.murmur.sidecar.feature.voting.FactorDocuments.FactorRuleDocument;
 import io.murmur.sidecar.feature.voting.FactorDocuments.FactorScoreDocument;
-import io.murmur.sidecar.host.node.View;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.voting.chain.DecisionView;
 import io.murmur.voting.epoch.BaseWeights;
@@ -32,11 +31,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Looks up voters in a {@link DecisionView}, and converts them to documents.
  *
- * @param swarm supplies their status
  * @param members the voters of the known epochs by id, as far as they were found
- * @param isStalled whether the quorum trouble is active
+ * @param whole whether a voter that was not found is no member
  */
-record VoterFinder(DecisionView view, View swarm, Map<Long, Member> members, boolean isStalled) {
+record VoterFinder(DecisionView view, Map<Long, Member> members, boolean whole) {
     /** Returns the ids of the voters of all known epochs. */
     static List<Long> ids(DecisionView view) {
         return view.epochs().values().stream()
@@ -63,7 +61,7 @@ record VoterFinder(DecisionView view, View swarm, Map<Long, Member> members, boo
                                 epoch.voters().get(voter), terms.isEmpty() ? null : scores(epoch, voter, measured)))
                         .toList(),
                 history(),
-                QuorumTrouble.hasQuorum(epoch, swarm, isStalled),
+                QuorumTrouble.hasQuorum(epoch, members::get, whole),
                 terms.isEmpty() ? null : rule(epoch));
     }
 
@@ -117,7 +115,7 @@ record VoterFinder(DecisionView view, View swarm, Map<Long, Member> members, boo
                 percent(standing.presence()),
                 standing.isBarred() && !isRevoked ? standing.backMillis() : null,
                 isRevoked,
-                QuorumTrouble.reachable(voter, swarm, isStalled),
+                QuorumTrouble.reachable(members.get(OwnerKey.idOf(voter.key())), whole),
                 scores);
     }
 

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.voting;
 
+import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
@@ -18,7 +19,6 @@ import io.murmur.sidecar.feature.voting.DecisionDocuments.TrailDocument;
 import io.murmur.sidecar.feature.voting.DecisionDocuments.VotersDocument;
 import io.murmur.sidecar.host.node.Node;
 import io.murmur.sidecar.host.write.Condition;
-import io.murmur.sidecar.os.health.Trouble;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
 import io.murmur.sidecar.trust.security.OwnerKey;
@@ -54,9 +54,10 @@ final class VoterRequests {
     }
 
     private VoterFinder finder() throws ApiException {
-        boolean isStalled = !node.troubles().reason(Trouble.QUORUM).isEmpty();
         DecisionView view = voting.board().view();
-        return new VoterFinder(view, node.view(), members.byId(VoterFinder.ids(view)), isStalled);
+        MemberFinder.Found found = members.find(VoterFinder.ids(view));
+        return new VoterFinder(
+                view, found.members(), found.whole() && node.view().lifecycle() == Lifecycle.READY);
     }
 
     VotersDocument list() throws ApiException {

@@ -1,0 +1,50 @@
+package io.murmur.sidecar.cli.admin;
+
+import io.murmur.sidecar.api.http.Json;
+import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.Display;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.VoterDocument;
+import io.murmur.sidecar.feature.voting.DecisionDocuments.VotersDocument;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of {@code murmur doctor} that names the voters that have left or died.
+ *
+ * @param lost whether the others hold no quorum; otherwise the line is a warning
+ */
+record VoterCheck(String line, boolean lost) {
+    private static final int NAMED_MAX = 5;
+
+    /** Returns null if no voter is known to be absent. */
+    static @Nullable VoterCheck of(Client client) {
+        VotersDocument known;
+        try {
+            known = Json.read(client.get("/v1/voters"), VotersDocument.class);
+        } catch (Failure withoutAuthority) {
+            return null;
+        }
+        List<VoterDocument> absent = known.voters().stream()
+                .filter(voter -> Boolean.FALSE.equals(voter.reachable()) && !voter.revoked())
+                .toList();
+        if (absent.isEmpty()) {
+            return null;
+        }
+        String names = absent.stream()
+                .limit(NAMED_MAX)
+                .map(voter -> voter.name() == null ? voter.id() : Display.line(voter.name()))
+                .collect(Collectors.joining(", ", "", absent.size() > NAMED_MAX ? " and others" : ""));
+        boolean lost = Boolean.FALSE.equals(known.hasQuorum());
+        return new VoterCheck(
+                "voters: " + absent.size() + " of " + known.voters().size() + (absent.size() == 1 ? " has" : " have")
+                        + " left or died (" + names + ")"
+                        + (lost
+                                ? ", so nothing is decided. Start them again, or see \"After a lost quorum\" in"
+                                        + " docs/guides/voting.md"
+                                : ". Start them again, or replace them while the others hold a quorum:"
+                                        + " `murmur voters appoint NAME... --key authority.key`"),
+                lost);
+    }
+}
