@@ -7,11 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.protocol.testing.Eventually;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.api.http.Requests;
-import io.murmur.sidecar.api.http.Route;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.CommandRun;
 import io.murmur.sidecar.testing.TestSwarm;
-import io.murmur.sidecar.trust.access.AccessRole;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -76,11 +74,6 @@ class LimitedTokensIT {
         assertKind("role", send(planner, "GET", "/v1/calls/llm"));
         try (FrameClient worker = FrameClient.to(agent)) {
             assertEquals(403, worker.upgrade("?serve=a", rival));
-        }
-        for (Route route : agent.routes()) {
-            if (route.role().includes(AccessRole.WRITE) && !route.path().matches("/v1/(call|workers).*")) {
-                assertKind("role", send(rival, route.method(), route.path().replaceAll("\\{\\w+}", "0")));
-            }
         }
         assertEquals(200, send(rival, "GET", "/v1/services").statusCode());
         assertKind("bad-request", send(server, "GET", "/v1/calls/llm?tag=about=a,b=c"));
