@@ -2,6 +2,7 @@ package io.murmur.sidecar.feature.enrol;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -36,7 +37,10 @@ class AdmissionProperties {
         LATE_LOG,
         LAPSE,
         RETIRE,
-        EXPEL
+        EXPEL,
+        JOB,
+        FORK,
+        ROTATE
     }
 
     /** The numbers choose among the agents or tokens that fit, and among the issuers. */
@@ -47,7 +51,7 @@ class AdmissionProperties {
         Arbitrary<Action> actions = Arbitraries.oneOf(
                 Arbitraries.of(Action.class),
                 Arbitraries.of(Action.class),
-                Arbitraries.of(Action.JOIN, Action.CLONE, Action.DELEGATE, Action.LOSE));
+                Arbitraries.of(Action.JOIN, Action.CLONE, Action.DELEGATE, Action.LOSE, Action.FORK));
         Arbitrary<Integer> choice = Arbitraries.integers().between(0, 11);
         return Combinators.combine(actions, choice, choice)
                 .as(Step::new)
@@ -58,7 +62,8 @@ class AdmissionProperties {
 
     @Property(tries = 40)
     void noExpelledMachineIsAdmittedAndNoOtherIsShutOut(@ForAll("histories") List<Step> steps) throws IOException {
-        try (AdmissionWorld world = new AdmissionWorld()) {
+        int logMax = steps.getFirst().whom % 3 == 1 ? 3 : Integer.MAX_VALUE;
+        try (AdmissionWorld world = new AdmissionWorld(logMax)) {
             Model model = new Model(world);
             // most faults need a second issuer
             List<Step> all = new ArrayList<>(steps);
@@ -71,6 +76,7 @@ class AdmissionProperties {
                 model.take(step);
                 world.gossip();
             }
+            model.rotate(world.agents(Agent::admits).getLast());
             model.check();
         }
     }
@@ -106,7 +112,8 @@ class AdmissionProperties {
         void take(Step step) throws IOException {
             Agent at = pick(world.agents(Agent::admits), step.where);
             List<Agent> fit = world.agents(each -> switch (step.action) {
-                case INVITE, JOIN -> true;
+                case INVITE, JOIN, JOB, ROTATE -> true;
+                case FORK -> each.admits() && !each.equals(at);
                 case CLONE, EXPEL -> each.token != null;
                 case DELEGATE -> each.live && !each.retired && !each.admits();
                 case LOSE -> each.live && !each.equals(at) && (each.issuer != null || step.where % 3 == 0);
@@ -135,7 +142,19 @@ class AdmissionProperties {
                 case LAPSE -> world.lapse(agent);
                 case RETIRE -> retire(agent, at);
                 case EXPEL -> expel(agent, at);
+                case JOB -> assertNull(world.renewal(world.enrolJob(at), at), "an ephemeral passport earns no keys");
+                case FORK -> world.fork(agent, at, step.whom % 2 == 0);
+                case ROTATE -> rotate(at);
             }
+        }
+
+        void rotate(Agent at) {
+            Set<String> former = new HashSet<>();
+            world.agents(_ -> true).forEach(each -> former.addAll(each.ring().encoded()));
+            assertTrue(world.rotate(at), "a rotation finishes");
+            assertEquals(1, at.ring().encoded().size());
+            assertFalse(former.contains(at.ring().encoded().getFirst()), "the key is new");
+            world.agents(each -> each.live).forEach(each -> assertEquals(at.ring(), each.ring(), each.name));
         }
 
         private void retire(Agent issuer, Agent at) throws IOException {
@@ -154,7 +173,7 @@ class AdmissionProperties {
                 return;
             }
             boolean succeeded = attempt(agent, word, at);
-            if (!succeeded && agent.logged) {
+            if (!succeeded && agent.logged && !world.isIncomplete(Objects.requireNonNull(agent.token))) {
                 for (Agent issuer : world.agents(each -> each.issuer != null && !each.admits() && !each.retired)) {
                     retire(issuer, at);
                 }

@@ -1,6 +1,8 @@
 package io.murmur.sidecar.feature.enrol;
 
 import io.murmur.config.HostPort;
+import io.murmur.hierarchical.keys.KeyStep;
+import io.murmur.hierarchical.keys.Rotation;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.cli.enrol.Admissions;
@@ -11,9 +13,12 @@ import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.EnrolmentDocument;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.EnrolmentsDocument;
 import io.murmur.sidecar.feature.enrol.JoinTokenDocuments.IssuerKnowledgeDocument;
 import io.murmur.sidecar.feature.swarm.MemberDocuments.MemberDocument;
+import io.murmur.sidecar.os.health.Troubles;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.Delegation;
+import io.murmur.sidecar.trust.authority.PassportFile;
 import io.murmur.sidecar.trust.authority.SwarmFile;
+import io.murmur.sidecar.trust.security.Keyring;
 import io.murmur.sidecar.trust.security.OwnerKey;
 import io.murmur.sidecar.trust.security.SealedBox;
 import java.io.IOException;
@@ -24,13 +29,17 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Real issuers, token stores and plans of expulsions, between which this class carries what gossip and HTTP would. A lost
- * issuer keeps running behind a partition, where it learns of no deletion or retirement.
+ * issuer keeps running behind a partition, where it learns of no deletion or retirement. A shorter partition
+ * separates only the plans for keys.
  */
 final class AdmissionWorld implements AutoCloseable {
     static final class Agent {
@@ -51,14 +60,20 @@ final class AdmissionWorld implements AutoCloseable {
         private List<Enrollee> log = List.of();
         private List<TokenReport> reports = List.of();
         private List<String> confirmed = List.of();
+        private final WorldKeys keys;
 
-        Agent(String name, @Nullable JoinToken token) {
+        Agent(String name, @Nullable JoinToken token, Keyring ring) {
+            this.keys = new WorldKeys(ring);
             this.name = name;
             this.token = token;
         }
 
         String id() {
             return Encodings.hex(key.id());
+        }
+
+        Keyring ring() {
+            return keys.ring();
         }
 
         boolean admits() {
@@ -87,9 +102,16 @@ final class AdmissionWorld implements AutoCloseable {
     private final SealedBox box = new SealedBox();
     private final Path folder = Files.createTempDirectory("admission");
 
-    AdmissionWorld() throws IOException {
+    private final int logMax;
+
+    /** The tokens of which a full log has dropped enrolments. */
+    private final Set<String> incomplete = new TreeSet<>();
+
+    /** @param logMax the enrolments that fit into an issuer's log */
+    AdmissionWorld(int logMax) throws IOException {
+        this.logMax = logMax;
         world.returnWithin = Duration.ofDays(365);
-        Agent first = new Agent("first", null);
+        Agent first = new Agent("first", null, world.keys);
         agents.add(first);
         delegate(first, 365);
         first.passport = first.issuing().issuer.issueOwn(first.name);
@@ -111,7 +133,7 @@ final class AdmissionWorld implements AutoCloseable {
     }
 
     void enrol(JoinToken token, String name, Agent at, boolean starts) {
-        Agent agent = new Agent(name, token);
+        Agent agent = new Agent(name, token, at.ring());
         agent.passport = ask(at, JoinRequest.of(box.publicKey(), world.clock.millis(), agent.key, name, token));
         agent.live = starts;
         agent.member = starts;
@@ -119,6 +141,61 @@ final class AdmissionWorld implements AutoCloseable {
         if (agent.passport != null) {
             agents.add(agent);
         }
+    }
+
+    /** Enrols a job with a token of its own. It is no member for long, so the world does not keep it. */
+    Agent enrolJob(Agent at) throws IOException {
+        JoinToken token = JoinToken.of(
+                        TestIssuer.newKey(),
+                        world.trust.authority(),
+                        TokenTerms.NEVER,
+                        List.of(new HostPort("127.0.0.1", 1)))
+                .asEphemeral();
+        var _ = at.issuing()
+                .tokens
+                .add(token.terms(world.trust.authority(), TokenTerms.UNLIMITED), world.clock.millis());
+        Agent job = new Agent("job", token, at.ring());
+        job.passport = ask(at, JoinRequest.of(box.publicKey(), world.clock.millis(), job.key, job.name, token));
+        at.issuing().enrolled.removeIf(each -> each.id() == job.key.id());
+        return job;
+    }
+
+    private List<WorldKeys> keysOf(Predicate<Agent> side) {
+        return agents(side.and(each -> each.live)).stream()
+                .map(each -> each.keys)
+                .toList();
+    }
+
+    /** Each of two issuers adds a key, and may start to use it, while the first is cut off from all others. */
+    void fork(Agent cutOff, Agent other, boolean uses) {
+        for (Agent at : List.of(cutOff, other)) {
+            List<WorldKeys> side = keysOf(each -> each.equals(cutOff) == at.equals(cutOff));
+            world.advance(Duration.ofSeconds(1));
+            KeyStep added = at.keys.take(new KeyStep(KeyStep.Kind.ADD, Rotation.NO_KEY), side, world.clock.millis());
+            if (added != null && uses) {
+                var _ = at.keys.take(new KeyStep(KeyStep.Kind.USE, added.key()), side, world.clock.millis());
+            }
+        }
+    }
+
+    /** Returns whether the command exits with 0. */
+    boolean rotate(Agent at) {
+        return at.keys.rotate(keysOf(_ -> true), world.clock.millis());
+    }
+
+    /** Runs a real applicant, which asks for the keys if the agent has missed a rotation. */
+    private void fetchKeys(Agent agent, Agent at) throws IOException {
+        Path file = folder.resolve(agent.id() + ".passport");
+        SwarmFile.CREDENTIAL.replace(file, Objects.requireNonNull(agent.passport));
+        at.issuing().keys = at.ring();
+        KeyRequests requests = new KeyRequests(agent.keys, at.issuing());
+        PassportFile passport = new PassportFile(file, world.trust.authorities());
+        requests.run(
+                new Applicant(agent.key, agent.name, passport, world.trust, new Troubles(), requests, new Random(1)));
+    }
+
+    boolean isIncomplete(JoinToken token) {
+        return incomplete.contains(Encodings.hex(token.key().id()));
     }
 
     boolean redeems(JoinToken token, Agent at) {
@@ -143,7 +220,8 @@ final class AdmissionWorld implements AutoCloseable {
                 : null;
     }
 
-    void restart(Agent agent, Agent at) {
+    void restart(Agent agent, Agent at) throws IOException {
+        fetchKeys(agent, at);
         Credential renewed = renewal(agent, at);
         if (renewed != null) {
             agent.live = true;
@@ -190,7 +268,16 @@ final class AdmissionWorld implements AutoCloseable {
     }
 
     void publishLog(Agent issuer) {
-        issuer.log = List.copyOf(issuer.issuing().enrolled);
+        List<Enrollee> all = issuer.issuing().enrolled;
+        int dropped = Math.max(0, all.size() - logMax);
+        for (Enrollee line : all.subList(0, dropped)) {
+            incomplete.add(Encodings.hex(line.token()));
+            for (Agent agent : agents(each -> each.key.id() == line.id())) {
+                agent.logged = false;
+                agent.loggedInTime = false;
+            }
+        }
+        issuer.log = List.copyOf(all.subList(dropped, all.size()));
         for (Agent agent : agents(each -> issuer.log.stream().anyMatch(line -> line.id() == each.key.id()))) {
             agent.logged = true;
             agent.loggedInTime |= !issuer.retired;
@@ -200,6 +287,8 @@ final class AdmissionWorld implements AutoCloseable {
     void gossip() throws IOException {
         world.advance(Duration.ofSeconds(1));
         long now = world.clock.millis();
+        List<WorldKeys> connected = keysOf(_ -> true);
+        connected.forEach(keys -> keys.gossip(connected));
         for (Agent agent : agents(each -> each.live && each.issuer != null)) {
             publishLog(agent);
             agent.issuing().delegation.follow(history);
@@ -248,7 +337,7 @@ final class AdmissionWorld implements AutoCloseable {
         return new Admissions(
                 members,
                 new IssuersDocument(issuers(true), true, issuers(false)),
-                new EnrolmentsDocument(enrolments(), false, null, null, knowledge));
+                new EnrolmentsDocument(enrolments(), !incomplete.isEmpty(), List.copyOf(incomplete), null, knowledge));
     }
 
     private List<String> unexpired(List<TokenReport> reports) {
