@@ -416,9 +416,6 @@ final class Shard implements ShardPrograms.Shard {
         if (datagrams != null) {
             datagrams.received(first + local, length);
         }
-        if (rings != null) {
-            rings.onReceived(first + local, sender);
-        }
         pair(sender);
         if (paths == null) {
             pass(sender, source.of(sender), sentMillis, bytes, length);

@@ -20,16 +20,19 @@ import io.murmur.sim.facts.FactEntries;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Hosts the kernel's key rotation at every agent, as the sidecar does: an agent follows the newest plan, publishes its
  * ring, and asks an issuer for keys when it is cut off. A key file outlasts the loss of a disk. The issuers are the
- * first two lasting agents that run, and their responses take no time.
+ * first two lasting agents that run, and one agent with each new primary key, because an operator rotates at an issuer.
+ * Their responses take no time.
  */
 final class KeyFiles {
     /** A second. */
@@ -93,10 +96,7 @@ final class KeyFiles {
     /** Runs the agents' ticks that are due before the next round. */
     @SuppressWarnings("ReferenceEquality") // a restart creates another object
     void tick() {
-        int[] issuers = running()
-                .filter(index -> !swarm.isJob(index) && !ring(index).isEmpty())
-                .limit(ISSUERS)
-                .toArray();
+        int[] issuers = issuers();
         running().forEach(index -> {
             long turn = swarm.rounds() + index;
             int issuer = issuers.length == 0 ? index : issuers[(int) (turn / ASK_ROUNDS % issuers.length)];
@@ -115,6 +115,17 @@ final class KeyFiles {
                 follow(index);
             }
         });
+    }
+
+    private int[] issuers() {
+        Set<Integer> primaries = new HashSet<>(INITIAL);
+        List<Integer> issuers = new ArrayList<>();
+        running().filter(index -> !swarm.isJob(index) && !ring(index).isEmpty()).forEach(index -> {
+            if (primaries.add(ring(index).getFirst()) || issuers.size() < ISSUERS) {
+                issuers.add(index);
+            }
+        });
+        return issuers.stream().mapToInt(Integer::intValue).toArray();
     }
 
     /** With no issuer running, an operator copies the latest key file. */
