@@ -156,16 +156,32 @@ public final class RotateAuthorityCommand extends ApiCommand {
 
     /** Saved proofs need the old key, which the agents overwrite, and its retirements, which they forget. */
     private void saveFormer(Authority old) {
-        OutputFile.write(formerFile(old.publicKey(), ".pub"), old.publicKeys());
+        save(old.publicKey(), ".pub", old.publicKeys());
         String revocations = Json.read(client().get("/v1/revocations"), RevocationsDocument.class)
                 .file();
         if (revocations != null) {
-            OutputFile.write(formerFile(old.publicKey(), ".revocations"), revocations);
+            save(old.publicKey(), ".revocations", revocations);
         }
     }
 
-    private Path formerFile(Bytes former, String suffix) {
-        return newFile.resolveSibling("authority-" + id(former) + suffix);
+    /** The new key may be in a read-only directory, as a mounted secret is. Neither file is needed to finish. */
+    private void save(Bytes former, String suffix, String text) {
+        String reason = "";
+        for (Path file : formerFiles(former, suffix).toList()) {
+            try {
+                OutputFile.write(file, text);
+                return;
+            } catch (Failure e) {
+                reason = String.valueOf(e.getMessage());
+            }
+        }
+        warn(reason + ". Earlier proofs need the old public key and its revocations, so keep a copy of this:");
+        warn(text);
+    }
+
+    private Stream<Path> formerFiles(Bytes former, String suffix) {
+        String name = "authority-" + id(former) + suffix;
+        return Stream.of(newFile.resolveSibling(name), Path.of(name));
     }
 
     /** Has the agents trust other keys, and waits until this agent does. */
@@ -277,9 +293,13 @@ public final class RotateAuthorityCommand extends ApiCommand {
         }
         out.println(
                 "join tokens and their ephemeral members have ended: create new ones with `murmur invite`. Sign rolls and attestations again");
-        String saved = Stream.<@Nullable Path>of(
-                        formerFile, formerFile(former, ".pub"), formerFile(former, ".revocations"))
-                .filter(file -> file != null && Files.exists(file))
+        String saved = Stream.concat(
+                        Stream.ofNullable(formerFile),
+                        Stream.of(".pub", ".revocations")
+                                .flatMap(suffix -> formerFiles(former, suffix)
+                                        .filter(Files::exists)
+                                        .limit(1)))
+                .filter(Files::exists)
                 .map(String::valueOf)
                 .collect(Collectors.joining(" and "));
         out.println(

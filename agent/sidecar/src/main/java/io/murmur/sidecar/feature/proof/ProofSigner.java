@@ -63,7 +63,9 @@ public final class ProofSigner implements Workers.BuiltIn {
             return "it is joining or leaving, so it may lack entries";
         }
         if (!view.complete() && claim(node, view, key).entry() == null) {
-            return "it has been out of sync, so it may lack the key";
+            return view.hasPeers()
+                    ? "it has been out of sync, so it may lack the key"
+                    : "no other member responds, and one may have the key; `murmur forget` each that is gone for good";
         }
         if (!node.troubles().reason(Trouble.CLOCK).isEmpty()) {
             return "its clock is wrong";
