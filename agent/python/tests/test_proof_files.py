@@ -55,6 +55,7 @@ def test_a_valid_vector_gives_its_report(vector: Vector) -> None:
     issuers = [tuple(s["issuerIds"]) if "issuerIds" in s else None for s in report["signers"]]
     assert [each.issuer_ids for each in proof.signers] == issuers
     assert proof.revocations_millis == report.get("revocationsMillis")
+    assert proof.revocations_partial == report.get("revocationsPartial", False)
     entry, content = proof.entry, report.get("content")
     assert (entry is None) == (content is None)
     if entry:

@@ -94,7 +94,8 @@ def verify_proof(
     proof = ProofFile(file)
     if roots is not None and roots.isdisjoint(statement.root for statement in proof.statements):
         raise InvalidProof("no path leads to the trusted root")
-    report = proof.report(trust.signers(proof.statements, signers) if trusts_signers else (), trust.revocations_millis)
+    counted = trust.signers(proof.statements, signers) if trusts_signers else ()
+    report = proof.report(counted, trust.revocations_millis, trust.revocations_partial)
     if key is not None and (report.key, report.writers) != (key, owners):
         raise InvalidProof(f"the proof is of the key {_named(report.key, report.writers)}, not {_named(key, owners)}")
     if swarm is not None and report.swarm != swarm:

@@ -48,7 +48,7 @@ class ProofFile:
             require(swarm_root(each.path, self._key, entry) == each.root, f"the path of {signer} leads to another root")
             require(is_signed(each.public_key, each.subject, each.signature), f"the signature of {signer} is not valid")
 
-    def report(self, signers: tuple[Signer, ...], revocations_millis: int | None) -> VerifiedProof:
+    def report(self, signers: tuple[Signer, ...], revocations_millis: int | None, partial: bool) -> VerifiedProof:
         """Only signers vouch for the swarm's name and the expiry."""
         verdict: Verdict = "absent"
         proven = None
@@ -66,4 +66,4 @@ class ProofFile:
         writers, name = split_key(self._key)
         key, swarm = name.decode(errors="surrogateescape"), self._swarm if signers else None
         owners = tuple(writer.hex() for writer in writers)
-        return VerifiedProof(verdict, key, owners, proven, swarm, signers, revocations_millis)
+        return VerifiedProof(verdict, key, owners, proven, swarm, signers, revocations_millis, partial)

@@ -42,7 +42,8 @@ class ProvenEntry:
 class VerifiedProof:
     """What a proof shows. An owned key has `writers`, and `key` is its name. A root alone shows no swarm or signers.
 
-    `revocations_millis` is when the newest list of revocations was saved, or None if revocations were not checked.
+    `revocations_millis` is the time of the newest list of revocations, or None if revocations were not checked.
+    With `revocations_partial`, a list's agent was cut off or out of sync, so a signer may be revoked.
     """
 
     verdict: Verdict
@@ -52,6 +53,7 @@ class VerifiedProof:
     swarm: str | None
     signers: tuple[Signer, ...]
     revocations_millis: int | None = None
+    revocations_partial: bool = False
 
     @property
     def value(self) -> bytes:

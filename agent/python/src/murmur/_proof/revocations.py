@@ -5,6 +5,7 @@ from .encoding import Reader, agent_id, digest, is_signed, require, unarmour
 from .passports import Delegation, Passport
 
 _FILE_BYTES_MAX = 16 << 20
+_PARTIAL = 2  # a format with the same fields
 _RETIRED = 1
 _TITLE = "REVOCATION LIST"
 
@@ -22,8 +23,8 @@ class _Revocation:
 class RevocationList:
     def __init__(self, encoded: bytes, trusted: list[bytes]) -> None:
         fields = Reader(encoded, "revocations")
-        fields.number(1, 1, 1)
-        self.saved_millis = fields.number(8)
+        self.partial = fields.number(1, 1, _PARTIAL) == _PARTIAL
+        self.synced_millis = fields.number(8)
         self.authorities = {fields.take(32) for _ in range(fields.number(1))}
         revocations = [_Revocation(fields.sized()) for _ in range(fields.number(4))]
         retirements = [Delegation(fields) for _ in range(fields.number(4))]

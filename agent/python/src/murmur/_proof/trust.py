@@ -32,7 +32,8 @@ class Trust:
         self._authorities = [] if authority is None else unarmour(authority, "AUTHORITY PUBLIC KEY", "authority")
         require(all(len(key) == 32 for key in self._authorities), "authority is malformed: a key must have 32 bytes")
         self._lists = [] if revocations is None else read_lists(revocations, self._authorities)
-        self.revocations_millis = max((each.saved_millis for each in self._lists), default=None)
+        self.revocations_millis = max((each.synced_millis for each in self._lists), default=None)
+        self.revocations_partial = any(each.partial for each in self._lists)
         self._identities = None if identities is None else from_hex(identities, 32, "an identity")
         self._max_age = max_age
         self._now_millis = round(now * 1000)

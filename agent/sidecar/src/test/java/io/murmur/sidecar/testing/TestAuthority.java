@@ -62,7 +62,7 @@ public record TestAuthority(Path folder) {
                 .collect(Collectors.toMap(id -> id, id -> authority.revoke(id, Duration.ofDays(1))));
         Path file = folder.resolve("swarm.revocations");
         SwarmFile.REVOCATIONS.replace(
-                file, new RevocationList(millis, List.of(authority.publicKey()), byId, List.of(), Set.of()));
+                file, new RevocationList(millis, false, List.of(authority.publicKey()), byId, List.of(), Set.of()));
         return "--revocations=" + file;
     }
 

@@ -20,7 +20,10 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "revocations",
-        description = "List the revoked agents and retired issuers, and save them for `murmur verify`.",
+        description = {
+            "List the revoked agents and retired issuers, and save them for `murmur verify`.",
+            "Exits with 1 if the list is partial, which the file then says too."
+        },
         footerHeading = "%nExample:%n",
         footer = "  murmur revocations --out swarm.revocations")
 public final class RevocationsCommand extends ApiCommand {
@@ -34,9 +37,6 @@ public final class RevocationsCommand extends ApiCommand {
         if (document.file() == null) {
             throw new Failure(Failure.NEGATIVE, "the agent is of release 0.6 or earlier, and has no such list");
         }
-        if (Boolean.TRUE.equals(document.partial())) {
-            warn("the list may be partial: the agent is joining, leaving, full or out of sync");
-        }
         RevocationList list = SwarmFile.REVOCATIONS.parse(document.file());
         if (file != null) {
             OutputFile.write(file, document.file());
@@ -44,6 +44,14 @@ public final class RevocationsCommand extends ApiCommand {
         show(response, RevocationsDocument.class, (_, _) -> print(list));
         if (file != null) {
             say("saved " + file + " for `murmur verify --revocations`");
+        }
+        if (Boolean.TRUE.equals(document.partial())) {
+            warn("the list is partial: the agent is joining, leaving, full or cut off"
+                    + (list.partial() && list.syncedMillis() > 0
+                            ? ", and was in sync until " + Display.time(list.syncedMillis())
+                            : "")
+                    + ". Use another agent, or see `murmur doctor`");
+            return Failure.NEGATIVE;
         }
         return 0;
     }

@@ -77,6 +77,9 @@ final class ProofText {
                             ? VerifyProof.UNCHECKED
                             : "None of them is excluded by the revocations of "
                                     + Display.time(report.revocationsMillis()) + ".");
+            if (Boolean.TRUE.equals(report.revocationsPartial())) {
+                out.println(VerifyProof.PARTIAL);
+            }
         } else if (report.root() != null) {
             out.println("verified: the trusted root holds this");
             out.println("This does not prove when that root was current, or that an entry had not expired.");

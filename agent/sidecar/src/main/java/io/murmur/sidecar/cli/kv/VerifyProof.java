@@ -41,6 +41,9 @@ public final class VerifyProof {
     public static final String UNCHECKED =
             "Revocations were not checked. That takes --authority, and --revocations from `murmur revocations --out`.";
 
+    public static final String PARTIAL =
+            "The list of revocations is partial: its agent was cut off or out of sync, so a signer may be revoked.";
+
     @Option(
             names = "--signers",
             paramLabel = "N",

@@ -3,6 +3,7 @@ package io.murmur.sidecar.cli.voting;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.cli.base.Display;
+import io.murmur.sidecar.trust.authority.RevocationList;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
 import io.murmur.sidecar.trust.roll.RollFile;
@@ -26,7 +27,8 @@ record CensusVerdict(
         @Nullable String reason,
         @Nullable String message,
         @Nullable Result census,
-        @Nullable Boolean revocationsChecked) {
+        @Nullable Boolean revocationsChecked,
+        @Nullable Boolean revocationsPartial) {
     /**
      * A verified result.
      *
@@ -79,7 +81,8 @@ record CensusVerdict(
                                 null,
                                 null,
                                 result(certificate, roll),
-                                !revoked.lists().isEmpty())
+                                !revoked.lists().isEmpty(),
+                                RevocationList.anyPartial(revoked.lists()))
                         : rejected(RevokedSigners.REASON, RevokedSigners.MESSAGE);
             case WRONG_AUTHORITY -> otherAuthority();
             case WRONG_ROLL ->
@@ -114,7 +117,7 @@ record CensusVerdict(
     }
 
     static CensusVerdict rejected(String reason, String message) {
-        return new CensusVerdict(false, reason, message, null, null);
+        return new CensusVerdict(false, reason, message, null, null, null);
     }
 
     /** Prints the human-readable form. */
@@ -131,6 +134,6 @@ record CensusVerdict(
         out.println("signed    by " + census.signers + " of " + census.agents + " agents, with " + census.signed
                 + " of a weight of " + census.weight + "; the quorum is " + census.quorum);
         out.println("id        " + census.id);
-        out.println(RevokedSigners.conclusion(revocationsChecked));
+        out.println(RevokedSigners.conclusion(revocationsPartial));
     }
 }

@@ -20,8 +20,11 @@ record RevokedSigners(List<RevocationList> lists) {
     static final String REASON = "revoked_signers";
     static final String MESSAGE = "too few of its signers remain without those that are revoked";
 
-    static String conclusion(@Nullable Boolean checked) {
-        return Boolean.TRUE.equals(checked) ? "The signers that are not revoked are a quorum." : VerifyProof.UNCHECKED;
+    /** @param partial null if revocations were not checked */
+    static String conclusion(@Nullable Boolean partial) {
+        return partial == null
+                ? VerifyProof.UNCHECKED
+                : partial ? VerifyProof.PARTIAL : "The signers that are not revoked are a quorum.";
     }
 
     /**

@@ -122,7 +122,8 @@ public final class VerifyCommand implements Callable<Integer> {
         if (roll != null || SwarmFile.CENSUS.matches(file)) {
             return census(trusted);
         }
-        VerifyResult verdict = verdict(trusted, names(trusted)).checked(revocations != null);
+        VerifyResult verdict = verdict(trusted, names(trusted));
+        verdict = verdict.decision() == null ? verdict : verdict.checked(revocations());
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             out.println(Json.text(verdict));

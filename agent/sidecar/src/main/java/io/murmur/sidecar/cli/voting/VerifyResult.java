@@ -4,6 +4,7 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.Encodings;
 import io.murmur.sidecar.cli.base.Display;
 import io.murmur.sidecar.cli.base.Table;
+import io.murmur.sidecar.trust.authority.RevocationList;
 import io.murmur.voting.agreement.QuestionOutcome;
 import io.murmur.voting.agreement.QuestionResult;
 import io.murmur.voting.agreement.Vote;
@@ -34,7 +35,8 @@ record VerifyResult(
         @Nullable String message,
         @Nullable Decision decision,
         @Nullable Liar liar,
-        @Nullable Boolean revocationsChecked) {
+        @Nullable Boolean revocationsChecked,
+        @Nullable Boolean revocationsPartial) {
     /**
      * A voter that signed conflicting messages.
      *
@@ -84,7 +86,7 @@ record VerifyResult(
     }
 
     static VerifyResult rejected(String reason, String message) {
-        return new VerifyResult(false, reason, message, null, null, null);
+        return new VerifyResult(false, reason, message, null, null, null, null);
     }
 
     static VerifyResult accepted(EquivocationProof found, Map<Bytes, String> names) {
@@ -92,7 +94,7 @@ record VerifyResult(
                 Display.id(found.key()),
                 names.get(found.key()),
                 Encodings.lower(found.evidence().kind()));
-        return new VerifyResult(true, null, null, null, liar, null);
+        return new VerifyResult(true, null, null, null, liar, null, null);
     }
 
     /** Describes a valid result. {@code countersigners} is null unless their signatures were verified. */
@@ -135,12 +137,20 @@ record VerifyResult(
                         voters,
                         postQuantum),
                 null,
+                null,
                 null);
     }
 
     /** Records whether a decision's signers were compared with revocations. */
-    VerifyResult checked(boolean revocations) {
-        return decision == null ? this : new VerifyResult(accepted, reason, message, decision, liar, revocations);
+    VerifyResult checked(List<RevocationList> revocations) {
+        return new VerifyResult(
+                accepted,
+                reason,
+                message,
+                decision,
+                liar,
+                !revocations.isEmpty(),
+                RevocationList.anyPartial(revocations));
     }
 
     private static @Nullable String choice(Question question, int number) {
@@ -176,7 +186,7 @@ record VerifyResult(
                     signatures(voter));
         }
         table.print(out);
-        out.println(RevokedSigners.conclusion(revocationsChecked));
+        out.println(RevokedSigners.conclusion(revocationsPartial));
     }
 
     private static String signatures(Voter voter) {

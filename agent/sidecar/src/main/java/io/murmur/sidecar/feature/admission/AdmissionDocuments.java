@@ -41,7 +41,7 @@ public final class AdmissionDocuments {
      * @param revocations ordered by agent id
      * @param retiredIds the ids of the retired issuers that are not revoked; older releases omit it
      * @param file both with their signatures, as the text to save for {@code murmur verify}; older releases omit it
-     * @param partial whether the agent may lack some, because it is joining, leaving, full or out of sync
+     * @param partial whether the agent may lack some, because it is joining, leaving, full, out of sync or cut off
      */
     public record RevocationsDocument(
             List<RevocationDocument> revocations,

@@ -4,7 +4,6 @@ import static io.murmur.sidecar.api.http.ProblemKind.FORGED;
 import static io.murmur.sidecar.api.http.ProblemKind.NO_AUTHORITY;
 
 import io.murmur.config.Config;
-import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.identity.Passport;
 import io.murmur.protocol.identity.Revocation;
 import io.murmur.protocol.merkle.Hasher;
@@ -105,8 +104,6 @@ public record AdmissionRoutes(
 
     private RevocationsDocument list() throws ApiException {
         new VotingPreconditions(node).requireAuthority();
-        boolean partial =
-                node.view().lifecycle() != Lifecycle.READY || !node.view().complete();
         RevocationList list = lists.get();
         return new RevocationsDocument(
                 list.revocations().values().stream()
@@ -117,7 +114,7 @@ public record AdmissionRoutes(
                         .map(each -> Encodings.hex(each.id()))
                         .toList(),
                 SwarmFile.REVOCATIONS.text(list),
-                partial);
+                list.partial());
     }
 
     private RevocationDocument publish(ApiRequest request) throws ApiException {

@@ -1,8 +1,13 @@
 package io.murmur.sidecar.feature.enrol;
 
+import io.murmur.hierarchical.agent.TreeView;
+import io.murmur.hierarchical.tree.model.MissingGroup;
+import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.feature.admission.Revocations;
 import io.murmur.sidecar.host.node.Node;
+import io.murmur.sidecar.host.node.View;
 import io.murmur.sidecar.trust.authority.Authorities;
 import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.authority.RevocationList;
@@ -10,9 +15,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
 /** Compiles this agent's revocations, and the retirements in its entries, for verifiers. Thread-safe. */
 public final class RevocationLists implements Supplier<RevocationList> {
+    /** How long members or groups may have been unreachable before the agent notices. */
+    private static final long DETECTION_MILLIS = 60_000;
+
     private final Node node;
     private final Authorities authorities;
     private final Revocations revocations;
@@ -30,12 +39,42 @@ public final class RevocationLists implements Supplier<RevocationList> {
     @Override
     public RevocationList get() {
         long millis = node.wallMillis(node.nowNanos());
+        View view = node.view();
+        boolean partial = isPartial(view);
         IssuerHistory history = directory.history();
         List<Delegation> retirements = history.latest().values().stream()
                 .filter(Delegation::isRetirement)
                 .toList();
         Set<Long> enrolled = retirements.isEmpty() ? Set.of() : enrolled(history);
-        return new RevocationList(millis, authorities.all(), revocations.all(), retirements, enrolled);
+        return new RevocationList(
+                partial ? syncedMillis(view, millis) : millis,
+                partial,
+                authorities.all(),
+                revocations.all(),
+                retirements,
+                enrolled);
+    }
+
+    /** Somebody is always dead, so dead members count only if they may be the larger side of a partition. */
+    private static boolean isPartial(View view) {
+        TreeView tree = view.tree();
+        return view.lifecycle() != Lifecycle.READY
+                || !view.complete()
+                || view.roster().dead() >= view.roster().live()
+                || (tree != null
+                        && ((tree.tree().top() > 0 && tree.cutOff())
+                                || !tree.lost().isEmpty()));
+    }
+
+    /** Agents behind a partition stay in sync with each other, so their own history does not show it. */
+    private static long syncedMillis(View view, long nowMillis) {
+        TreeView tree = view.tree();
+        long noticedMillis = LongStream.concat(
+                        view.dead().stream().mapToLong(Departure::sinceMillis),
+                        tree == null ? LongStream.empty() : tree.lost().stream().mapToLong(MissingGroup::sinceMillis))
+                .reduce(nowMillis, Math::min);
+        long matchedMillis = view.complete() ? nowMillis : view.history().endMillis();
+        return Math.max(0, Math.min(matchedMillis, noticedMillis - DETECTION_MILLIS));
     }
 
     private Set<Long> enrolled(IssuerHistory history) {

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param swarm absent unless trusted agents signed it
  * @param root the trusted root, if one was given
  * @param writer the identity of the entry's owner; absent if the proof lacks its signature
- * @param revocationsMillis when the newest list of revocations was saved; absent unless they were checked
+ * @param revocationsMillis the time of the newest list of revocations; absent unless they were checked
+ * @param revocationsPartial whether a list is marked as partial; absent unless they were checked
  */
 public record ProofReport(
         boolean verified,
@@ -40,7 +41,8 @@ public record ProofReport(
         @Nullable EntryDocument content,
         List<ProofPolicy.Signer> signers,
         boolean revocationsChecked,
-        @Nullable Long revocationsMillis) {
+        @Nullable Long revocationsMillis,
+        @Nullable Boolean revocationsPartial) {
 
     /** Verifies the file of a signed proof. */
     public static ProofReport of(byte[] file, ProofPolicy policy, long nowMillis, SignatureCheck signatures)
@@ -81,8 +83,9 @@ public record ProofReport(
                 signers,
                 !policy.revocations().isEmpty(),
                 policy.revocations().stream()
-                        .map(RevocationList::savedMillis)
+                        .map(RevocationList::syncedMillis)
                         .max(Long::compare)
-                        .orElse(null));
+                        .orElse(null),
+                RevocationList.anyPartial(policy.revocations()));
     }
 }

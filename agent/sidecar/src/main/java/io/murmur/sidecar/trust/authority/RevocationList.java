@@ -21,18 +21,23 @@ import org.jspecify.annotations.Nullable;
  * Whom the authority no longer trusts, as one agent knew it. The authority has signed each revocation and retirement,
  * but not that the list is complete.
  *
- * @param savedMillis when the agent made the list, by its clock
+ * @param syncedMillis the time up to which the agent was in sync, by its clock
+ * @param partial whether the agent knew that it might lack some
  * @param authorities the keys that it trusted, so that another swarm's empty list cannot pass for this one's
  * @param revocations by agent id
  * @param enrolled the ids of the agents whose enrolments count in spite of the retirements
  */
 public record RevocationList(
-        long savedMillis,
+        long syncedMillis,
+        boolean partial,
         List<Bytes> authorities,
         Map<Long, Revocation> revocations,
         List<Delegation> retirements,
         Set<Long> enrolled) {
-    private static final int FORMAT = 1;
+    private static final int WHOLE = 1;
+
+    /** The same fields. It is a format of its own, so that a verifier that does not know the mark refuses the list. */
+    private static final int PARTIAL = 2;
 
     /** Reads the lists in a file, and verifies them with the keys that the reader trusts. */
     public static List<RevocationList> readAll(Path file, List<Bytes> trusted, SignatureCheck signatures)
@@ -44,6 +49,11 @@ public record RevocationList(
                     file + " is from another swarm or authority. After `murmur ca rotate`, give --authority both keys");
         }
         return lists;
+    }
+
+    /** Returns whether any of some lists is partial, or null if there are none. */
+    public static @Nullable Boolean anyPartial(List<RevocationList> lists) {
+        return lists.isEmpty() ? null : lists.stream().anyMatch(RevocationList::partial);
     }
 
     /** Returns whether the list is for one of these authorities, and has only their signatures. */
@@ -78,7 +88,10 @@ public record RevocationList(
     }
 
     Bytes encode() {
-        RecordWriter to = new RecordWriter().u8(FORMAT).u64(savedMillis).u8(authorities.size());
+        RecordWriter to = new RecordWriter()
+                .u8(partial ? PARTIAL : WHOLE)
+                .u64(syncedMillis)
+                .u8(authorities.size());
         authorities.forEach(to::bytes);
         to.u32(revocations.size());
         new TreeMap<>(revocations).values().forEach(each -> to.sized(each.encode()));
@@ -92,8 +105,9 @@ public record RevocationList(
     /** Decodes a list; null if the bytes are malformed. Verifies no signature. */
     static @Nullable RevocationList read(Bytes bytes, Hasher hasher) {
         RecordReader from = new RecordReader(bytes);
-        from.check(from.u8() == FORMAT);
-        long savedMillis = from.u64();
+        int format = from.u8();
+        from.check(format == WHOLE || format == PARTIAL);
+        long syncedMillis = from.u64();
         List<Bytes> authorities = from.list(from.u8(), item -> item.bytes(SignatureCheck.PUBLIC_KEY_BYTES));
         Map<Long, Revocation> revocations = new TreeMap<>();
         for (Bytes encoded : from.list(from.u32(), item -> item.sized(Credential.BYTES_MAX))) {
@@ -101,10 +115,10 @@ public record RevocationList(
             from.check(each != null && revocations.put(each.id(hasher), each) == null);
         }
         List<Delegation> retirements = from.list(from.u32(), Delegation::read);
-        from.check(savedMillis >= 0 && retirements.stream().allMatch(Delegation::isRetirement));
+        from.check(syncedMillis >= 0 && retirements.stream().allMatch(Delegation::isRetirement));
         Set<Long> enrolled = Set.copyOf(from.list(from.u32(), RecordReader::u64));
         return from.isComplete()
-                ? new RevocationList(savedMillis, authorities, revocations, retirements, enrolled)
+                ? new RevocationList(syncedMillis, format == PARTIAL, authorities, revocations, retirements, enrolled)
                 : null;
     }
 }

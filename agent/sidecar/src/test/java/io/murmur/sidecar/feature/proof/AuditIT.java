@@ -16,6 +16,7 @@ import io.murmur.sidecar.testing.InitSwarm;
 import io.murmur.sidecar.trust.authority.Credential;
 import io.murmur.sidecar.trust.authority.Delegation;
 import io.murmur.sidecar.trust.authority.DelegationFile;
+import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.proof.KeyClaim;
 import io.murmur.sidecar.trust.proof.SignedProof;
 import io.murmur.sidecar.trust.proof.Statement;
@@ -26,6 +27,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +100,22 @@ class AuditIT {
                 Files.writeString(folder.resolve("list"), list + rest);
                 assertHas("is damaged", audit("honest").expectError(2));
             }
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void theListOfAnAgentThatIsCutOffIsMarkedAsPartial() throws Exception {
+        try (InitSwarm swarm = new InitSwarm(folder)) {
+            Sidecar ada = swarm.start("ada", Map.of());
+            Sidecar cleo = swarm.join("cleo", swarm.token());
+            CommandRun.soon(cleo, "proof", "balance", "--signer=ada", "--out", file("proof"));
+            long cutMillis = System.currentTimeMillis();
+            swarm.kill(List.of(ada));
+            Eventually.until(() ->
+                    CommandRun.at(cleo, "revocations", "--out", file("list")).code() == 1);
+            assertHas("The list of revocations is partial", audit("proof").expect(0));
+            assertTrue(SwarmFile.REVOCATIONS.read(folder.resolve("list")).syncedMillis() < cutMillis);
         }
     }
 

@@ -222,6 +222,9 @@ class ProofVectorsTest {
         expect("a signer that was revoked later", file, given(3, revoking(revocation(2, MILLIS + DAY))), "is revoked");
         expect("two suffice beside a revoked signer", file, given(2, revoking(revocation(2, MILLIS))), "2 signers");
         expect("a passport that is dated after its revocation", file, given(3, revoking(revocation(2, 0))), "2 of 3");
+        RevocationList partial =
+                new RevocationList(MILLIS - DAY, true, List.of(AUTHORITY.publicKey()), Map.of(), List.of(), Set.of());
+        expect("a partial list", file, given(3, partial), "3 signers");
         expect("one of two lists", file, given(3, revoking(), revoking(revocation(1, MILLIS))), "2 of 3");
         Passport first = Objects.requireNonNull(Passport.read(passport(AUTHORITY, 0)));
         expect("a revoked issuer", file, given(1, revoking(authorityAt(MILLIS).revoke(first))), "0 of 1");
@@ -265,12 +268,13 @@ class ProofVectorsTest {
     private static RevocationList revoking(Revocation... revocations) {
         Map<Long, Revocation> byId =
                 Stream.of(revocations).collect(Collectors.toMap(each -> each.id(new Hasher()), each -> each));
-        return new RevocationList(MILLIS, List.of(AUTHORITY.publicKey()), byId, List.of(), Set.of());
+        return new RevocationList(MILLIS, false, List.of(AUTHORITY.publicKey()), byId, List.of(), Set.of());
     }
 
     private static RevocationList retiring(int issuer, int... enrolled) {
         return new RevocationList(
                 MILLIS + 1,
+                false,
                 List.of(AUTHORITY.publicKey()),
                 Map.of(),
                 List.of(authorityAt(MILLIS).retire(delegation(issuer), MILLIS + DAY)),
