@@ -57,7 +57,7 @@ final class HandoverCheck {
             return true; // it has nothing left to delete
         }
         return processes.present().anyMatch(write.holders::get)
-                || killed(leaver).anyMatch(write.reached::get);
+                || goneSince(leaver).anyMatch(write.reached::get);
     }
 
     private boolean hasOlderValue(int index, Entry tombstone) {
@@ -66,13 +66,18 @@ final class HandoverCheck {
     }
 
     private boolean hasOtherValue(ValueLog.Value value, int leaver) {
-        return processes.present().anyMatch(value::isAt) || killed(leaver).anyMatch(value::wasEverAt);
+        return processes.present().anyMatch(value::isAt) || goneSince(leaver).anyMatch(value::wasEverAt);
     }
 
-    /** Returns the agents that may have confirmed a copy to a leaving one before they were killed. */
-    private IntStream killed(int leaver) {
+    /**
+     * Returns the agents that may have confirmed a copy to a leaving one before they were killed, or before they began to
+     * leave too. The copy was then theirs to hand over.
+     */
+    private IntStream goneSince(int leaver) {
+        long began = processes.leaveRound(leaver);
         return IntStream.range(0, swarm.capacity())
-                .filter(index -> index != leaver && processes.wasKilledSince(index, processes.leaveRound(leaver)));
+                .filter(index -> index != leaver)
+                .filter(index -> processes.wasKilledSince(index, began) || processes.beganToLeaveAfter(index, began));
     }
 
     private void checkReport(int leaver, Copies write, long neededMillis) {

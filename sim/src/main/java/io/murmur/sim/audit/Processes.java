@@ -119,6 +119,10 @@ final class Processes {
         return leaveRounds[index];
     }
 
+    boolean beganToLeaveAfter(int index, long round) {
+        return leaveRounds[index] != NEVER && leaveRounds[index] > round;
+    }
+
     boolean wasKilledSince(int index, long round) {
         return killRounds[index] >= round;
     }

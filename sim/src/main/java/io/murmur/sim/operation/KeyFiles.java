@@ -1,5 +1,6 @@
 package io.murmur.sim.operation;
 
+import java.util.Collections;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.murmur.hierarchical.keys.KeyDeliveries;
@@ -56,7 +57,7 @@ final class KeyFiles {
     private final BitSet asking = new BitSet();
     private final @Nullable Agent[] processes;
     private int lastKey;
-    private int delivered;
+    private int readmitted;
 
     KeyFiles(Swarm swarm, FactPublisher facts) {
         this.swarm = swarm;
@@ -76,9 +77,15 @@ final class KeyFiles {
         return rings.get(agent);
     }
 
-    /** Returns how often an agent has needed an issuer's keys. */
-    int delivered() {
-        return delivered;
+    /** Returns how often an agent was cut off until an issuer delivered keys. */
+    int readmitted() {
+        return readmitted;
+    }
+
+    /** Returns whether some running agents share no key, which divides the swarm as a partition does. */
+    boolean isDivided() {
+        List<List<Integer>> distinct = running().mapToObj(this::ring).distinct().toList();
+        return distinct.stream().anyMatch(one -> distinct.stream().anyMatch(other -> Collections.disjoint(one, other)));
     }
 
     int newKey() {
@@ -141,8 +148,8 @@ final class KeyFiles {
         List<Integer> offered = ring(issuer);
         if (swarm.conditions().connects(agent, issuer)
                 && deliveries(agent).accepts(offered.getFirst(), ring(agent), newest(agent), swarm.nowNanos())) {
+            readmitted += Collections.disjoint(ring(agent), offered) ? 1 : 0;
             change(agent, offered, true);
-            delivered++;
         }
     }
 

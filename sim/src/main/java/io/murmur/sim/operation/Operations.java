@@ -97,7 +97,7 @@ public final class Operations {
     }
 
     /**
-     * Starts the operations that are due before the next round. Returns whether any agent wrote an entry.
+     * Starts the operations that are due before the next round. Returns whether they disturb the swarm.
      *
      * @param firstWrite the workload's first write, or null if there is none yet
      */
@@ -128,7 +128,7 @@ public final class Operations {
         }
         boolean counting = censuses.vote();
         boolean defined = publications.define();
-        return facts.flush() || defined || counting || !rotations.isEmpty();
+        return facts.flush() || defined || counting || !rotations.isEmpty() || (keyFiles != null && keyFiles.isDivided());
     }
 
     private void start(Operation operation, long randomBits, @Nullable Entry firstWrite) {

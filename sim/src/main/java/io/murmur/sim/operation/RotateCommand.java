@@ -23,7 +23,7 @@ final class RotateCommand {
     private final KeyFiles keys;
     private final Gathers gathers;
     private final Rotation rotation = new Rotation();
-    private final int deliveredBefore;
+    private final int readmittedBefore;
     private long gather;
     private long wakeNanos;
     private long progressNanos;
@@ -36,7 +36,7 @@ final class RotateCommand {
         this.swarm = swarm;
         this.keys = keys;
         this.gathers = gathers;
-        this.deliveredBefore = keys.delivered();
+        this.readmittedBefore = keys.readmitted();
         this.progressNanos = swarm.nowNanos();
     }
 
@@ -103,16 +103,16 @@ final class RotateCommand {
         long all = keys.running().count();
         long holders =
                 keys.running().filter(agent -> keys.ring(agent).equals(only)).count();
-        int delivered = keys.delivered() - deliveredBefore;
+        int readmitted = keys.readmitted() - readmittedBefore;
         finish(
-                holders == all && delivered == 0 ? Verdict.EXACT : Verdict.STALE,
+                holders == all && readmitted == 0 ? Verdict.EXACT : Verdict.STALE,
                 String.format(
                         Locale.ROOT,
-                        "%,d of %,d running agents have only key %d; %,d needed an issuer",
+                        "%,d of %,d running agents have only key %d; %,d were cut off",
                         holders,
                         all,
                         rotation.key(),
-                        delivered));
+                        readmitted));
     }
 
     private void finish(Verdict verdict, String answer) {
