@@ -10140,7 +10140,7 @@ components:
           description: "both with their signatures, as the text to save for `murmur verify`; older releases omit it"
         partial:
           type: boolean
-          description: "whether the agent may lack some, because it is joining, leaving, full or out of sync"
+          description: "whether the agent may lack some, because it is joining, leaving, full, out of sync or cut off"
     Roll:
       description: A list of agents that the authority has signed.
       type: object
@@ -10866,7 +10866,7 @@ components:
           description: whether the authority has revoked its passport
         reachable:
           type: boolean
-          description: "whether it is a live member; absent if this agent cannot know, as for a voter in another group"
+          description: whether it is a live member; absent if it was not found while some groups did not respond
         scores:
           type: array
           items:

@@ -47,6 +47,7 @@ class SavedRunScenarioTest {
                 "delete-while-parted",
                 "full-disks",
                 "keys-end",
+                "keys-fork",
                 "lying-members",
                 "opinions-split",
                 "rolling-restart",
