@@ -12,7 +12,35 @@ public final class KeyDeliveries {
     /** The keys that the agent has dropped since its start, oldest first. */
     private final List<Drop> drops = new ArrayList<>();
 
+    /**
+     * The keys that appeared while the agent followed the plans, and that it has never encrypted with. An issuer that
+     * does is not behind, but on the other side of a fork. If both sides refused such keys, they would stay apart.
+     */
+    private final List<Integer> unused = new ArrayList<>();
+
+    private @Nullable KeyPlan last;
+
     private record Drop(int key, long nanos, boolean byDelivery) {}
+
+    /** Handles the newest plan, before the agent applies it to its ring. */
+    public void onPlan(KeyPlan plan, List<Integer> ring) {
+        KeyPlan before = last;
+        last = plan;
+        if (!plan.equals(before) && plan.numbers().contains(ring.getFirst())) {
+            (before == null ? plan.numbers() : plan.known())
+                    .stream()
+                            .filter(key -> !ring.contains(key)
+                                    && (before == null || !before.known().contains(key)))
+                            .forEach(unused::add);
+            trim(unused);
+        }
+    }
+
+    private static void trim(List<?> oldestFirst) {
+        oldestFirst
+                .subList(0, Math.max(0, oldestFirst.size() - KeyPlan.RETIRED_MAX))
+                .clear();
+    }
 
     public void onRingChanged(List<Integer> before, List<Integer> after, boolean byDelivery, long nowNanos) {
         for (int key : before) {
@@ -21,13 +49,16 @@ public final class KeyDeliveries {
                 drops.add(new Drop(key, nowNanos, byDelivery));
             }
         }
-        drops.subList(0, Math.max(0, drops.size() - KeyPlan.RETIRED_MAX)).clear();
+        trim(drops);
+        unused.removeIf(after.getFirst()::equals);
     }
 
     /** Returns whether an agent replaces its ring with a delivered one that has this primary key. */
     public boolean accepts(int primary, List<Integer> ring, @Nullable KeyPlan newest, long nowNanos) {
-        return !ring.contains(primary)
-                && (newest == null || !newest.retired().contains(primary))
+        if (ring.contains(primary) || unused.contains(primary)) {
+            return !ring.contains(primary);
+        }
+        return (newest == null || !newest.retired().contains(primary))
                 && drops.stream()
                         .noneMatch(drop ->
                                 drop.key == primary && (!drop.byDelivery || nowNanos - drop.nanos < DELIVERY_NANOS));

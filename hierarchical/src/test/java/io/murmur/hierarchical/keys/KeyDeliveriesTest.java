@@ -29,6 +29,19 @@ class KeyDeliveriesTest {
     }
 
     @Test
+    void aKeyThatLostAForkIsAcceptedButNotAFormerPrimary() {
+        int rival = 3;
+        KeyPlan.Item old = new KeyPlan.Item(OLD, Bytes.NONE);
+        KeyPlan.Item added = new KeyPlan.Item(NEW, Bytes.NONE);
+        deliveries.onPlan(new KeyPlan(List.of(old, added), List.of()), List.of(OLD));
+        deliveries.onPlan(new KeyPlan(List.of(added, old), List.of(rival)), List.of(OLD, NEW));
+        deliveries.onRingChanged(List.of(OLD, NEW), RING, false, 0);
+        KeyPlan last = new KeyPlan(List.of(added), List.of(OLD, rival));
+        assertTrue(deliveries.accepts(rival, RING, last, 0));
+        assertFalse(deliveries.accepts(OLD, RING, last, 0));
+    }
+
+    @Test
     void aKeyThatThePlanHasRetiredIsRefusedAfterARestartToo() {
         KeyPlan plan = new KeyPlan(List.of(new KeyPlan.Item(NEW, Bytes.NONE)), List.of(OLD));
         assertFalse(deliveries.accepts(OLD, RING, plan, 0));

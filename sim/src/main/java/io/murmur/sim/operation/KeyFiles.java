@@ -1,6 +1,5 @@
 package io.murmur.sim.operation;
 
-import java.util.Collections;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.murmur.hierarchical.keys.KeyDeliveries;
@@ -20,6 +19,7 @@ import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.facts.FactEntries;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -166,6 +166,7 @@ final class KeyFiles {
         KeyPlan plan = newest(agent);
         List<Integer> ring = ring(agent);
         if (plan != null) {
+            deliveries(agent).onPlan(plan, ring);
             List<Integer> next = plan.applyTo(ring, item -> item.isWrappedUnder(ring));
             if (!next.equals(ring)) {
                 change(agent, next, false);

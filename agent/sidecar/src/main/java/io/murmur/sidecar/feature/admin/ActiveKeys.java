@@ -37,6 +37,10 @@ public final class ActiveKeys {
         ring = next;
     }
 
+    void onPlan(KeyPlan plan) {
+        deliveries.onPlan(plan, ring.keyIds());
+    }
+
     boolean accepts(Keyring delivered, @Nullable KeyPlan newest) {
         return deliveries.accepts(delivered.keyIds().getFirst(), ring.keyIds(), newest, System.nanoTime());
     }

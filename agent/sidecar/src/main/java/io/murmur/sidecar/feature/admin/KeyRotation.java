@@ -257,6 +257,7 @@ public final class KeyRotation implements Feature {
      * following the plan, or the empty string.
      */
     private String adopt(KeyPlan plan) {
+        keys.onPlan(plan);
         Keyring next = PlannedKeys.apply(plan, keys.ring());
         if (!next.equals(keys.ring())) {
             try {
