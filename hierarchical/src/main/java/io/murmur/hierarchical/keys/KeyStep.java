@@ -41,7 +41,7 @@ public record KeyStep(Kind kind, int key) {
     /** Returns a ring after the step. */
     List<Integer> result(List<Integer> ring) {
         List<Integer> next = new ArrayList<>(ring);
-        next.remove((Integer) key);
+        next.removeIf(other -> other == key);
         switch (kind) {
             case ADD -> next.addLast(key);
             case SHARE -> next.add(ring.indexOf(key), key);

@@ -300,6 +300,7 @@ final class FaultInjector implements Rollouts.Actions {
             crashed.remove(index);
             gone.remove(index);
         }
+        seedRefresher.onRestarted(chosen);
         return touch(number, chosen);
     }
 

@@ -72,6 +72,13 @@ final class SeedRefresher {
         });
     }
 
+    /** A service lists the restarted agents too. Replacements that started meanwhile may know no other address of them. */
+    void onRestarted(List<Integer> agents) {
+        if (replaces && !agents.isEmpty()) {
+            share(agents.subList(0, 1));
+        }
+    }
+
     /** Starts an agent; see {@link Swarm#start(int, List, boolean)}. */
     void start(int index, List<Integer> initialSeeds, boolean kept) {
         swarm.start(index, initialSeeds, kept);

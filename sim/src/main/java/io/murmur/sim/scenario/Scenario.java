@@ -404,7 +404,7 @@ public record Scenario(
 
     /**
      * Returns whether agents may miss enough acknowledgements to doubt their own health (Lifeguard). That happens if
-     * datagrams are lost or delayed, if half of all agents crash, or if members are Byzantine.
+     * datagrams are lost or delayed, if half of the agents that stay crash, or if members are Byzantine.
      */
     public boolean degradesLocalHealth() {
         double crashes = faults.stream().mapToDouble(this::crashes).sum() + jobs.killed() * jobs.count();
@@ -412,7 +412,16 @@ public record Scenario(
                 || machines.isSet()
                 || network.bandwidth() > 0
                 || faults.stream().anyMatch(fault -> fault.disruptsDelivery() || fault instanceof Fault.Lie)
-                || 2 * crashes >= agents;
+                || (crashes > 0
+                        && 2 * crashes
+                                >= agents
+                                        - faults.stream()
+                                                .mapToDouble(this::leaves)
+                                                .sum());
+    }
+
+    private double leaves(Fault fault) {
+        return fault instanceof Fault.Leave leave ? leave.count() + leave.share() * agentsIn(leave.regions()) : 0;
     }
 
     private double crashes(Fault fault) {
