@@ -110,8 +110,8 @@ public record KeyPlanner(List<Integer> ring, @Nullable KeyPlan newest, KeyTally 
 
     /** Returns the newest plan's item if it is wrapped under one of these keys, so that a late agent can catch up. */
     private Item kept(int key, List<Integer> keys) {
-        return Stream.ofNullable(newest)
-                .flatMap(plan -> plan.items().stream())
+        List<Item> items = newest == null ? List.of() : newest.items();
+        return items.stream()
                 .filter(item -> item.number() == key && item.isWrappedUnder(keys))
                 .findFirst()
                 .orElse(new Item(key, Bytes.NONE));
