@@ -128,7 +128,11 @@ public final class Operations {
         }
         boolean counting = censuses.vote();
         boolean defined = publications.define();
-        return facts.flush() || defined || counting || !rotations.isEmpty() || (keyFiles != null && keyFiles.isDivided());
+        return facts.flush()
+                || defined
+                || counting
+                || !rotations.isEmpty()
+                || (keyFiles != null && keyFiles.isDivided());
     }
 
     private void start(Operation operation, long randomBits, @Nullable Entry firstWrite) {

@@ -147,7 +147,7 @@ abstract class RotatingCommand extends ApiCommand {
     }
 
     private static Stream<KeySetDocument> sets(KeysDocument keys) {
-        return Stream.ofNullable(keys.sets()).flatMap(List::stream);
+        return keys.sets() == null ? Stream.empty() : keys.sets().stream();
     }
 
     private static KeyTally tally(KeysDocument keys) {

@@ -44,7 +44,7 @@ public final class QuorumTrouble {
      */
     static @Nullable Boolean reachable(@Nullable Member member, boolean whole) {
         boolean live = member != null && member.status().live();
-        return live || whole ? live : null;
+        return (live || whole) ? live : null;
     }
 
     /** Returns whether the reachable voters hold a quorum; null if that depends on the unknown ones. */
