@@ -53,14 +53,21 @@ public final class KeyDeliveries {
         unused.removeIf(after.getFirst()::equals);
     }
 
-    /** Returns whether an agent replaces its ring with a delivered one that has this primary key. */
-    public boolean accepts(int primary, List<Integer> ring, @Nullable KeyPlan newest, long nowNanos) {
-        if (ring.contains(primary) || unused.contains(primary)) {
-            return !ring.contains(primary);
-        }
-        return (newest == null || !newest.retired().contains(primary))
-                && drops.stream()
-                        .noneMatch(drop ->
-                                drop.key == primary && (!drop.byDelivery || nowNanos - drop.nanos < DELIVERY_NANOS));
+    /**
+     * Returns whether an agent replaces its ring with a delivered one. An issuer that still has a removed key is behind,
+     * even with a new primary, as after a rotation that failed on the smaller side of a partition.
+     */
+    public boolean accepts(List<Integer> delivered, List<Integer> ring, @Nullable KeyPlan newest, long nowNanos) {
+        return !ring.contains(delivered.getFirst())
+                && delivered.stream()
+                        .allMatch(
+                                key -> ring.contains(key) || unused.contains(key) || !isRemoved(key, newest, nowNanos));
+    }
+
+    private boolean isRemoved(int key, @Nullable KeyPlan newest, long nowNanos) {
+        return (newest != null && newest.retired().contains(key))
+                || drops.stream()
+                        .anyMatch(drop ->
+                                drop.key == key && (!drop.byDelivery || nowNanos - drop.nanos < DELIVERY_NANOS));
     }
 }

@@ -17,15 +17,16 @@ class KeyDeliveriesTest {
     @Test
     void aKeyThatTheOperatorHasRemovedStaysRefused() {
         deliveries.onRingChanged(List.of(NEW, OLD), RING, false, 0);
-        assertFalse(deliveries.accepts(OLD, RING, null, Long.MAX_VALUE));
-        assertTrue(deliveries.accepts(3, RING, null, 0));
+        assertFalse(deliveries.accepts(List.of(OLD), RING, null, Long.MAX_VALUE));
+        assertFalse(deliveries.accepts(List.of(3, OLD), RING, null, 0), "even behind a new primary");
+        assertTrue(deliveries.accepts(List.of(3), RING, null, 0));
     }
 
     @Test
     void aKeyThatADeliveryHasReplacedIsRefusedForAWhile() {
         deliveries.onRingChanged(List.of(OLD), RING, true, 0);
-        assertFalse(deliveries.accepts(OLD, RING, null, KeyDeliveries.DELIVERY_NANOS - 1));
-        assertTrue(deliveries.accepts(OLD, RING, null, KeyDeliveries.DELIVERY_NANOS));
+        assertFalse(deliveries.accepts(List.of(OLD), RING, null, KeyDeliveries.DELIVERY_NANOS - 1));
+        assertTrue(deliveries.accepts(List.of(OLD), RING, null, KeyDeliveries.DELIVERY_NANOS));
     }
 
     @Test
@@ -37,13 +38,13 @@ class KeyDeliveriesTest {
         deliveries.onPlan(new KeyPlan(List.of(added, old), List.of(rival)), List.of(OLD, NEW));
         deliveries.onRingChanged(List.of(OLD, NEW), RING, false, 0);
         KeyPlan last = new KeyPlan(List.of(added), List.of(OLD, rival));
-        assertTrue(deliveries.accepts(rival, RING, last, 0));
-        assertFalse(deliveries.accepts(OLD, RING, last, 0));
+        assertTrue(deliveries.accepts(List.of(rival), RING, last, 0));
+        assertFalse(deliveries.accepts(List.of(OLD), RING, last, 0));
     }
 
     @Test
     void aKeyThatThePlanHasRetiredIsRefusedAfterARestartToo() {
         KeyPlan plan = new KeyPlan(List.of(new KeyPlan.Item(NEW, Bytes.NONE)), List.of(OLD));
-        assertFalse(deliveries.accepts(OLD, RING, plan, 0));
+        assertFalse(deliveries.accepts(List.of(OLD), RING, plan, 0));
     }
 }

@@ -147,7 +147,7 @@ final class KeyFiles {
     private void ask(int agent, int issuer) {
         List<Integer> offered = ring(issuer);
         if (swarm.conditions().connects(agent, issuer)
-                && deliveries(agent).accepts(offered.getFirst(), ring(agent), newest(agent), swarm.nowNanos())) {
+                && deliveries(agent).accepts(offered, ring(agent), newest(agent), swarm.nowNanos())) {
             readmitted += Collections.disjoint(ring(agent), offered) ? 1 : 0;
             change(agent, offered, true);
         }

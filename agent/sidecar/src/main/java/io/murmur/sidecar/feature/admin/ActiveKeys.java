@@ -42,6 +42,6 @@ public final class ActiveKeys {
     }
 
     boolean accepts(Keyring delivered, @Nullable KeyPlan newest) {
-        return deliveries.accepts(delivered.keyIds().getFirst(), ring.keyIds(), newest, System.nanoTime());
+        return deliveries.accepts(delivered.keyIds(), ring.keyIds(), newest, System.nanoTime());
     }
 }

@@ -58,7 +58,7 @@ final class WorldKeys {
     }
 
     boolean receive(Keyring delivered) {
-        boolean accepts = deliveries.accepts(delivered.keyIds().getFirst(), ring.keyIds(), plan, 0);
+        boolean accepts = deliveries.accepts(delivered.keyIds(), ring.keyIds(), plan, 0);
         change(accepts ? delivered : ring, true);
         return accepts;
     }
