@@ -10,6 +10,8 @@ import io.murmur.sidecar.cli.authority.SigningCommand;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.StepTimeout;
+import io.murmur.sidecar.cli.enrol.Admissions;
+import io.murmur.sidecar.cli.enrol.Enrolments;
 import io.murmur.sidecar.feature.admin.HealthDocuments.VersionDocument;
 import io.murmur.sidecar.feature.admin.OperationDocuments.KeySetDocument;
 import io.murmur.sidecar.feature.admin.OperationDocuments.KeysDocument;
@@ -68,6 +70,11 @@ abstract class RotatingCommand extends ApiCommand {
             out.println("all live agents have only the key " + added);
             Step.reportDead(keys, held -> held.equals(List.of(added)), out);
         });
+        Admissions issuers = Enrolments.issuers(client());
+        if (issuers.listed().deliverKey() && issuers.admitting().isEmpty()) {
+            warn("no live issuer has the new key, so absent agents cannot fetch it, and absent issuers return with the"
+                    + " old one. Run `murmur delegate --member self --key authority.key` here");
+        }
     }
 
     private void permit(Path file) throws IOException {
@@ -86,8 +93,9 @@ abstract class RotatingCommand extends ApiCommand {
         if (rotation.isSuperseded(own)) {
             throw new Failure(
                     Failure.NEGATIVE,
-                    "the agent has lost the key " + Keyring.formatId(rotation.key())
-                            + " to another change of keys, or cannot save it: see `murmur doctor`. " + AGAIN);
+                    "another change of keys has replaced the key " + Keyring.formatId(rotation.key())
+                            + ", or the agent could not save it. Unless `murmur keys` shows one new key everywhere,"
+                            + " run this command again");
         }
         KeyStep step = rotation.next(own);
         String refusal = step == null ? "" : request(step);

@@ -140,8 +140,9 @@ record SwarmCheck(
         }
         CoverageDocument coverage = swarm.coverage();
         if (coverage.agents() <= 1 && swarm.dead() > 0) {
-            findings.add("alone: none of the " + swarm.dead()
-                    + " other members responds: they have stopped, or UDP between them and " + agent.address()
+            findings.add("alone: "
+                    + (swarm.dead() == 1 ? "no other member" : "none of the " + swarm.dead() + " other members")
+                    + " responds: they have stopped, or UDP between them and " + agent.address()
                     + " is blocked");
         }
         if (ready && swarm.cutOff()) {

@@ -38,13 +38,13 @@ record VoterCheck(String line, boolean lost) {
                 .collect(Collectors.joining(", ", "", absent.size() > NAMED_MAX ? " and others" : ""));
         boolean lost = Boolean.FALSE.equals(known.hasQuorum());
         return new VoterCheck(
-                "voters: " + absent.size() + " of " + known.voters().size() + (absent.size() == 1 ? " has" : " have")
-                        + " left or died (" + names + ")"
+                "voters: " + absent.size() + " of " + known.voters().size() + (absent.size() == 1 ? " is" : " are")
+                        + " absent (" + names + ")"
                         + (lost
-                                ? ", so nothing is decided. Start them again, or see \"After a lost quorum\" in"
-                                        + " docs/guides/voting.md"
-                                : ". Start them again, or replace them while the others hold a quorum:"
-                                        + " `murmur voters appoint NAME... --key authority.key`"),
+                                ? ", so nothing is decided. Restart or reconnect each. If they are gone for good, see"
+                                        + " \"After a lost quorum\" in docs/guides/voting.md"
+                                : ". Restart or reconnect each, or name all voters anew while a quorum remains:"
+                                        + " `murmur voters appoint NAME... --replace --key authority.key`"),
                 lost);
     }
 }

@@ -135,6 +135,13 @@ public final class RotateAuthorityCommand extends ApiCommand {
             }
             say("wrote " + newFile + ", which is secret: keep it offline, with a backup. Verifiers need " + publicKey);
         }
+        if (Files.notExists(newFile)) {
+            throw new Failure(
+                    Failure.MISUSE,
+                    "there is no key " + newFile
+                            + ", and a replacement has begun: pass its new key with --new. The agent" + " trusts "
+                            + keys.stream().map(RotateAuthorityCommand::id).collect(Collectors.joining(" and ")));
+        }
         Authority successor = SigningCommand.authority(newFile);
         Bytes next = successor.publicKey();
         if (next.equals(former)) {
@@ -156,32 +163,24 @@ public final class RotateAuthorityCommand extends ApiCommand {
 
     /** Saved proofs need the old key, which the agents overwrite, and its retirements, which they forget. */
     private void saveFormer(Authority old) {
-        save(old.publicKey(), ".pub", old.publicKeys());
+        OutputFile.write(formerFile(old.publicKey(), ".pub"), old.publicKeys());
         String revocations = Json.read(client().get("/v1/revocations"), RevocationsDocument.class)
                 .file();
         if (revocations != null) {
-            save(old.publicKey(), ".revocations", revocations);
+            OutputFile.write(formerFile(old.publicKey(), ".revocations"), revocations);
         }
     }
 
-    /** The new key may be in a read-only directory, as a mounted secret is. Neither file is needed to finish. */
-    private void save(Bytes former, String suffix, String text) {
-        String reason = "";
-        for (Path file : formerFiles(former, suffix).toList()) {
-            try {
-                OutputFile.write(file, text);
-                return;
-            } catch (Failure e) {
-                reason = String.valueOf(e.getMessage());
-            }
-        }
-        warn(reason + ". Earlier proofs need the old public key and its revocations, so keep a copy of this:");
-        warn(text);
+    private Path formerFile(Bytes former, String suffix) {
+        return output("authority-" + id(former) + suffix);
     }
 
-    private Stream<Path> formerFiles(Bytes former, String suffix) {
-        String name = "authority-" + id(former) + suffix;
-        return Stream.of(newFile.resolveSibling(name), Path.of(name));
+    /** Returns where to save a file without secrets. The new key may be in a read-only directory, as a mounted secret is. */
+    private Path output(String name) {
+        return Stream.of(newFile.resolveSibling(name), Path.of(name))
+                .filter(file -> Files.isWritable(file.toAbsolutePath().resolveSibling(".")))
+                .findFirst()
+                .orElseGet(() -> Path.of(System.getProperty("java.io.tmpdir"), name));
     }
 
     /** Has the agents trust other keys, and waits until this agent does. */
@@ -293,13 +292,9 @@ public final class RotateAuthorityCommand extends ApiCommand {
         }
         out.println(
                 "join tokens and their ephemeral members have ended: create new ones with `murmur invite`. Sign rolls and attestations again");
-        String saved = Stream.concat(
-                        Stream.ofNullable(formerFile),
-                        Stream.of(".pub", ".revocations")
-                                .flatMap(suffix -> formerFiles(former, suffix)
-                                        .filter(Files::exists)
-                                        .limit(1)))
-                .filter(Files::exists)
+        String saved = Stream.<@Nullable Path>of(
+                        formerFile, formerFile(former, ".pub"), formerFile(former, ".revocations"))
+                .filter(file -> file != null && Files.exists(file))
                 .map(String::valueOf)
                 .collect(Collectors.joining(" and "));
         out.println(
@@ -310,7 +305,7 @@ public final class RotateAuthorityCommand extends ApiCommand {
     }
 
     private Path votersFile() {
-        return newFile.resolveSibling(newFile.getFileName() + ".epoch");
+        return output(newFile.getFileName() + ".epoch");
     }
 
     private static String id(Bytes key) {
