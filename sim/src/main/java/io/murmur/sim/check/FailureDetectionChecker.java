@@ -89,11 +89,14 @@ public final class FailureDetectionChecker implements Checker {
 
     /**
      * An agent that returns without its disk, at another address and in another group, is new to all who knew it. Two
-     * agents that have both moved need a running seed to meet.
+     * agents that have both moved need a running seed to meet. One that is leaving refutes nothing.
      */
     private static boolean isUnreachable(ObservedSwarm view, int observer, int index, Member member) {
         Roster own = view.roster(index);
         Member self = own == null ? null : own.find(member.id());
+        if (self != null && self.status() == Status.LEFT) {
+            return true;
+        }
         if (own == null || self == null || self.address().equals(member.address())) {
             return false;
         }

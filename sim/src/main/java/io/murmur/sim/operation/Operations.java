@@ -258,7 +258,11 @@ public final class Operations {
                         operation instanceof Operation.Register ? operation.at().size() : 0)
                 .sum();
         int members = groupMax + scenario.jobs().count(); // the checks of jobs bound the facts of those that have ended
-        checks.checkFacts(members * (scenario.facts().perAgent() + 1) + registered); // one more for changed keys
+        // in a flat swarm, the keys of a former identity expire after a week
+        int former =
+                keyFiles != null && scenario.hierarchy() == null ? truth.renewals() + scenario.places() - groupMax : 0;
+        checks.checkFacts(
+                members * (scenario.facts().perAgent() + 1) + registered + former); // one more for changed keys
     }
 
     /** Returns a random live agent with an instance that a watch lists, or -1. */

@@ -7,6 +7,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.host.node.Node;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FactPublisher {
     private static final Lifetime WITH_OWNER = new Lifetime(0, true);
+
+    /** The keys of a dead agent stay visible, but those of replaced ones must not accumulate. */
+    private static final Lifetime WEEK = new Lifetime(Duration.ofDays(7).toMillis(), false);
 
     private final boolean hierarchical;
     private final boolean returns;
@@ -36,8 +40,7 @@ public final class FactPublisher {
         if (hierarchical) {
             return publisher.publish(name, value, Lifetime.FOREVER);
         }
-        var written =
-                publisher.publish(name, value, returns && name.equals(FactNames.KEYS) ? Lifetime.FOREVER : WITH_OWNER);
+        var written = publisher.publish(name, value, returns && name.equals(FactNames.KEYS) ? WEEK : WITH_OWNER);
         var _ = other.withdraw(name);
         return written;
     }
