@@ -30,7 +30,7 @@ class BasicIT {
      * swarm with voters, passports, legacy agents, services, handlers, a rollup or a ledger.
      */
     private static final Pattern CONDITIONAL = Pattern.compile(
-            "murmur_member_(dead|faulty)|error_type|\"(quorum|census|keyring|tree|isolated|admission|enrolment|renewal|program|overload|buffers|discarded|horizon|waiting|incomplete|values)\"|murmur_(agent_voter|decision_|question_|passport_|ledger_"
+            "murmur_member_(dead|faulty)|error_type|\"(quorum|census|keyring|tree|isolated|admission|enrolment|renewal|program|overload|buffers|discarded|horizon|waiting|incomplete|values|throttled)\"|murmur_(agent_voter|decision_|question_|passport_|ledger_"
                     + "|swarm_patterns|swarm_legacy|hierarchy_lost_groups|gathers|rollup_|handler_runs|service_instances)");
 
     @TempDir
