@@ -43,7 +43,7 @@ record VoterCheck(String line, boolean lost) {
                         + (lost
                                 ? ", so nothing is decided. Restart or reconnect each. If they are gone for good, see"
                                         + " \"After a lost quorum\" in docs/guides/voting.md"
-                                : ". Restart or reconnect each, or name all voters anew while a quorum remains:"
+                                : ". Restart or reconnect each, or appoint all voters again while a quorum remains:"
                                         + " `murmur voters appoint NAME... --replace --key authority.key`"),
                 lost);
     }
