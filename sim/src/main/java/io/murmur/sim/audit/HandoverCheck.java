@@ -89,7 +89,8 @@ final class HandoverCheck {
         }
         processes
                 .staying()
-                .filter(peer -> processes.wasReadyBefore(peer, began) && hasRoom(peer, write))
+                .filter(peer -> processes.wasReadyBefore(peer, began) && swarm.shareKey(leaver, peer))
+                .filter(peer -> hasRoom(peer, write))
                 .findFirst()
                 .ifPresent(peer -> add(
                         "a handover succeeds",

@@ -36,8 +36,12 @@ public final class KeyRings {
     }
 
     /** A sender copies a datagram under all its keys unless the receiver uses its primary, so any common key will do. */
+    boolean shareKey(int one, int other) {
+        return get(one).isEmpty() || get(other).isEmpty() || !Collections.disjoint(get(one), get(other));
+    }
+
     boolean decrypts(int sender, int receiver) {
-        if (get(sender).isEmpty() || get(receiver).isEmpty() || !Collections.disjoint(get(sender), get(receiver))) {
+        if (shareKey(sender, receiver)) {
             return true;
         }
         mismatched[sender] = true;

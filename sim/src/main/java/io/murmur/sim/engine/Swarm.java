@@ -222,6 +222,10 @@ public final class Swarm implements AutoCloseable {
         }
     }
 
+    public boolean shareKey(int one, int other) {
+        return rings == null || rings.shareKey(one, other);
+    }
+
     /** Returns the agents' swarm keys. From the first call on, the network drops datagrams under an unknown one. */
     public KeyRings keyRings() {
         KeyRings all = rings == null ? new KeyRings(capacity()) : rings;

@@ -62,6 +62,9 @@ final class SeedRefresher {
     /** Adds seeds to those of all running agents. */
     void share(List<Integer> common) {
         IntStream.range(0, swarm.capacity()).filter(swarm::running).forEach(index -> {
+            if (common.equals(List.of(index))) {
+                return; // as its own live seed, it would never get new ones
+            }
             seeds.merge(
                     index,
                     common,
