@@ -13,6 +13,7 @@ import io.murmur.sidecar.trust.authority.RevocationList;
 import io.murmur.sidecar.trust.authority.SwarmFile;
 import io.murmur.sidecar.trust.authority.SwarmFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -22,18 +23,28 @@ import picocli.CommandLine.Option;
         name = "revocations",
         description = {
             "List the revoked agents and retired issuers, and save them for `murmur verify`.",
-            "Exits with 1 if the list is partial, which the file then says too."
+            "Exits with 1 if the list is still partial after 5 s, which the file then says too."
         },
         footerHeading = "%nExample:%n",
         footer = "  murmur revocations --out swarm.revocations")
 public final class RevocationsCommand extends ApiCommand {
+    /** A group that an agent has just left counts as lost for up to 3 s, which must not fail a script. */
+    private static final int RETRIES = 10;
+
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
+
     @Option(names = "--out", paramLabel = "FILE", description = "Also save them, with the authority's signatures.")
     private @Nullable Path file;
 
     @Override
-    public Integer call() throws SwarmFileException {
+    public Integer call() throws SwarmFileException, InterruptedException {
         String response = client().get("/v1/revocations");
         RevocationsDocument document = Json.read(response, RevocationsDocument.class);
+        for (int i = 0; i < RETRIES && Boolean.TRUE.equals(document.partial()); i++) {
+            Thread.sleep(RETRY_INTERVAL);
+            response = client().get("/v1/revocations");
+            document = Json.read(response, RevocationsDocument.class);
+        }
         if (document.file() == null) {
             throw new Failure(Failure.NEGATIVE, "the agent is of release 0.6 or earlier, and has no such list");
         }

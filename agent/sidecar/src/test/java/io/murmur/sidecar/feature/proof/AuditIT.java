@@ -120,6 +120,20 @@ class AuditIT {
     }
 
     @Test
+    @Tag("thorough")
+    void aRetiredIssuerThatHasStoppedDoesNotMakeTheListPartial() throws Exception {
+        try (InitSwarm swarm = new InitSwarm(folder)) {
+            Sidecar ada = swarm.start("ada", Map.of());
+            Sidecar ben = swarm.join("ben", swarm.token());
+            CommandRun.soon(ada, "delegate", "--member=ben", swarm.key());
+            CommandRun.soon(ada, "delegate", "--retire=ben", swarm.key());
+            swarm.kill(List.of(ben));
+            Eventually.until(() -> CommandRun.at(ada, "members").out().contains("dead"));
+            CommandRun.at(ada, "revocations").assertSuccess();
+        }
+    }
+
+    @Test
     void theCollectorWarnsOfASignerThatAnAuditWillNotCount() throws Exception {
         try (InitSwarm swarm = new InitSwarm(folder)) {
             Sidecar ada = swarm.start("ada", Map.of());
