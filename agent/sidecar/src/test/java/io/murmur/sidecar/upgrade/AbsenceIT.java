@@ -150,9 +150,11 @@ class AbsenceIT {
         }
         setDay(1);
         for (ShiftedAgent agent : away) {
-            agent.variables().put("MURMUR_SWARM_ID", agent.name); // cuts it off
+            // Another swarm's name cuts the agent off, and it would then wait a minute for a peer when it stops.
+            Map<String, String> cutOff = Map.of("MURMUR_SWARM_ID", agent.name, "MURMUR_API_DRAIN", "1s");
+            agent.variables().putAll(cutOff);
             agent.start();
-            agent.variables().remove("MURMUR_SWARM_ID");
+            agent.variables().keySet().removeAll(cutOff.keySet());
         }
         for (ShiftedAgent agent : away) {
             await(agent, "put offline/" + agent.name + " tea", "version");
