@@ -13,6 +13,7 @@ import io.murmur.protocol.host.TimerKinds;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.DatagramReader;
+import io.murmur.protocol.wire.Family;
 import io.murmur.voting.Decider;
 import io.murmur.voting.Decisions;
 import io.murmur.voting.VotingProtocols;
@@ -114,7 +115,11 @@ public final class FlatSwarm extends MergingExtension implements Bridged, Decide
 
     @Override
     public void receive(int index, DatagramReader datagram, Reply reply) {
-        voting().receive(datagram.body(index), datagram.sender(), reply);
+        switch (datagram.family(index)) {
+            case Family.DECISION, Family.COUNTERSIGNATURE, Family.CENSUS ->
+                voting().receive(datagram.body(index), datagram.sender(), reply);
+            default -> {} // a family of the tree, or of a later release
+        }
     }
 
     @Override

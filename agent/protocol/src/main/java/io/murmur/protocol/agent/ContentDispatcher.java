@@ -8,6 +8,7 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.sync.History;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
+import io.murmur.protocol.wire.ReserveMessage;
 
 /**
  * Decodes what a Fetch or Chunk stands for, and dispatches it. Some messages travel as these with a reserved content
@@ -19,8 +20,7 @@ final class ContentDispatcher {
         CALL,
         /** A Fetch requests the agent's history, and a Chunk carries it. */
         HISTORY,
-
-        /** A Fetch requests the list of the entries that govern the swarm, and a Chunk carries a part of it. */
+        /** A {@link ReserveMessage}. */
         RESERVE,
         /** A Fetch requests a query's response again, or is a challenge. A Chunk is the response, or empty. */
         QUERY_RESPONSE,
@@ -37,7 +37,7 @@ final class ContentDispatcher {
         if (content.equals(History.CONTENT)) {
             return Kind.HISTORY;
         }
-        if (content.equals(ReserveRepair.CONTENT)) {
+        if (content.equals(ReserveMessage.CONTENT)) {
             return Kind.RESERVE;
         }
         return QueryHeader.isResponse(content) ? Kind.QUERY_RESPONSE : Kind.STORED;
@@ -47,7 +47,7 @@ final class ContentDispatcher {
         switch (kind(fetch.content())) {
             case CALL -> agent.calls().receive(datagram.sender(), reply.to(), fetch);
             case HISTORY -> agent.gossip().onHistoryRequest(reply);
-            case RESERVE -> ReserveRepair.serve(agent.local(), fetch, reply);
+            case RESERVE -> ReserveRepair.serve(agent.local(), ReserveMessage.Request.of(fetch), reply);
             case QUERY_RESPONSE -> agent.gossip().responses().serve(fetch, reply);
             case STORED -> agent.gossip().contents().serve(fetch, reply);
         }
@@ -57,7 +57,7 @@ final class ContentDispatcher {
         switch (kind(chunk.content())) {
             case CALL -> agent.calls().receive(datagram.sender(), reply.to(), chunk);
             case HISTORY -> agent.gossip().onHistory(chunk, reply, datagram);
-            case RESERVE -> ReserveRepair.onList(agent.gossip(), chunk, reply);
+            case RESERVE -> ReserveRepair.onListing(agent.gossip(), ReserveMessage.Listing.of(chunk), reply);
             case QUERY_RESPONSE -> agent.gossip().responses().onResponse(chunk, datagram.sender(), reply);
             case STORED -> agent.gossip().onChunk(chunk, datagram.sender(), reply);
         }

@@ -20,6 +20,7 @@ import io.murmur.protocol.wire.HandoverMessage;
 import io.murmur.protocol.wire.Malformed;
 import io.murmur.protocol.wire.Message;
 import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.SweepRequest;
 import org.jspecify.annotations.Nullable;
 
 /** Dispatches each message of a datagram to the component that handles it, and sends the responses. */
@@ -114,13 +115,7 @@ final class DatagramHandler {
                 agent.gossip().onAck(datagram.sender());
                 compareDigests(agent, index, datagram, reply);
             }
-            case DatagramLayout.EXTENSION -> {
-                switch (datagram.family(index)) {
-                    case Family.CALL, Family.ROOM, Family.HANDOVER, Family.STABLE, Family.COPY ->
-                        onKernelMessage(agent, index, datagram, reply);
-                    default -> agent.extension().receive(index, datagram, reply);
-                }
-            }
+            case DatagramLayout.EXTENSION -> onFamilyMessage(agent, index, datagram, reply);
             default -> handle(agent, datagram.message(index), datagram, reply);
         }
     }
@@ -130,7 +125,13 @@ final class DatagramHandler {
             case Message.Push _, Message.Update _, Message.Known _ -> {} // already applied
             case Message.Want want -> agent.gossip().repair().onWant(want, reply, datagram);
             case Message.Fragment fragment -> agent.gossip().onFragment(fragment, reply, datagram);
-            case Message.Nodes nodes -> agent.gossip().repair().nodes(nodes, reply, datagram);
+            case Message.Nodes nodes -> {
+                if (SweepRequest.of(nodes) instanceof SweepRequest sweep) {
+                    agent.gossip().repair().onSweepRequest(sweep, reply);
+                } else {
+                    agent.gossip().repair().onNodes(nodes, reply, datagram);
+                }
+            }
             case Message.Leaves leaves -> agent.gossip().repair().leaves(leaves, reply);
             case Message.Fetch fetch -> ContentDispatcher.onFetch(agent, fetch, datagram, reply);
             case Message.Chunk chunk -> ContentDispatcher.onChunk(agent, chunk, datagram, reply);
@@ -156,18 +157,27 @@ final class DatagramHandler {
         }
     }
 
-    private static void onKernelMessage(Agent agent, int index, DatagramReader datagram, Reply reply) {
-        RecordReader body = new RecordReader(datagram.bytes(), datagram.bodyOffset(index), datagram.bodyLength(index));
+    /** Dispatches the families that every agent has, in a flat swarm and in a tree. The others are the extension's. */
+    private static void onFamilyMessage(Agent agent, int index, DatagramReader datagram, Reply reply) {
         boolean valid = switch (datagram.family(index)) {
-            case Family.CALL -> agent.calls().receive(datagram.sender(), reply.to(), body);
-            case Family.HANDOVER -> onHandover(agent, HandoverMessage.read(body), datagram, reply);
-            case Family.STABLE -> StableState.receive(agent.gossip(), body, datagram, reply);
-            case Family.COPY -> agent.gossip().repair().onCopyMessage(CopyMessage.read(body), datagram, reply);
-            default -> agent.deletions().onRoom(FullRepair.room(body));
+            case Family.CALL -> agent.calls().receive(datagram.sender(), reply.to(), body(index, datagram));
+            case Family.ROOM -> agent.deletions().onRoom(FullRepair.room(body(index, datagram)));
+            case Family.HANDOVER -> onHandover(agent, HandoverMessage.read(body(index, datagram)), datagram, reply);
+            case Family.STABLE -> StableState.receive(agent.gossip(), body(index, datagram), datagram, reply);
+            case Family.COPY ->
+                agent.gossip().repair().onCopyMessage(CopyMessage.read(body(index, datagram)), datagram, reply);
+            default -> {
+                agent.extension().receive(index, datagram, reply);
+                yield true;
+            }
         };
         if (!valid) {
             agent.local().observe(new Event.DatagramRejected(reply.to(), Malformed.RANGE));
         }
+    }
+
+    private static RecordReader body(int index, DatagramReader datagram) {
+        return new RecordReader(datagram.bytes(), datagram.bodyOffset(index), datagram.bodyLength(index));
     }
 
     private static boolean onHandover(

@@ -7,10 +7,9 @@ import io.murmur.protocol.merkle.Trie;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Reserve;
 import io.murmur.protocol.state.Scope;
-import io.murmur.protocol.wire.Bytes;
-import io.murmur.protocol.wire.Message;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
+import io.murmur.protocol.wire.ReserveMessage;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,19 +18,13 @@ import java.util.List;
  * does not show what an entry is. It sends a digest of its reserve instead, and a peer with another one lists its own.
  */
 public final class ReserveRepair {
-    /** The content id of the request and the list. */
-    public static final Hash CONTENT = Hash.of(0, 0, 0, 2);
-
-    /** The digest takes the place of a Fetch's offset. */
-    private static final int DIGEST_BITS = 25;
-
     private static final int ROW_BYTES = 3 * Long.BYTES;
     private static final int ROWS_MAX = 40;
 
     private ReserveRepair() {}
 
     static void request(AgentContext local, Reply reply) {
-        reply.add(new Message.Fetch(CONTENT, digest(local, reply.reach())));
+        reply.add(new ReserveMessage.Request(digest(local, reply.reach())).wrap());
     }
 
     private static int digest(AgentContext local, Scope reach) {
@@ -39,7 +32,7 @@ public final class ReserveRepair {
                 .reserve()
                 .trie()
                 .hashAt(depth(reach), 0, local.tools().hasher());
-        return (int) (hash.prefix() >>> (Long.SIZE - DIGEST_BITS));
+        return (int) (hash.prefix() >>> (Long.SIZE - ReserveMessage.DIGEST_BITS));
     }
 
     /** Returns the depth of the first subtree, which covers the scope. */
@@ -48,8 +41,8 @@ public final class ReserveRepair {
     }
 
     /** Responds to a request with the key, version and owner of each entry. */
-    public static void serve(AgentContext local, Message.Fetch request, Reply reply) {
-        if (request.offset() == digest(local, reply.reach())) {
+    public static void serve(AgentContext local, ReserveMessage.Request request, Reply reply) {
+        if (request.digest() == digest(local, reply.reach())) {
             return;
         }
         Trie<Entry> trie = local.replica().reserve().trie();
@@ -60,14 +53,13 @@ public final class ReserveRepair {
             entries.subList(from, Math.min(from + ROWS_MAX, entries.size()))
                     .forEach(entry ->
                             rows.u64(entry.key().prefix()).u64(entry.version()).u64(entry.owner()));
-            Bytes bytes = rows.toBytes();
-            reply.add(new Message.Chunk(CONTENT, bytes.length(), 0, bytes));
+            reply.add(new ReserveMessage.Listing(rows.toBytes()).wrap());
         }
     }
 
     /** Requests the listed entries that are newer than this agent's. */
-    public static void onList(Gossip gossip, Message.Chunk list, Reply reply) {
-        RecordReader rows = new RecordReader(list.part());
+    public static void onListing(Gossip gossip, ReserveMessage.Listing listing, Reply reply) {
+        RecordReader rows = new RecordReader(listing.rows());
         while (rows.remaining() >= ROW_BYTES) {
             long key = rows.u64();
             long version = rows.u64();
