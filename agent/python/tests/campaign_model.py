@@ -3,8 +3,11 @@
 import os
 import subprocess
 import sys
+from pathlib import Path
 
 from support import PROJECT, lone_agent
+from test_install import run
+from test_uses import environment
 
 
 def test_every_prompt_is_answered_and_one_streams_although_a_worker_is_killed() -> None:
@@ -16,3 +19,9 @@ def test_every_prompt_is_answered_and_one_streams_although_a_worker_is_killed() 
     assert [int(answer.split()[0]) for answer in answers] == list(range(100))
     assert sum(f" {n} " in answer for n, answer in enumerate(answers)) > 80
     assert streamed.count("|") > 3
+
+
+def test_the_pool_in_sandboxes_runs_the_model(tmp_path: Path) -> None:
+    printed = run(sys.executable, "pool.py", "--model", cwd=PROJECT / "examples", **environment(PROJECT / "src", tmp_path))
+    print(printed)
+    assert "30 of 30 prompts answered; the last: Ich habe 29 " in printed

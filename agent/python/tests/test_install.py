@@ -48,10 +48,14 @@ def git_url(folder: Path) -> str:
     return f"git+{repository.as_uri()}#subdirectory=agent/python"
 
 
+def install(source: str, folder: Path) -> Path:
+    package = wheel(folder) if source == "wheel" else git_url(folder)
+    run(sys.executable, "-m", "pip", "install", *OFFLINE, "--target", folder / "site", package, cwd=folder)
+    return folder / "site"
+
+
 @pytest.mark.parametrize("source", ["wheel", "git"])
 def test_the_installed_package_reaches_an_agent(swarm: Swarm, tmp_path: Path, source: str) -> None:
-    site = tmp_path / "site"
-    package = wheel(tmp_path) if source == "wheel" else git_url(tmp_path)
-    run(sys.executable, "-m", "pip", "install", *OFFLINE, "--target", site, package, cwd=tmp_path)
+    site = install(source, tmp_path)
     printed = run(sys.executable, "-c", PROGRAM, cwd=tmp_path, PYTHONPATH=str(site), MURMUR_API=swarm.apis[0])
     assert printed.splitlines() == [str(site), "httpx>=0.28,<1", swarm.names[0]]
