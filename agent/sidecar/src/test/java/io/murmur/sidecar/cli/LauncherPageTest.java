@@ -1,97 +1,100 @@
 package io.murmur.sidecar.cli;
 
-import static java.util.Objects.requireNonNull;
-import static java.util.stream.Collectors.joining;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.manual.Page;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.nio.file.Files;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
 
 /** Generates the launcher's commands and help, which it must know without starting a JVM. */
 class LauncherPageTest {
     private static final int WIDTH = 80;
 
-    /** These get a line each. The help only names the others. */
-    private static final List<String> EVERYDAY =
-            List.of("dev", "init", "join", "agent", "sim", "members", "put", "get", "service", "call", "health");
+    /** An indented line has commands, and then their purpose. It has nothing that a shell expands. */
+    private static final String BY_TASK = """
+            Start a swarm
+              demo                    Watch five agents share a write, and prove it
+              dev                     Run a local swarm to develop against
+              init join invite        Create a secure swarm, join it, or make a token
+              agent                   Run an agent from a configuration
+              sim                     Simulate a swarm of up to millions of agents
+            Share state
+              put get delete batch    Write, read and delete entries
+              list watch              List entries, or follow their changes
+              counter set map         Change values that merge concurrent writes
+              max min                 Keep the highest or lowest number
+              report aggregate        Add up a number that every agent reports
+            Find and call agents
+              members count           List or count the members
+              tag service choose      Describe agents and services, and find them
+              call query event        Call one agent, ask many, or notify all
+            Decide together
+              lock ledger             Take a lock, or use linearizable keys
+              propose vote cancel     Ask the voters a question, answer or cancel it
+              questions decisions     List open questions, or results
+              voters found census     Manage the voters, or let every agent vote
+            Prove and verify
+              proof evidence          Prove an entry's value, or that a voter lied
+              revocations             Save the list of revoked agents, for verify
+              attestation             Manage the post-quantum keys of the voters
+              verify                  Check a proof or a certificate offline
+            Diagnose
+              health doctor version   Check an agent and its swarm
+              trace                   Show a request's way through the swarm
+              tree leader             Show the groups, or the leaders
+              convergence patterns    Show how far the agents agree, and how they behave
+            Operate
+              export import           Copy the state to and from a file
+              capacity reload         Set the swarm's capacity, or apply new settings
+              forget discarded        Forget dead members, or restore discarded values
+              completion              Print a script for completion in a shell
+            Secure
+              revoke expel            Revoke an agent, or also change the swarm key
+              keys token              Rotate the swarm key, or create an API token
+              ca delegate request     Use the authority, add issuers, request passports""";
 
-    private final Map<String, CommandLine> commands = Murmur.withAllCommands().getSubcommands();
+    private final List<String> commands = Stream.concat(
+                    Murmur.withAllCommands().getSubcommands().keySet().stream(), Stream.of("sim"))
+            .toList();
 
     @Test
     void theLauncherHasTheProgramsCommands() throws IOException {
         Page.of("agent/distribution/src/main/launcher/commands.sh").mustBe("""
                 # shellcheck shell=sh disable=SC2034
                 # %s
-                commands='%s sim'
-                help="Murmur: service discovery, shared state, locks and voting, without a server.
-                Usage: murmur <command> [options]
+                commands='%s'
+                help="%s
 
-                %s
+                Usage: murmur <command> [options]
 
                 %s"
                 """.formatted(
-                Page.origin("the commands' classes"), String.join(" ", commands.keySet()), everyday(), others()));
+                        Page.origin("`LauncherPageTest`"), String.join(" ", commands), wrap(Murmur.HEADLINE), BY_TASK));
     }
 
-    private String everyday() {
-        return EVERYDAY.stream().map(name -> row(name, summary(name))).collect(joining("\n"));
+    @Test
+    void theHelpExplainsEveryCommandOnce() {
+        List<String> explained = BY_TASK.lines()
+                .filter(line -> line.startsWith(" "))
+                .flatMap(line -> Stream.of(line.strip().split(" ", -1)).takeWhile(word -> word.matches("[a-z]+")))
+                .sorted()
+                .toList();
+        assertEquals(commands.stream().sorted().toList(), explained);
+        BY_TASK.lines().forEach(line -> assertTrue(line.length() <= WIDTH, line));
     }
 
-    private String summary(String name) {
-        if (name.equals("sim")) { // another module has it
-            return "Simulate a swarm of up to millions of agents";
+    @Test
+    void theReadmesHaveTheHeadlineOfTheHelp() throws IOException {
+        for (String page : List.of("README.md", "docs/README.md", "agent/README.md")) {
+            assertTrue(Files.readString(Page.root().resolve(page)).contains(Murmur.HEADLINE), page);
         }
-        String description = requireNonNull(commands.get(name))
-                .getCommandSpec()
-                .usageMessage()
-                .description()[0];
-        String sentence = description.split("[^\\w' ,-]", 2)[0]; // has nothing that a shell expands
-        return row(name, sentence).length() <= WIDTH ? sentence : sentence.split(",", 2)[0];
     }
 
-    private String others() {
-        Map<String, List<String>> topics = new LinkedHashMap<>();
-        List.of("State", "Swarm", "Agreement", "Operation").forEach(topic -> topics.put(topic, new ArrayList<>()));
-        commands.forEach((name, command) -> {
-            if (!EVERYDAY.contains(name)) {
-                requireNonNull(topics.get(topic(name, command.getCommand()))).add(name);
-            }
-        });
-        return topics.entrySet().stream()
-                .map(topic -> rows(topic.getKey(), topic.getValue()))
-                .collect(joining("\n"));
-    }
-
-    private static String topic(String name, Object command) {
-        if (List.of("patterns", "export", "import").contains(name)) {
-            return "Operation";
-        }
-        if (List.of("revoke", "revocations", "ca").contains(name)) { // beside verify, which reads their files
-            return "Agreement";
-        }
-        return switch (command.getClass().getPackageName().replaceAll(".*\\.", "")) {
-            case "kv", "merging" -> "State";
-            case "swarm", "service", "event", "aggregate" -> "Swarm";
-            case "ledger", "voting" -> "Agreement";
-            default -> "Operation";
-        };
-    }
-
-    private static String rows(String topic, List<String> names) {
-        int fitting = names.size();
-        while (row(topic, String.join(" ", names.subList(0, fitting))).length() > WIDTH) {
-            fitting--;
-        }
-        return row(topic, String.join(" ", names.subList(0, fitting)))
-                + (fitting == names.size() ? "" : "\n" + rows("", names.subList(fitting, names.size())));
-    }
-
-    private static String row(String name, String text) {
-        return "  %-10s  %s".formatted(name, text);
+    private static String wrap(String text) {
+        return text.replaceFirst("(.{1," + WIDTH + "}) ", "$1\n");
     }
 }
