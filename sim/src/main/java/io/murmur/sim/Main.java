@@ -33,7 +33,9 @@ public final class Main {
     static int execute(CommandLine command, OutputStream stdout, String... args) {
         CheckedOutput checked = new CheckedOutput(stdout);
         PrintWriter out = new PrintWriter(checked, true, System.out.charset());
-        int code = command.setOut(out).execute(args);
+        int code = command.setOut(out)
+                .setExecutionStrategy(new PipedOutput(checked))
+                .execute(args);
         out.flush();
         String failure = checked.failure();
         if (failure == null) {

@@ -41,6 +41,7 @@ public final class ResultTable {
 
     /** Prints one run. */
     public void print(Result result) {
+        line(ResultSummary.of(result));
         heading(result, "seed " + result.options().seed());
         new FaultTable(out).summary(result.aftermath());
         boolean wrote = wrote(result);
@@ -123,7 +124,7 @@ public final class ResultTable {
     }
 
     /** Without a write there is no spread to report, and "never" would read as a failure. */
-    private static boolean wrote(Result result) {
+    static boolean wrote(Result result) {
         return result.aftermath().written() > 0;
     }
 
@@ -266,6 +267,7 @@ public final class ResultTable {
     public void print(List<Result> results) {
         Result first = results.getFirst();
         Distribution rounds = Distribution.ofRounds(results);
+        line(ResultSummary.of(results));
         heading(first, ReplayLine.seeds(results.size(), first.options().seed()));
         if (results.stream().anyMatch(ResultTable::wrote) && (rounds == null || rounds.runs() < results.size())) {
             row("runs that reached all agents", whole(rounds == null ? 0 : rounds.runs()), "of " + results.size());
@@ -375,7 +377,7 @@ public final class ResultTable {
         return String.format(Locale.ROOT, "%.2f", value);
     }
 
-    private static String millis(long nanos) {
+    static String millis(long nanos) {
         return nanos < 0 ? "never" : String.format(Locale.ROOT, "%,.1f ms", nanos / 1e6);
     }
 

@@ -96,10 +96,7 @@ import picocli.CommandLine.Spec;
 /** The root command. To add a command, list it in {@link #COMMANDS}. */
 @Command(
         name = "murmur",
-        description = {
-            "Service discovery, shared state, locks and voting without a central server.",
-            "Murmur runs a small agent beside each of your processes. The agents gossip to detect failures, replicate state and elect leaders."
-        },
+        description = Murmur.HEADLINE,
         descriptionHeading = "%n",
         parameterListHeading = "%nArguments:%n",
         optionListHeading = "%nOptions:%n",
@@ -118,7 +115,11 @@ import picocli.CommandLine.Spec;
             "6:a call has no response, and may have run"
         })
 public final class Murmur implements Runnable {
-    /** In the order of the help and the manual. */
+    /** The help and the READMEs start with this. */
+    static final String HEADLINE =
+            "Murmur is a sidecar for swarms of software agents: they gossip in a tree, prove what they share and decide together, with no central server.";
+
+    /** In the order of the manual. */
     private static final List<Class<?>> COMMANDS = List.of(
             InitCommand.class,
             JoinCommand.class,
@@ -269,7 +270,9 @@ public final class Murmur implements Runnable {
                                         () -> apiCommands(parsed).forEach(command -> command.nameTrace(err))));
                     }
                     try {
-                        return new CommandLine.RunLast().execute(parsed);
+                        return PipedOutput.run(parsed, () -> new CommandLine.RunLast().execute(parsed), out, err);
+                    } catch (Failure failure) {
+                        return failed(err, failure);
                     } catch (OutputException e) { // from --help or --version
                         return unwritable(err, e);
                     }
@@ -290,7 +293,7 @@ public final class Murmur implements Runnable {
                     default -> throw exception;
                 });
         int code = line.execute(arguments);
-        apiCommands(line.getParseResult()).forEach(command -> command.printTrace(err));
+        apiCommands(line.getParseResult()).forEach(command -> command.printTrace(err, out.isInsideLine()));
         return code;
     }
 

@@ -31,14 +31,17 @@ record AdmissionCheck(boolean pairKeys, @Nullable AdmissionDocument admission) {
 
     /** Returns one line about the protection, and another if the agent checks passports without requiring them. */
     List<String> notes() {
+        boolean optional = admission != null && !admission.required() && admission.checked();
         String level = "protection: "
                 + switch (protection()) {
                     case "passports" ->
                         "pair keys and passports; only admitted agents are members, each under its own name";
-                    case "pair-keys" -> "pair keys, but no passports; any holder of the swarm key can run many members";
+                    case "pair-keys" ->
+                        "pair keys" + (optional ? "" : ", but no passports")
+                                + "; any holder of the swarm key can run many members";
                     default -> "only the swarm key; `murmur init` creates a swarm with pair keys and passports";
                 };
-        if (admission == null || admission.required() || !admission.checked()) {
+        if (admission == null || !optional) {
             return List.of(level);
         }
         String members = admission.members() + " members of this agent's group";

@@ -13,6 +13,7 @@ import io.murmur.sidecar.feature.swarm.MemberDocuments.SwarmDocument;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,6 +27,11 @@ import picocli.CommandLine.Option;
         footerHeading = "%nExamples:%n",
         footer = {"  murmur doctor", "  murmur doctor --config murmur.yaml"})
 public final class DoctorCommand extends ApiCommand {
+    /** An agent that has just joined has not heard its leader yet, which looks like a partition. */
+    private static final int RETRIES = 3;
+
+    private static final long RETRY_NANOS = 1_000_000_000L;
+
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
@@ -125,6 +131,15 @@ public final class DoctorCommand extends ApiCommand {
     /** Adds the problems of a running agent to the findings. */
     private SwarmCheck examine(List<String> findings) {
         Client client = agent();
+        SwarmCheck swarm = observe(client);
+        for (int i = 0; i < RETRIES && swarm.isSettling(); i++) {
+            LockSupport.parkNanos(RETRY_NANOS);
+            swarm = observe(client);
+        }
+        return report(swarm, client, findings);
+    }
+
+    private static SwarmCheck observe(Client client) {
         String response = client.health();
         HealthDocument health;
         try {
@@ -132,9 +147,12 @@ public final class DoctorCommand extends ApiCommand {
         } catch (IllegalArgumentException e) {
             throw new Failure(Failure.NEGATIVE, "the response is not from a Murmur agent; check --api");
         }
-        VersionDocument agent = Json.read(client.get("/v1/version"), VersionDocument.class);
-        SwarmCheck swarm = SwarmCheck.of(client, agent, health);
-        String problem = lifecycleFinding(health, agent);
+        return SwarmCheck.of(client, Json.read(client.get("/v1/version"), VersionDocument.class), health);
+    }
+
+    private static SwarmCheck report(SwarmCheck swarm, Client client, List<String> findings) {
+        HealthDocument health = swarm.health();
+        String problem = lifecycleFinding(health, swarm.agent());
         if (health.troubles() != null) {
             health.troubles().stream()
                     .filter(trouble -> !swarm.covers(trouble.trouble(), problem.isEmpty()))

@@ -173,6 +173,12 @@ record SwarmCheck(
         };
     }
 
+    /** Returns whether the tree is changing around an agent that has no lasting trouble. */
+    boolean isSettling() {
+        return (health.troubles() == null || health.troubles().isEmpty())
+                && (swarm.cutOff() || "changing".equals(swarm.coverage().reason()));
+    }
+
     /** Returns whether the answer is partial for a reason that ends by itself, or with a switch that is under way. */
     private boolean isTransient() {
         String reason = swarm.coverage().reason();

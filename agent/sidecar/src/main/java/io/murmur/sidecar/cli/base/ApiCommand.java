@@ -97,10 +97,17 @@ public abstract class ApiCommand implements Callable<Integer> {
         }
     }
 
-    /** Prints the trace that {@code --trace} asks for, after the command has succeeded or failed. */
-    public void printTrace(PrintWriter err) {
+    /**
+     * Prints the trace that {@code --trace} asks for, after the command has succeeded or failed.
+     *
+     * @param insideLine whether standard output, which may share a terminal with {@code err}, lacks a last line feed
+     */
+    public void printTrace(PrintWriter err, boolean insideLine) {
         CommandTrace ended = trace;
         if (ended != null && tracedClient != null && ended.hasResponses()) {
+            if (insideLine) {
+                err.println();
+            }
             ended.print(tracedClient, err);
         }
         trace = null;

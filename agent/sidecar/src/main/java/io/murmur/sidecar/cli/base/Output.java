@@ -25,6 +25,7 @@ public final class Output extends PrintWriter {
     private final Writer text;
     private final OutputStream bytes;
     private final BooleanSupplier terminal;
+    private volatile boolean insideLine;
 
     Output(OutputStream bytes, BooleanSupplier terminal) {
         this(new OutputStreamWriter(bytes, StandardCharsets.UTF_8), bytes, terminal);
@@ -45,6 +46,16 @@ public final class Output extends PrintWriter {
     /** Wraps a {@link PrintWriter}, which never reports a failed write. Raw bytes go to {@code System.out}. */
     public static Output to(PrintWriter writer) {
         return new Output(writer, System.out, () -> false);
+    }
+
+    /** Returns the stream below the text, which escapes nothing. */
+    public OutputStream raw() {
+        return bytes;
+    }
+
+    /** Returns whether the output so far ends without a line feed. */
+    public boolean isInsideLine() {
+        return insideLine;
     }
 
     /** Prints a value and a line feed. Control characters are escaped only on a terminal. */
@@ -73,6 +84,7 @@ public final class Output extends PrintWriter {
         try {
             bytes.write(value);
             bytes.flush();
+            insideLine = value.length == 0 ? insideLine : value[value.length - 1] != '\n';
         } catch (IOException e) {
             throw new OutputException(String.valueOf(e.getMessage()));
         }
@@ -112,6 +124,7 @@ public final class Output extends PrintWriter {
         try {
             text.write(string);
             text.flush();
+            insideLine = string.isEmpty() ? insideLine : !string.endsWith("\n");
         } catch (IOException e) {
             throw new OutputException(String.valueOf(e.getMessage()));
         }

@@ -11,6 +11,7 @@ import java.io.LineNumberReader;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.CodingErrorAction;
+import java.util.Arrays;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 record ExportFile(InputFile input, FileChannel content) {
     static final String HEADER = "{\"murmurExport\":1}";
 
+    private static final byte[] GZIP = {0x1F, (byte) 0x8B};
     private static final Pattern END = Pattern.compile("\\{\\s*\"(records|partial)\"");
 
     /** The last line, without which an export is truncated. {@code partial} says why it may lack values. */
@@ -27,6 +29,10 @@ record ExportFile(InputFile input, FileChannel content) {
     /** Checks each record from the start of the file, and passes it on with its line number. */
     End read(BiConsumer<Integer, ExportLine> visitor) throws IOException {
         byte[] mark = Channels.newInputStream(content.position(0)).readNBytes(2);
+        if (Arrays.equals(mark, GZIP)) {
+            throw new Failure(
+                    Failure.MISUSE, input + " is compressed with gzip: run `gunzip -c FILE | murmur import -`");
+        }
         // A decoder that throws does so while it reads ahead, which would name the wrong line. JSON has no raw zero.
         var decoder = TextFile.charset(mark).newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
         var lines = new LineNumberReader(Channels.newReader(content.position(0), decoder.replaceWith("\0"), -1));

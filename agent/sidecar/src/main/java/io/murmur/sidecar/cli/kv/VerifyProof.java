@@ -39,7 +39,7 @@ public final class VerifyProof {
             "for the proof of a key, say with --signers N how many agents must have signed it";
 
     public static final String UNCHECKED =
-            "Revocations were not checked. That takes --authority, and --revocations from `murmur revocations --out`.";
+            "Revocations were not checked: --revocations takes a file from `murmur revocations --out`.";
 
     public static final String PARTIAL =
             "The list of revocations is partial: its agent was cut off or out of sync, so a signer may be revoked.";

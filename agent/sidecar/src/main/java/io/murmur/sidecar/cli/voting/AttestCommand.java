@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli.voting;
 
+import io.murmur.disk.PipedFile;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.sidecar.cli.authority.SigningCommand;
 import io.murmur.sidecar.cli.base.Display;
@@ -54,7 +55,7 @@ public final class AttestCommand extends SigningCommand {
             paramLabel = "FILE",
             description =
                     "Where to write it (default: next to VOTERS, with the suffix .attestation). An existing file is replaced. "
-                            + PUBLIC_KEYS + " is written into the same directory.")
+                            + PUBLIC_KEYS + " is written into the same directory, or with - into the current one.")
     private @Nullable Path outFile;
 
     @Override
@@ -71,7 +72,7 @@ public final class AttestCommand extends SigningCommand {
                 ? outFile
                 : epochFile.resolveSibling(
                         epochFile.getFileName().toString().replaceFirst("\\.epoch(\\.txt)?$", "") + ".attestation");
-        Path publicKeys = file.resolveSibling(PUBLIC_KEYS);
+        Path publicKeys = PipedFile.isOne(file) ? Path.of(PUBLIC_KEYS) : file.resolveSibling(PUBLIC_KEYS);
         requireOwn(publicKeys, authority);
         List<Hash> fingerprints = IntStream.range(0, epoch.voters().size())
                 .mapToObj(keys::get)

@@ -35,7 +35,7 @@ public final class OwnCredentials implements Feature {
         this.tasks = List.of(
                 Feature.every(1, this::publish),
                 Feature.every(RevocationEntries.RECONCILE_SECONDS, () -> entries.reconcile(node)));
-        writeRequest(node.config(), store);
+        writeRequest(node.config(), store, admission.reload() != null);
         entries.restore(node.view().state());
         admission.authorities().addListener(entries::reread);
         publish();
@@ -59,14 +59,17 @@ public final class OwnCredentials implements Feature {
     }
 
     /** Writes a passport request to the data directory. An agent without one cannot have a passport. */
-    private static void writeRequest(Config config, Store store) {
+    private static void writeRequest(Config config, Store store, boolean hasPassport) {
         String directory = config.store().dataDir();
         if (directory.isEmpty()) {
             return;
         }
         try {
             Path file = PassportRequest.of(store.owner(), Node.name(config)).write(Path.of(directory));
-            LOG.log(Logger.Level.INFO, "the agent''s passport request is in {0}", file);
+            LOG.log(
+                    hasPassport ? Logger.Level.DEBUG : Logger.Level.INFO,
+                    "the agent''s passport request is in {0}",
+                    file);
         } catch (SwarmFileException e) {
             LOG.log(Logger.Level.WARNING, "could not write the passport request: {0}", e.getMessage());
         }

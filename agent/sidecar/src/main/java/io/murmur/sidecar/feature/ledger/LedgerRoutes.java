@@ -261,7 +261,9 @@ public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feat
 
     LedgerCalls calls(ApiRequest request) throws ApiException {
         if (host == null) {
-            throw new ApiException(ProblemKind.NO_LEDGER, "set ledger.bind, or use an agent that has it");
+            throw new ApiException(
+                    ProblemKind.NO_LEDGER,
+                    "use an agent that has one. In a new swarm, pass --ledger to `murmur init` and to two `murmur join`s; in a running one, set ledger.bind and ledger.founders");
         }
         return LedgerCalls.of(host, request);
     }

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.feature.voting;
 
+import io.murmur.config.Config;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.http.ApiException;
 import io.murmur.sidecar.api.http.Problem;
@@ -26,7 +27,9 @@ public record VotingPreconditions(Node node) {
         if (board.view().currentEpoch() == null) {
             throw new ApiException(
                     ProblemKind.NO_VOTERS,
-                    "sign a voter set with `murmur ca found`, and publish it with `murmur found`");
+                    node.config().security().admission() == Config.Admission.PASSPORT
+                            ? "appoint them with `murmur voters appoint NAME... --key authority.key`"
+                            : "sign a voter set with `murmur ca found`, and publish it with `murmur found`");
         }
     }
 

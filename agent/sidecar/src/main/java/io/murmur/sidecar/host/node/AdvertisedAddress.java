@@ -66,7 +66,8 @@ public record AdvertisedAddress(Address address, List<Address> others, List<Subn
                         best.get(),
                         bound,
                         links,
-                        "the address of " + link.name() + ", since there is no route to a seed");
+                        "the address of " + link.name()
+                                + (seeds.isEmpty() ? "" : ", since there is no route to a seed"));
             }
         }
         return routable(links)

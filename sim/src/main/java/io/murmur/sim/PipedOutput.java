@@ -1,0 +1,42 @@
+package io.murmur.sim;
+
+import io.murmur.disk.PipedFile;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Set;
+import picocli.CommandLine;
+import picocli.CommandLine.ExecutionException;
+import picocli.CommandLine.IExecutionStrategy;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+
+/** Runs a command. If an output file is {@code -}, standard output has only that, and the report goes to standard error. */
+record PipedOutput(OutputStream stdout) implements IExecutionStrategy {
+    private static final Set<String> FILES =
+            Set.of("--json", "--csv", "--curve", "--agents-csv", "--report", "--save", "--shrink");
+
+    @Override
+    public int execute(ParseResult root) {
+        CommandLine line = root.asCommandLineList().getLast();
+        List<OptionSpec> piped = line.getParseResult().matchedOptionsSet().stream()
+                .filter(option -> FILES.contains(option.longestName()) && PipedFile.NAME.equals(option.getValue()))
+                .toList();
+        if (piped.isEmpty()) {
+            return new CommandLine.RunLast().execute(root);
+        }
+        if (piped.size() > 1) {
+            throw new ParameterException(line, "only one file can go to standard output");
+        }
+        line.setOut(line.getErr());
+        try (PipedFile file = new PipedFile()) {
+            var _ = piped.getFirst().setValue(file.path());
+            int code = new CommandLine.RunLast().execute(root);
+            file.copyTo(stdout);
+            return code;
+        } catch (IOException e) {
+            throw new ExecutionException(line, String.valueOf(e.getMessage()), e);
+        }
+    }
+}
