@@ -82,7 +82,7 @@ final class HealthProbe {
             TrustedCertificates.addSystemAuthorities();
         }
         if (!(address.toURL().openConnection(Proxy.NO_PROXY) instanceof HttpURLConnection connection)) {
-            return CheckResult.unhealthy("no address of HTTP");
+            return CheckResult.unhealthy("not an HTTP URL");
         }
         int millis = (int) Math.max(1, check.timeout().nanos() / 1_000_000);
         connection.setInstanceFollowRedirects(false);
@@ -119,7 +119,7 @@ final class HealthProbe {
             process.awaitExit(Long.MAX_VALUE); // the caller interrupts this on timeout
             return process.exitCode() == 0
                     ? CheckResult.HEALTHY
-                    : CheckResult.unhealthy("ends with code " + process.exitCode());
+                    : CheckResult.unhealthy("exited with code " + process.exitCode());
         } finally {
             process.group().signal(PosixSignal.KILL);
         }

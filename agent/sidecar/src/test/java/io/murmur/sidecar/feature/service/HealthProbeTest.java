@@ -89,7 +89,7 @@ class HealthProbeTest {
                 CheckResult.HEALTHY,
                 run(PATIENT + "command: [/bin/sh, -c, 'test $MURMUR_SERVICE:$MURMUR_PORT = web:80']"));
         assertEquals(
-                CheckResult.unhealthy("ends with code 1"),
+                CheckResult.unhealthy("exited with code 1"),
                 run(PATIENT + "command: [/bin/false, '; touch " + made + "']"));
         assertFalse(Files.exists(made));
         assertEquals(
