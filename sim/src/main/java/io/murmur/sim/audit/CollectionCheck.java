@@ -104,7 +104,7 @@ final class CollectionCheck {
                     "the watermark rose to " + Version.text(highest));
         }
         watermark = Math.max(watermark, highest);
-        before = agents.stream().map(Agent::replica).toList();
+        before = agents.stream().map(Agent::gossipedState).toList();
     }
 
     /** The share is less than the sixteenth that is promised, because entries may have arrived within the round. */

@@ -93,7 +93,7 @@ public class SwarmView implements ObservedSwarm {
 
     @Override
     public long watermark(int agent) {
-        return Objects.requireNonNull(swarm.agent(agent)).replica().watermark();
+        return Objects.requireNonNull(swarm.agent(agent)).gossipedState().watermark();
     }
 
     @Override

@@ -96,7 +96,7 @@ record FalseWatermark(GossipSettings settings) {
             if (turn.oneIn(2)) {
                 datagram.state(claimed, rootOfNothing(claimed)).write(nothingBelow(0, 0));
             } else { // the victim's own entries under the false watermark
-                Hash root = rootOf(victim.replica(), claimed, reach);
+                Hash root = rootOf(victim.gossipedState(), claimed, reach);
                 datagram.state(claimed, root).write(nothingBelow(DatagramLayout.DEPTH_MAX, Long.MIN_VALUE));
                 datagram.digest(turn.random().nextInt(Integer.MAX_VALUE));
             }

@@ -41,7 +41,7 @@ public final class Deletions implements DeletionPolicy {
         if (rejoin != null) {
             rejoin.onHeard(header);
         }
-        if (theirs <= Version.NEVER || theirs <= local.replica().watermark()) {
+        if (theirs <= Version.NEVER || theirs <= local.gossipedState().watermark()) {
             gossip.sync().onHeard();
             return;
         }
@@ -91,7 +91,7 @@ public final class Deletions implements DeletionPolicy {
 
     @Override
     public boolean admit(Entry entry, long senderWatermark) {
-        long watermark = local.replica().watermark();
+        long watermark = local.gossipedState().watermark();
         if (entry.version() <= watermark && (senderWatermark < watermark || entry.isTombstone())) {
             return false;
         }
@@ -134,7 +134,7 @@ public final class Deletions implements DeletionPolicy {
 
     @Override
     public void onRound() {
-        assert rejoin != null || !local.isRejoining() : "gossips a replica without a rejoin";
+        assert rejoin != null || !local.isRejoining() : "withholds values without a rejoin";
         checkWatermark();
         if (rejoin == null) { // a stale agent that raised its own watermark would merge
             retention.collect();
@@ -143,7 +143,7 @@ public final class Deletions implements DeletionPolicy {
 
     /** Drops a watermark that the clock has not reached. Peers ignore it, and it may be above new tombstones. */
     public void checkWatermark() {
-        long own = local.replica().watermark();
+        long own = local.gossipedState().watermark();
         if (own != Version.NEVER && !retention.isPlausible(own)) {
             if (rejoin != null) {
                 rejoin.abandon();

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  * <li>It requests the history of a peer with the higher watermark, which shows the values that the swarm once had.
- * <li>It gossips a <i>replica</i> with that watermark and without those values. Each one that a peer sends is put back.
- * <li>Once the replica matches a peer's, it becomes the state.
+ * <li>It gossips a <i>gossiped state</i> with that watermark and without those values. Each one that a peer sends is put back.
+ * <li>Once the gossiped state matches a peer's, it becomes the state.
  * </ol>
  *
  * <p>Until then the state keeps its values and a lower watermark, so readers miss nothing, and a crash or a timeout only
@@ -74,14 +74,14 @@ final class Rejoin implements Supplier<State> {
     private long heardNanos;
 
     private boolean remoteMatches;
-    private State replica;
+    private State gossipedState;
 
-    /** The state whose changes the replica has. */
+    /** The state whose changes the gossiped state has. */
     private State followed;
 
     private int published;
 
-    /** When the replica last had none of the old values. */
+    /** When the gossiped state last had none of the old values. */
     private long withheldMillis;
 
     /**
@@ -105,7 +105,7 @@ final class Rejoin implements Supplier<State> {
         this.token = Timer.token(Timer.REJOIN, local.nowNanos());
         this.startedNanos = local.nowNanos();
         this.progressNanos = local.nowNanos();
-        this.replica = local.state();
+        this.gossipedState = local.state();
         this.followed = local.state();
         local.schedule(gossip.settings().intervalNanos(), token);
     }
@@ -119,7 +119,7 @@ final class Rejoin implements Supplier<State> {
         }
     }
 
-    /** Handles a watermark above the replica's. */
+    /** Handles a watermark above the gossiped state's. */
     void onWatermark(long theirs, Reply reply) {
         if (local.isRejoining()) {
             advance(theirs);
@@ -177,14 +177,14 @@ final class Rejoin implements Supplier<State> {
         // makes room, but keeps the deletions that the swarm may have missed
         retention.raise(absence.seen());
         followed = local.state();
-        replica = followed.withoutWatermark();
+        gossipedState = followed.withoutWatermark();
         progressNanos = local.nowNanos();
-        local.replica(this);
+        local.gossipedState(this);
         advance(watermark);
         gossip.refetch();
     }
 
-    /** Raises the replica's watermark, and withholds the values that it passes. */
+    /** Raises the gossiped state's watermark, and withholds the values that it passes. */
     private void advance(long next) {
         assert local.isRejoining() : "withholds values while it gossips the whole state";
         // a full agent may also have missed the deletion of a value that it has already put back
@@ -204,7 +204,7 @@ final class Rejoin implements Supplier<State> {
             } else if (passed && !isUnseen(entry) && !isExclusive(entry)) {
                 withheld.add(entry);
             } else {
-                published += passed && entry.version() > replica.watermark() && isUnseen(entry) ? 1 : 0;
+                published += passed && entry.version() > gossipedState.watermark() && isUnseen(entry) ? 1 : 0;
                 records.add(local.expiryRecord(entry));
             }
         }
@@ -214,7 +214,9 @@ final class Rejoin implements Supplier<State> {
             gossip.refetch();
         }
         watermark = next;
-        replica = replica.without(withheld.stream().map(Entry::key).toList()).collect(next);
+        gossipedState = gossipedState
+                .without(withheld.stream().map(Entry::key).toList())
+                .collect(next);
         State rest = local.state().without(collected);
         assert Retention.values(rest) == Retention.values(local.state()) : "removes a value before the rejoin ends";
         local.state(rest);
@@ -243,7 +245,7 @@ final class Rejoin implements Supplier<State> {
                 && (OwnedKey.isOwned(entry.keyBytes()) || gossip.expiries().expiresWithOwner(entry));
     }
 
-    /** Returns the replica, with all changes that the state has had since the last call. */
+    /** Returns the gossiped state, with all changes that the state has had since the last call. */
     @SuppressWarnings("ReferenceEquality") // equals would compare the entries
     @Override
     public State get() {
@@ -253,10 +255,10 @@ final class Rejoin implements Supplier<State> {
             List<Entry> added = new ArrayList<>();
             state.trie().forEachMissing(followed.trie(), entry -> removed.add(entry.key()));
             followed.trie().forEachMissing(state.trie(), added::add);
-            replica = (removed.isEmpty() ? replica : replica.without(removed)).join(State.of(added));
+            gossipedState = (removed.isEmpty() ? gossipedState : gossipedState.without(removed)).join(State.of(added));
             followed = state;
         }
-        return replica;
+        return gossipedState;
     }
 
     /** Handles an entry that the swarm has. Whatever its version, the swarm has not deleted a later value. */
@@ -275,7 +277,7 @@ final class Rejoin implements Supplier<State> {
         if (held.isTombstone()) { // its own, and no agent accepts one below its watermark
             local.writeAcknowledged(Bytes.of(held.keyBytes()), null, held.scope());
         } else {
-            replica = replica.join(State.of(List.of(held)));
+            gossipedState = gossipedState.join(State.of(List.of(held)));
         }
     }
 
@@ -309,12 +311,12 @@ final class Rejoin implements Supplier<State> {
 
     /** Gossips the whole state again. */
     void abandon() {
-        local.replica(null);
+        local.gossipedState(null);
         gossip.sync().onRejoinEnded();
     }
 
     /**
-     * Removes the values that the replica still lacks, and passes them to the host.
+     * Removes the values that the gossiped state still lacks, and passes them to the host.
      *
      * @param reach what the agent shares with the peer that it has matched
      */
@@ -334,7 +336,7 @@ final class Rejoin implements Supplier<State> {
         });
         abandon();
         local.state(local.state().without(removed));
-        retention.raise(replica.watermark());
+        retention.raise(gossipedState.watermark());
         if (!gossip.sync()
                 .isIncomplete()) { // or it may lack later deletions, and must rejoin at the next watermark too
             gossip.sync().inherit(peers);

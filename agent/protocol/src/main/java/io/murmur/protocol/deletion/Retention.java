@@ -66,7 +66,7 @@ final class Retention {
     }
 
     private Pressure pressure(Limits limits) {
-        State state = local.replica();
+        State state = local.gossipedState();
         KeyExpirer expirer = gossip.expirer();
         long bytes = state.tombstoneBytes() + (expirer == null ? 0 : expirer.spentBytes());
         double share = limits.fill(collectable(), bytes);
@@ -79,7 +79,7 @@ final class Retention {
 
     private int collectable() {
         KeyExpirer expirer = gossip.expirer();
-        return local.replica().tombstones() + (expirer == null ? 0 : expirer.spentCount());
+        return local.gossipedState().tombstones() + (expirer == null ? 0 : expirer.spentCount());
     }
 
     /** Returns the number of entries that are not tombstones. */
@@ -148,20 +148,20 @@ final class Retention {
 
     /** Collects the oldest tombstones up to a time. The watermark stays as low as it can, so that few agents are stale. */
     private boolean collect(long dueMillis, long ageNanos, int count) {
-        State replica = local.replica();
+        State gossipedState = local.gossipedState();
         long limit = step(Math.min(dueMillis, deletionsKnownMillis()), ageNanos);
-        if (limit <= replica.watermark() || limit == tried || count == 0) {
+        if (limit <= gossipedState.watermark() || limit == tried || count == 0) {
             return false;
         }
         KeyExpirer expirer = gossip.expirer();
         LongStream.Builder versions = LongStream.builder();
-        for (Entry entry : replica.trie()) {
+        for (Entry entry : gossipedState.trie()) {
             if (entry.isTombstone()) {
                 versions.add(entry.version());
             }
         }
         if (expirer != null) { // one below the watermark needs its next step
-            expirer.spent().forEach(entry -> versions.add(Math.max(entry.version(), replica.watermark() + 1)));
+            expirer.spent().forEach(entry -> versions.add(Math.max(entry.version(), gossipedState.watermark() + 1)));
         }
         long last = versions.build()
                 .filter(version -> version <= limit)
@@ -211,7 +211,8 @@ final class Retention {
 
     long horizonMillis() {
         GossipSettings settings = gossip.settings();
-        long ageMillis = local.wallMillis() - Version.millis(local.replica().watermark());
+        long ageMillis =
+                local.wallMillis() - Version.millis(local.gossipedState().watermark());
         long keptNanos = Math.max(settings.horizonNanos(), Math.max(gossip.forgetNanos(), settings.tombstoneNanos()));
         boolean waits = settings.horizonNanos() == 0 && !settlement.isUnderPressure();
         return Math.clamp(waits ? Long.MAX_VALUE : ageMillis, 0, keptNanos / NANOS_PER_MILLI);

@@ -47,8 +47,8 @@ final class CopySource {
 
     CopySource(AgentContext local) {
         this.local = local;
-        this.total = local.replica().size();
-        this.unsorted = local.replica().trie().iterator();
+        this.total = local.gossipedState().size();
+        this.unsorted = local.gossipedState().trie().iterator();
         this.createdNanos = local.nowNanos();
     }
 
@@ -91,11 +91,11 @@ final class CopySource {
     }
 
     private boolean isCurrent(Entry entry) {
-        return entry.equals(local.replica().get(entry.key()));
+        return entry.equals(local.gossipedState().get(entry.key()));
     }
 
     private boolean travelsWithItsEntry(Entry record) {
-        Entry entry = ExpiryRecord.is(record) ? local.replica().get(ExpiryRecord.position(record)) : null;
+        Entry entry = ExpiryRecord.is(record) ? local.gossipedState().get(ExpiryRecord.position(record)) : null;
         return entry != null && record.equals(local.expiryRecord(entry));
     }
 

@@ -68,7 +68,7 @@ final class EntryRequests {
             return;
         }
         Predicate<Request> missing = request -> !paced.fragments().isOpen(request.key())
-                && Repair.isNewer(local.replica(), request.key(), request.version(), 0);
+                && Repair.isNewer(local.gossipedState(), request.key(), request.version(), 0);
         paced.release(missing, local.nowNanos());
         while (local.limiter().hasBudget()) {
             Request next = paced.poll();

@@ -47,7 +47,7 @@ public final class FullRepair {
         for (Entry entry : listed) {
             long path = entry.key().prefix() & (-1L << (Long.SIZE - DatagramLayout.DEPTH_MAX));
             // a value that a rejoin withholds is left out, so the peer confirms it by sending it
-            List<Entry> shown = local.replica().get(entry.key()) == null ? List.of() : List.of(entry);
+            List<Entry> shown = local.gossipedState().get(entry.key()) == null ? List.of() : List.of(entry);
             if (reply.reach().covers(path)) {
                 reply.add(new Message.Leaves(DatagramLayout.DEPTH_MAX, path, LeafSummaries.of(shown)));
             }

@@ -35,7 +35,7 @@ public final class StableState {
 
     private StableState(Gossip gossip, long untilMillis) {
         AgentContext local = gossip.local();
-        for (Entry entry : local.replica().trie()) {
+        for (Entry entry : local.gossipedState().trie()) {
             if (Version.millis(entry.version()) > untilMillis) {
                 continue;
             }
@@ -65,7 +65,7 @@ public final class StableState {
     }
 
     private static boolean isSmall(AgentContext local) {
-        return local.replica().size() <= ENTRIES_MAX;
+        return local.gossipedState().size() <= ENTRIES_MAX;
     }
 
     /** Handles a message of {@link Family#STABLE}. Returns false if it is malformed. */
@@ -78,14 +78,14 @@ public final class StableState {
         boolean valid = body.isComplete() && (kind == REQUEST || kind == RESPONSE);
         if (!valid
                 || reply.reach() != Scope.GROUP
-                || header.watermark() != local.replica().watermark()
+                || header.watermark() != local.gossipedState().watermark()
                 || !isSmall(local)) {
             return valid;
         }
         if (kind == REQUEST && gossip.sync().isSynchronised()) {
             respond(gossip, Math.max(untilMillis, local.wallMillis() - IN_FLIGHT_MILLIS), reply);
         } else if (kind == RESPONSE
-                && keys.stream().allMatch(key -> local.replica().trie().withPrefix(key) != null)
+                && keys.stream().allMatch(key -> local.gossipedState().trie().withPrefix(key) != null)
                 && new StableState(gossip, untilMillis).digest == theirs) {
             gossip.sync().onSame(header.sender(), Math.min(untilMillis, local.wallMillis()));
         }

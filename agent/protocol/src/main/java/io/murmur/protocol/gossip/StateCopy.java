@@ -48,7 +48,7 @@ final class StateCopy {
 
     private void startPeriod() {
         periodNanos = local.nowNanos();
-        periodSize = local.replica().size();
+        periodSize = local.gossipedState().size();
     }
 
     private void fillWindow() {
@@ -76,12 +76,12 @@ final class StateCopy {
         }
         fillWindow();
         // the old entries of a peer with a lower watermark would be refused
-        return !open.isEmpty() && header.watermark() >= local.replica().watermark();
+        return !open.isEmpty() && header.watermark() >= local.gossipedState().watermark();
     }
 
     /** Handles the timer. Returns false once the copy has ended. */
     boolean fire() {
-        if (local.replica().size() - periodSize >= PAGE) {
+        if (local.gossipedState().size() - periodSize >= PAGE) {
             startPeriod();
         }
         if (local.nowNanos() - periodNanos >= local.timeoutNanos(PERIOD_NANOS)) {

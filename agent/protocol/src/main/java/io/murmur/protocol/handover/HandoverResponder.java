@@ -33,7 +33,7 @@ public final class HandoverResponder {
         return switch (item) {
             case Subtree subtree when !reply.reach().covers(subtree.path()) -> Answer.REFUSED;
             case Subtree(int depth, long path, long hash) ->
-                local.replica()
+                local.gossipedState()
                                         .trie()
                                         .hashAt(depth, path, local.tools().hasher())
                                         .prefix()
@@ -47,8 +47,8 @@ public final class HandoverResponder {
 
     private static Answer answer(Gossip gossip, Message.Offer offer, boolean withValue, Reply reply) {
         AgentContext local = gossip.local();
-        Entry entry = local.replica().trie().withPrefix(offer.key());
-        if (entry == null || Repair.isNewer(local.replica(), offer.key(), offer.version(), offer.owner())) {
+        Entry entry = local.gossipedState().trie().withPrefix(offer.key());
+        if (entry == null || Repair.isNewer(local.gossipedState(), offer.key(), offer.version(), offer.owner())) {
             gossip.repair().offer(offer, reply);
             return gossip.sync().isFull() ? Answer.REFUSED : Answer.LACKING;
         }

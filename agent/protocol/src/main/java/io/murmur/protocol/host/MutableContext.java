@@ -74,7 +74,7 @@ public final class MutableContext extends AgentContext {
     }
 
     /** Limits what gossip shows to a part of the state, or with null ends that. */
-    public void replica(@Nullable Supplier<State> part) {
-        extras().replica = part;
+    public void gossipedState(@Nullable Supplier<State> part) {
+        extras().gossipedState = part;
     }
 }

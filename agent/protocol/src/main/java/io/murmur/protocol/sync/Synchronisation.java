@@ -205,7 +205,7 @@ public final class Synchronisation {
         }
     }
 
-    /** Handles a rejoin that has taken values out of the replica. */
+    /** Handles a rejoin that has taken values out of the gossiped state. */
     public void onWithheld() {
         restart(isIncomplete() ? SyncState.INCOMPLETE : SyncState.REJOINING);
     }
@@ -219,7 +219,8 @@ public final class Synchronisation {
 
     /** Ends the state {@link SyncState#INCOMPLETE} if it can, and returns whether the agent is now in another. */
     private boolean recover(Returning away) {
-        if (isIncomplete() && (away.refused == null || away.refused.isResolved(local.replica(), local.nowNanos()))) {
+        if (isIncomplete()
+                && (away.refused == null || away.refused.isResolved(local.gossipedState(), local.nowNanos()))) {
             enter(local.isRejoining() ? SyncState.REJOINING : SyncState.RETURNING);
         }
         return !isIncomplete();
@@ -383,11 +384,11 @@ public final class Synchronisation {
         missedMillis = Math.min(missedMillis, Version.millis(version));
         restart(SyncState.INCOMPLETE);
         if (returning != null && extension.hasOtherGroups() && Scope.SWARM.covers(key.prefix())) {
-            returning.refused = new Refused(key, version, local.replica().watermark(), local.nowNanos());
+            returning.refused = new Refused(key, version, local.gossipedState().watermark(), local.nowNanos());
         }
     }
 
-    /** Records that an old entry was missing from the replica. */
+    /** Records that an old entry was missing from the gossiped state. */
     public void onMissing() {
         missingNanos = local.nowNanos();
     }
@@ -515,7 +516,7 @@ public final class Synchronisation {
         }
     }
 
-    /** Responds to a request for the history: with no bytes if the replica lacks what that would vouch for. */
+    /** Responds to a request for the history: with no bytes if the gossiped state lacks what that would vouch for. */
     public void serve(Reply reply) {
         // a stale peer may have matched this agent just before it had caught up
         boolean catchesUp = local.state().watermark() != Version.NEVER

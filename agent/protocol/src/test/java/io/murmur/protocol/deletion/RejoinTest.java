@@ -194,7 +194,7 @@ class RejoinTest {
     void readersMissNothingAndAnInterruptionOnlyRepeatsTheRejoin(boolean crashes) {
         Swarm swarm = collectedWithout(1);
         swarm.reboot(5, true, 0);
-        assertTrue(swarm.until(() -> swarm.agent(5).replica().size() == 0, 10 * SECOND));
+        assertTrue(swarm.until(() -> swarm.agent(5).gossipedState().size() == 0, 10 * SECOND));
         swarm.network().only((from, to) -> from != 5 && to != 5);
         if (crashes) {
             swarm.reboot(5, true, 0);
@@ -264,7 +264,7 @@ class RejoinTest {
         swarm.rewriting((_, to, bytes) -> to == 2 && pushes(Datagram.decoded(bytes)) ? Bytes.NONE : bytes);
         swarm.network().heal();
         swarm.reboot(2, true, 0);
-        assertTrue(swarm.until(() -> swarm.agent(2).replica().watermark() > 0, 10 * SECOND));
+        assertTrue(swarm.until(() -> swarm.agent(2).gossipedState().watermark() > 0, 10 * SECOND));
         swarm.rewriting(
                 (from, to, bytes) -> (to == 2 || from == 2) && pushes(Datagram.decoded(bytes)) ? Bytes.NONE : bytes);
         assertTrue(swarm.until(() -> swarm.agent(0).state().tombstones() == 0, 300 * SECOND));

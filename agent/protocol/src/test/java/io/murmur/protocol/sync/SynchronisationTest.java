@@ -72,7 +72,7 @@ class SynchronisationTest {
                 case DIFFER -> sync.onResponse(Version.NEVER);
                 case REFUSE -> sync.onRefused(entry().key(), entry().version());
                 case WITHHOLD -> {
-                    local.replica(local::state);
+                    local.gossipedState(local::state);
                     sync.onWithheld();
                 }
                 case END_REJOIN -> endRejoin();
@@ -97,7 +97,7 @@ class SynchronisationTest {
     }
 
     private void endRejoin() {
-        local.replica(null);
+        local.gossipedState(null);
         sync.onRejoinEnded();
     }
 

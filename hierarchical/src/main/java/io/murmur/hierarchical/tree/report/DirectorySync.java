@@ -181,7 +181,7 @@ public final class DirectorySync {
         }
     }
 
-    /** Returns whether a replica may lack groups: its unit's leader is rebuilding it, or lists more. */
+    /** Returns whether a directory's copy may lack groups: the unit's leader is rebuilding it, or lists more. */
     public boolean mayLackGroups(int level) {
         Directory directory = groups.tree().directory(level);
         return (directory != null && directory.isPartial())

@@ -96,7 +96,7 @@ public final class LeaderDirectory {
         }
     }
 
-    /** Replicas carry the mark, so that it outlasts this leader. */
+    /** Copies carry the mark, so that it outlasts this leader. */
     private void markPartial(LocalGroup membership) {
         Directory directory = groups.tree().directory(membership.level());
         if (directory != null && directory.isPartial() != membership.isRebuilding()) {

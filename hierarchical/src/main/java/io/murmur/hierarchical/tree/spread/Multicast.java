@@ -258,7 +258,7 @@ final class Multicast {
 
     private @Nullable Entry held(long keyPrefix) {
         Entry[] found = new Entry[1];
-        local.replica().trie().forEachAt(DatagramLayout.DEPTH_MAX, keyPrefix, entry -> {
+        local.gossipedState().trie().forEachAt(DatagramLayout.DEPTH_MAX, keyPrefix, entry -> {
             if (entry.key().prefix() == keyPrefix) {
                 found[0] = entry;
             }

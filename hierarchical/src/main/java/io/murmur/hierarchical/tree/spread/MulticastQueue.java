@@ -250,8 +250,8 @@ final class MulticastQueue {
 
     /** A batch can outlast a pause. Under the new watermark, peers would accept a value whose tombstone is gone. */
     private boolean mayBeDeleted(Entry entry) {
-        return entry.version() <= local.replica().watermark()
-                && !entry.equals(local.replica().get(entry.key()));
+        return entry.version() <= local.gossipedState().watermark()
+                && !entry.equals(local.gossipedState().get(entry.key()));
     }
 
     /** Requeues jobs that have timed out, ahead of newer batches. */
