@@ -12,11 +12,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The periods in which a state was replicated, by its holder or by the agents that it synchronised with. A watermark
- * says nothing about entries that were written at other times.
+ * The periods in which a state was replicated, by its holder or by the agents that it synchronised with. The holder may
+ * never have received an entry that was written at another time, so lacking it does not mean that it was deleted.
  *
  * @param periods disjoint and ascending; at most {@value #PERIODS_MAX}, so the oldest gaps are closed
- * @param heardVersion the holder's later writes have not been sent, or it has heard from no peer since
+ * @param heardVersion the version above which the holder's writes are offline writes: it has not sent them, or has
+ *     heard from no peer since
  * @param refused whether the holder has refused an entry since its last match. A host saves this and the version with
  *     the periods, but they are not part of their encoding
  */

@@ -1,6 +1,6 @@
 package io.murmur.protocol.sync;
 
-/** Whether an agent has its peers' entries. Readiness is a separate latch: {@link Synchronisation#isSynchronised}. */
+/** Whether an agent has its peers' entries. {@link Synchronisation#isSynchronised} tells whether it ever had them. */
 public enum SyncState {
     /** It has started without a history, and has yet to match a peer. */
     NEW,
@@ -17,7 +17,8 @@ public enum SyncState {
         return switch (this) {
             case NEW -> next != NEW && next != RETURNING;
             case CURRENT, RETURNING, REJOINING -> next != NEW && next != this;
-            case INCOMPLETE -> next == RETURNING || next == REJOINING; // having room again proves nothing
+            // An incomplete agent that has room again still lacks the refused entries, so it is not yet current.
+            case INCOMPLETE -> next == RETURNING || next == REJOINING;
         };
     }
 }

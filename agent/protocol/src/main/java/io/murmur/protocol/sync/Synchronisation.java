@@ -20,21 +20,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps an agent's {@link SyncState} and its {@link History}.
  *
- * <p>Matching another returning agent proves little. An agent that is not current therefore requests the history of each
- * peer that it matches, and continues the first that reaches the present.
+ * <p>An agent <i>matches</i> a peer when both have the same entries. Two returning agents can match although both lack
+ * the swarm's later writes. An agent that is not current therefore requests the history of each peer that it matches,
+ * and continues the first history that reaches the present.
  */
 public final class Synchronisation {
     private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final long SECOND = 1_000 * NANOS_PER_MILLI;
     private static final long NEVER = Long.MIN_VALUE / 2;
 
-    /** In a stream of writes roots never match. It then suffices that no older entry has arrived for this long. */
+    /**
+     * Roots never match during a stream of writes. An agent then counts as matching if, for this long, it has received
+     * only entries that are younger than this.
+     */
     private static final long IN_FLIGHT_NANOS = 3 * SECOND;
 
     /** How long overdue entries may take to reach every peer. */
     private static final long SPREAD_NANOS = 10 * SECOND;
 
-    /** How long agents that all start together look for an established peer, before they report to be synchronised. */
+    /** How long agents that all start together look for a peer that kept running, before they become ready. */
     private static final long COLD_START_NANOS = SECOND;
 
     /** An agent that receives no missing entry for this long stops waiting for a match, unless it is new and cut off. */
@@ -72,7 +76,10 @@ public final class Synchronisation {
     /** The start of the current period, or the time since which the agent has not been current. */
     private long sinceMillis;
 
-    /** The end of the current period, or 0. It moves only to pass a new entry, so that an idle agent has nothing to save. */
+    /**
+     * The end of the current period, or 0. It advances only when there is a newer entry, so that an idle agent need not
+     * save its history again.
+     */
     private long sharedMillis;
 
     /** The time of the oldest entry that has arrived late or was refused since the last match. */
@@ -84,13 +91,16 @@ public final class Synchronisation {
     private long freshNanos = NEVER;
     private long missingNanos = NEVER;
 
-    /** When it last received an entry that was too old for a slow link or a lagging clock. */
+    /** When the agent last received an entry whose age neither a slow link nor a lagging clock explains. */
     private long overdueNanos = NEVER;
 
     private @Nullable FullState fullState;
     private long heardVersion;
     private boolean restored;
-    /** Whether this was the swarm's only lasting member at its last match. It misses nothing between two jobs. */
+    /**
+     * Whether this was the swarm's only lasting member at its last match. Such an agent misses no write while it has no
+     * peers, so it stays current.
+     */
     private boolean onlyLasting;
 
     private boolean synchronised;
@@ -100,33 +110,46 @@ public final class Synchronisation {
 
     private long lastingMillis;
 
+    /** What an agent learns while it is not current. */
     private static final class Returning {
+        /** The union of the histories of the peers that the agent has matched. */
         History peers = History.NONE;
 
-        /** When it matched peers while most members were back, as after a power cut. */
+        /** The periods in which the agent matched peers while most members were back, as after a power cut. */
         History together = History.NONE;
 
-        /** When peers with its watermark responded without a match. It may have had and deleted their values. */
+        /**
+         * The periods in which peers with the agent's watermark responded without a match. The history that it serves
+         * includes them, because it may have received and deleted those peers' values meanwhile.
+         */
         History contact = History.NONE;
 
-        /** Up to when it has all that its peers could send, although it matched none. They may be incomplete. */
+        /**
+         * The time up to which the agent has every entry that its peers could send, although it has matched none of
+         * them. Incomplete peers may never match.
+         */
         long drainedMillis;
 
-        /** The last entry of the swarm that it has refused, if there are other groups. */
+        /** The last swarm-scoped entry that the agent has refused. It is recorded only if there are other groups. */
         @Nullable
         Refused refused;
 
         long togetherMillis;
         long matchedNanos = NEVER;
         long requestedNanos = NEVER;
+        /** The peer whose history the agent has requested, or 0. */
         long requested;
+
         long respondedNanos = NEVER;
         boolean hadPeers;
     }
 
-    /** An entry that the whole group may lack, so that matching a member proves nothing. */
+    /** A refused entry. The whole group may lack it, so a match with a member does not show that it has arrived. */
     private record Refused(Hash key, long version, long watermark, long nanos) {
-        /** By then other groups would have sent it again. Its last holder may have died. */
+        /**
+         * The wait for the entry ends after this long, because its last holder may have died. Another group that had it
+         * would have sent it again by then.
+         */
         private static final long TIMEOUT_NANOS = 300 * SECOND;
 
         boolean isResolved(State state, long nowNanos) {
@@ -155,7 +178,7 @@ public final class Synchronisation {
         local.incomplete(isIncomplete());
     }
 
-    /** Restores the history of an earlier run. Without one, the initial state is assumed to have been replicated. */
+    /** Restores the history of an earlier run. Without one, {@link #start} assumes that peers had the initial state. */
     public void restore(History history) {
         earlier = new History(history.periods());
         heardVersion = history.heardVersion();
@@ -164,7 +187,8 @@ public final class Synchronisation {
     }
 
     public void start() {
-        synchronised = local.peers() > 0; // a simulated swarm that has always been running
+        // An agent that starts with peers is part of a simulated swarm that has always been running.
+        synchronised = local.peers() > 0;
         if (synchronised) {
             sharedMillis = local.wallMillis();
             state = SyncState.CURRENT;
@@ -173,13 +197,15 @@ public final class Synchronisation {
         if (!restored && local.state().lastVersion() > Version.NEVER) {
             earlier = History.until(Version.millis(local.state().lastVersion()) + 1);
         }
-        // an earlier release saves only the periods
+        // The store of an earlier release has no heardVersion. Without this lower bound, all of the agent's writes
+        // would count as offline writes, and a rejoin would publish those that the swarm has deleted.
         heardVersion = Math.max(heardVersion, Version.of(earlier.endMillis(), 0) - 1);
         state = state == SyncState.NEW && !earlier.periods().isEmpty() ? SyncState.RETURNING : state;
         interrupt(state);
         check();
     }
 
+    /** Ends the current period of the history, and enters a state other than {@link SyncState#CURRENT}. */
     private void interrupt(SyncState next) {
         earlier = periods();
         sinceMillis = local.wallMillis();
@@ -192,7 +218,7 @@ public final class Synchronisation {
         enter(next);
     }
 
-    /** Enters a state in which the matches so far count for nothing. */
+    /** Enters a state and discards the matches so far, because the agent has since refused or withheld entries. */
     private void restart(SyncState next) {
         if (returning == null) {
             interrupt(next);
@@ -231,7 +257,10 @@ public final class Synchronisation {
         earlier = earlier.union(past(theirs));
     }
 
-    /** Cuts a history short, so that no peer takes a returning agent for one that kept running. */
+    /**
+     * Removes the last moments of a history. A peer would take a history that reaches the present as proof that this
+     * agent kept running.
+     */
     private History past(History history) {
         return history.upTo(local.wallMillis() - 2 * driftMillis());
     }
@@ -243,7 +272,8 @@ public final class Synchronisation {
 
     /** Handles a datagram of a peer that would accept this agent's writes. */
     public void onHeard() {
-        long now = Version.of(local.wallMillis(), 0); // the clock may have been set back
+        // The clock may have been set back. A heardVersion in the future would make later offline writes count as sent.
+        long now = Version.of(local.wallMillis(), 0);
         heardVersion = Math.max(local.sentVersion(), Math.min(heardVersion, now));
     }
 
@@ -276,7 +306,7 @@ public final class Synchronisation {
         return reliesOnLasting() ? lastingMillis : sharedMillis();
     }
 
-    /** Likewise, but in a group without lasting members any peer counts. */
+    /** Like {@link #confirmedMillis}, but any peer counts until the agent has matched a lasting member. */
     public long matchedMillis() {
         return lastingMillis > 0 ? lastingMillis : sharedMillis();
     }
@@ -286,7 +316,10 @@ public final class Synchronisation {
         writtenMillis = local.self().ephemeral() ? Version.millis(version) : 0;
     }
 
-    /** Returns whether the next exchange should be with a lasting member. Others may be as new, or be killed next. */
+    /**
+     * Returns whether the next exchange should be with a lasting member. An ephemeral peer may lack the state too, or
+     * stop before it has passed this agent's writes on.
+     */
     public boolean prefersLasting() {
         return local.roster().isMixed() && (!synchronised || (writtenMillis > 0 && writtenMillis >= lastingMillis));
     }
@@ -382,6 +415,7 @@ public final class Synchronisation {
     public void onRefused(Hash key, long version) {
         fullState = isFull() ? fullState : FullState.of(local.state(), local.nowNanos());
         missedMillis = Math.min(missedMillis, Version.millis(version));
+        // The agent now lacks an entry, so it must not answer from its state or raise its watermark.
         restart(SyncState.INCOMPLETE);
         if (returning != null && extension.hasOtherGroups() && Scope.SWARM.covers(key.prefix())) {
             returning.refused = new Refused(key, version, local.gossipedState().watermark(), local.nowNanos());
@@ -404,10 +438,13 @@ public final class Synchronisation {
             }
             returning.respondedNanos = local.nowNanos();
         } else if (local.nowNanos() - missingNanos >= STALL_NANOS) {
-            missedMillis = Long.MAX_VALUE; // a newcomer among incomplete peers is current without any match
+            // A newcomer among incomplete peers becomes current without a match. If only a match cleared this time, it
+            // could collect no later tombstone.
+            missedMillis = Long.MAX_VALUE;
         }
     }
 
+    /** Records a response from a peer that has this agent's watermark, but does not match. */
     private void onContact(Returning away) {
         long nowMillis = local.wallMillis();
         long quietMillis = nowMillis - STALL_NANOS / NANOS_PER_MILLI;
@@ -425,7 +462,8 @@ public final class Synchronisation {
     /** Handles the response of a group member whose root differs, although its watermark is the same. */
     public void onDiffers(long peer, long roundTripNanos) {
         long now = local.nowNanos();
-        // the latest writes went with the digest
+        // The digest carried this agent's writes up to when it was sent. Using the time of the response would count
+        // later writes as replicated.
         long sentMillis = local.wallMillis() - roundTripNanos / NANOS_PER_MILLI;
         if (now - freshNanos < SECOND && now - missingNanos >= (isIncomplete() ? STALL_NANOS : IN_FLIGHT_NANOS)) {
             agreed(peer, sentMillis);
@@ -449,6 +487,7 @@ public final class Synchronisation {
         return sinceMillis;
     }
 
+    /** Handles a match, which shows that the agent and a peer had the same entries up to a time. */
     private void agreed(long peer, long millis) {
         if (returning == null && isAbsent()) {
             interrupt(SyncState.RETURNING);
@@ -473,6 +512,11 @@ public final class Synchronisation {
         }
     }
 
+    /**
+     * Extends the history of a returning agent that matches a peer while most members are back. Writes that follow a
+     * restart of the whole swarm would otherwise count as never replicated, and a later rejoin would publish them even
+     * if they were deleted.
+     */
     private void shareTogether(Returning away, long millis) {
         away.togetherMillis = away.togetherMillis == 0 || isAbsent() ? millis : away.togetherMillis;
         boolean most = local.roster().live()
@@ -490,7 +534,7 @@ public final class Synchronisation {
         if (sharedMillis <= lastMillis) {
             sharedMillis = Math.max(sharedMillis, lastMillis == millis ? millis + 1 : millis);
         }
-        // the clock may have been set back
+        // The clock may have been set back, and the history must not cover times that are still to come.
         sinceMillis = Math.min(sinceMillis, nowMillis);
         sharedMillis = Math.min(sharedMillis, nowMillis + 1);
         if (earlier.endMillis() > nowMillis + 1) {
@@ -506,7 +550,8 @@ public final class Synchronisation {
                 && member.ephemeral()
                 && local.self().ephemeral()
                 && local.roster().isMixed()) {
-            return; // it is probably as new as this agent
+            // Another ephemeral member is probably as new as this agent, so only a lasting member's history counts.
+            return;
         }
         // The peer that matches first in every round may never have a history, so a retry skips some.
         if (member != null && due && (away.requested == 0 || local.random().nextInt(2) == 0)) {
@@ -516,9 +561,13 @@ public final class Synchronisation {
         }
     }
 
-    /** Responds to a request for the history: with no bytes if the gossiped state lacks what that would vouch for. */
+    /**
+     * Responds to a request for the history. The response is empty if the gossiped state may lack entries from the
+     * periods that the history covers.
+     */
     public void serve(Reply reply) {
-        // a stale peer may have matched this agent just before it had caught up
+        // A stale peer may have matched this agent while this agent still lacked entries. A history would end that
+        // peer's rejoin, and it would discard values that the swarm still has.
         boolean catchesUp = local.state().watermark() != Version.NEVER
                 && local.nowNanos() - missingNanos < SECOND
                 && (returning != null || local.wallMillis() - sinceMillis < SECOND / NANOS_PER_MILLI);
@@ -527,14 +576,15 @@ public final class Synchronisation {
     }
 
     private History served() {
-        // Without the histories of the peers that it has matched, a newcomer would pass for a new swarm.
+        // A newcomer has no history of its own. Unless it adds those of the peers that it has matched, a stale agent
+        // takes it for a new swarm, and publishes deleted values.
         History others = returning == null ? History.NONE : returning.contact.union(returning.peers);
         return isReturning()
                 ? earlier.union(past(periods().union(others)))
                 : earlier.with(sinceMillis, local.wallMillis());
     }
 
-    /** Handles a peer's history. It counts only if the agent has just matched that peer; returns whether it does. */
+    /** Handles a peer's history, and returns whether it was accepted. That requires a recent match with that peer. */
     public boolean onHistory(History theirs, long peer) {
         Returning away = returning;
         if (away == null
@@ -548,9 +598,10 @@ public final class Synchronisation {
         }
         away.peers = away.peers.union(theirs.upTo(local.wallMillis()));
         away.matchedNanos = away.matchedNanos == NEVER ? local.nowNanos() : away.matchedNanos;
-        // a history that ended with a restart can also end just now, but not after this agent's start
+        // The history of a peer that has just restarted also ends at about the present. The peer kept running only if
+        // its history extends beyond the time since which this agent has not been current.
         if (theirs.endMillis() >= sinceMillis && Math.abs(theirs.endMillis() - local.wallMillis()) <= driftMillis()) {
-            // a stop after the start was timed by a wrong clock
+            // If this agent's history ends after its start, a clock was wrong, and the time of its stop is unknown.
             long stoppedMillis = earlier.endMillis() <= sinceMillis + 1 ? earlier.endMillis() : 0;
             resume(away, away.peers.endMillis());
             sharedMillis = local.wallMillis();
@@ -571,6 +622,7 @@ public final class Synchronisation {
         return timing.driftNanosMax() / NANOS_PER_MILLI;
     }
 
+    /** Makes the agent current, with a period that starts at a time. */
     private void resume(Returning away, long fromMillis) {
         sinceMillis = fromMillis;
         earlier = periods().union(away.peers).union(away.contact).upTo(local.wallMillis());
@@ -586,7 +638,10 @@ public final class Synchronisation {
                 && (local.peers() > 0 || isAbsenceKnown());
     }
 
-    /** Ends the waits of an agent that has found no established peer. Called after most inputs. */
+    /**
+     * Makes an agent ready or current once it has waited long enough for a peer that kept running. Called after most
+     * inputs.
+     */
     public void check() {
         Returning away = returning;
         if (away == null || local.lifecycle() != Lifecycle.READY) {
@@ -601,14 +656,16 @@ public final class Synchronisation {
             missingNanos = now;
         }
         synchronised |= !away.hadPeers;
-        if (isIncomplete()) { // agents that have all refused entries give each other no history
+        // Incomplete agents serve no history. If all are incomplete, only this timeout lets them recover.
+        if (isIncomplete()) {
             if (now - missingNanos >= STALL_NANOS && (isInSync() || isAlone())) {
                 recover(away);
             }
             return;
         }
         boolean matched = away.matchedNanos != NEVER && isInSync();
-        // new agents match each other, and are no new swarm while another peer has a different state
+        // New agents match each other. While another peer has a different state, they must not conclude that the swarm
+        // is new, or they would become ready without its entries.
         long sinceNanos = Math.max(away.matchedNanos, earlier.periods().isEmpty() ? away.respondedNanos : NEVER);
         synchronised |= (matched && agreedNanos >= missingNanos && now - sinceNanos >= COLD_START_NANOS)
                 || now - missingNanos >= STALL_NANOS;
