@@ -61,18 +61,23 @@ public final class Deletions implements DeletionPolicy {
         }
     }
 
-    /** Returns null unless the agent may lack tombstones up to a watermark, and has a value that they could delete. */
+    /**
+     * Starts a rejoin if the agent may lack tombstones up to a watermark, and has an entry that they could delete.
+     * Returns null otherwise.
+     */
     private @Nullable Rejoin rejoinFor(long watermark) {
         long millis = Version.millis(watermark);
         History history = gossip.sync().history();
         boolean away = gossip.sync().isReturning();
-        // agents that return together are soon in sync with each other, but keep the gap in their history
+        // Agents that return together are soon in sync with each other, although all have missed the same deletions.
+        // The gap in their history still shows that.
         long syncedMillis =
                 Math.min(history.gapAfter(millis), away ? gossip.sync().completeMillis() : Long.MAX_VALUE);
         if (!away && (syncedMillis >= millis || !gossip.sync().isAbsenceKnown())) {
             return null;
         } else if (!local.clock().accepts(Version.of(syncedMillis, 0), local.wallNanos())) {
-            syncedMillis = Version.millis(local.state().watermark()); // it stopped while the clocks were ahead
+            // The agent stopped while the clocks were ahead, so its history would understate its absence.
+            syncedMillis = Version.millis(local.state().watermark());
         }
         Rejoin.Absence absence = new Rejoin.Absence(syncedMillis, gossip.sync().heardVersion(), !away);
         return watermark > absence.seen() && hasEntryUpTo(watermark)
@@ -92,6 +97,8 @@ public final class Deletions implements DeletionPolicy {
     @Override
     public boolean admit(Entry entry, long senderWatermark) {
         long watermark = local.gossipedState().watermark();
+        // A sender with a lower watermark may have missed the deletion of this value. A tombstone this old would only
+        // be collected again.
         if (entry.version() <= watermark && (senderWatermark < watermark || entry.isTombstone())) {
             return false;
         }
@@ -128,7 +135,8 @@ public final class Deletions implements DeletionPolicy {
     public void fire(long token) {
         if (rejoin != null && !rejoin.fire(token)) {
             rejoin = null;
-            onRound(); // a liar may start the next one before any round
+            // Collect now. A liar could otherwise prevent all collection, by starting a rejoin before each round.
+            onRound();
         }
     }
 
@@ -136,12 +144,16 @@ public final class Deletions implements DeletionPolicy {
     public void onRound() {
         assert rejoin != null || !local.isRejoining() : "withholds values without a rejoin";
         checkWatermark();
-        if (rejoin == null) { // a stale agent that raised its own watermark would merge
+        // A stale agent must not raise its own watermark. Peers would then accept the values that they have deleted.
+        if (rejoin == null) {
             retention.collect();
         }
     }
 
-    /** Drops a watermark that the clock has not reached. Peers ignore it, and it may be above new tombstones. */
+    /**
+     * Drops this agent's watermark if it is too recent for the clock, as after the clock was set back. Peers ignore
+     * such a watermark, and it would make this agent refuse new tombstones.
+     */
     public void checkWatermark() {
         long own = local.gossipedState().watermark();
         if (own != Version.NEVER && !retention.isPlausible(own)) {

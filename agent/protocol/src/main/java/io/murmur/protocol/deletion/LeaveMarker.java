@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * an earlier one.
  */
 public final class LeaveMarker {
-    /** The prefix is that of the values that merge, which every release hides from readers. */
+    /** The key has the prefix of the values that merge, because every release hides such keys from readers. */
     private static final Bytes KEY =
             Bytes.of(("\0\3" + OwnedName.RESERVED + "\0left").getBytes(StandardCharsets.US_ASCII));
 
@@ -39,7 +39,10 @@ public final class LeaveMarker {
         return marker == null ? 0 : Version.millis(marker.version());
     }
 
-    /** Queues the marker's write. One that is younger than a retention lasts long enough for this agent too. */
+    /**
+     * Queues the marker's write, unless the marker is younger than a retention. Such a marker lasts long enough to
+     * cover this agent's absence too.
+     */
     public static void write(AgentContext local, GossipSettings settings) {
         if (local.wallMillis() - millis(local.state()) >= settings.tombstoneNanos() / 1_000_000) {
             local.writeAcknowledged(KEY, null, Scope.SWARM);

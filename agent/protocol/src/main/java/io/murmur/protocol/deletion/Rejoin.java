@@ -26,11 +26,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings a stale agent back without a merge.
+ * Brings a stale agent up to date. Merging its state would bring back values that the swarm has deleted.
  *
  * <ol>
- * <li>It requests the history of a peer with the higher watermark, which shows the values that the swarm once had.
- * <li>It gossips a <i>gossiped state</i> with that watermark and without those values. Each one that a peer sends is put back.
+ * <li>The agent requests the history of a peer with the higher watermark. That shows which values the swarm once had.
+ * <li>It withholds those values: its <i>gossiped state</i> has the peer's watermark, and lacks them. Each one that a
+ *     peer sends is put back.
  * <li>Once the gossiped state matches a peer's, it becomes the state.
  * </ol>
  *
@@ -39,9 +40,10 @@ import org.jspecify.annotations.Nullable;
  * its rejoin ends once peers confirm no more of them.
  */
 final class Rejoin implements Supplier<State> {
-    /** How long the agent looks for a history that continues its own. Agents that began as a new swarm have none. */
+    /** How long the agent looks for a history that continues its own. Peers that began as a new swarm have none. */
     private static final long SEARCH_NANOS = 5_000_000_000L;
 
+    /** A rejoin ends after this long without progress. */
     private static final long STALL_NANOS = 15_000_000_000L;
 
     /** An agent merges if its peers serve no history for this long. They are incomplete, and may be waiting for it. */
@@ -62,7 +64,7 @@ final class Rejoin implements Supplier<State> {
 
     private long retryNanos = Long.MIN_VALUE;
 
-    /** The requests before the first usable history. */
+    /** The number of requests that were sent before the first usable history arrived. */
     private int unanswered;
 
     private long progressNanos;
@@ -70,15 +72,19 @@ final class Rejoin implements Supplier<State> {
     /** The last sender of a history if it is in another group, which gossip rounds do not reach. */
     private TreeLinks.@Nullable Peer remote;
 
-    /** When it last heard from a peer that it may never match: because its whole group was away, or for lack of room. */
+    /**
+     * When the agent last heard from a peer that it may never match, because the agent's whole group was away or
+     * because it lacks room.
+     */
     private long heardNanos;
 
     private boolean remoteMatches;
     private State gossipedState;
 
-    /** The state whose changes the gossiped state has. */
+    /** The agent's state when its changes were last applied to the gossiped state. */
     private State followed;
 
+    /** The number of old values that were not withheld, because the swarm never had them. */
     private int published;
 
     /** When the gossiped state last had none of the old values. */
@@ -87,10 +93,13 @@ final class Rejoin implements Supplier<State> {
     /**
      * @param syncedMillis when the agent was last in sync
      * @param heardVersion the version above which no peer has its writes
-     * @param ended whether it has stopped returning. It then missed nothing if the peers were stopped too
+     * @param ended whether the agent is current again. If the peers were stopped too, it has then missed nothing
      */
     record Absence(long syncedMillis, long heardVersion, boolean ended) {
-        /** Returns the version up to which it has seen all tombstones. Its last peers may have lacked some too. */
+        /**
+         * Returns the version up to which the agent has seen all tombstones. That is before its last match, because the
+         * latest deletions may not have reached its peers yet.
+         */
         long seen() {
             return Version.of(Math.max(0, syncedMillis - Deletions.DETECTION_MILLIS), 0);
         }
@@ -124,12 +133,13 @@ final class Rejoin implements Supplier<State> {
         if (local.isRejoining()) {
             advance(theirs);
         } else if (local.nowNanos() >= retryNanos) {
-            // Once it has a history, the search ends in a decision, for which it should have asked many peers.
+            // Requests back off only until a history arrives. The agent then has a few seconds to decide what to
+            // withhold, and should ask many peers in that time.
             int doublings = watermark == Version.NEVER ? Math.min(unanswered++, DOUBLINGS_MAX) : 0;
             long delayNanos = gossip.settings().intervalNanos() << doublings;
             retryNanos = local.nowNanos()
                     + (doublings == 0 ? delayNanos : local.random().jittered(delayNanos));
-            // The peer whose datagrams arrive first may never have a history.
+            // The peer whose datagrams arrive first may never serve a history, so some requests go to a random one.
             Member other = doublings > 1 && unanswered % 2 == 1 ? local.randomPeer() : null;
             local.send(
                     other == null ? reply.to() : other.address(),
@@ -155,11 +165,13 @@ final class Rejoin implements Supplier<State> {
         if (theirs == null || local.isRejoining() || !ahead || theirs.periods().isEmpty()) {
             return true;
         }
+        // The peer's history has a gap at the watermark too, so the agent has missed no deletion, and can merge.
         if (absence.ended && theirs.endOfPeriodAt(millis) < millis) {
             retention.raise(header.watermark());
             return false;
         }
-        if (watermark == Version.NEVER && unanswered > 1) { // the back-off must not shorten the search
+        // The search starts again, so that the time spent in back-off does not count against it.
+        if (watermark == Version.NEVER && unanswered > 1) {
             progressNanos = local.nowNanos();
             retryNanos = local.nowNanos();
         }
@@ -172,9 +184,11 @@ final class Rejoin implements Supplier<State> {
         return true;
     }
 
+    /** Starts to gossip a state without the values that the swarm may have deleted. */
     private void withhold() {
         assert !local.isRejoining() && watermark != Version.NEVER : "withholds twice, or without a history";
-        // makes room, but keeps the deletions that the swarm may have missed
+        // Collecting the tombstones from before the absence makes room. Later ones stay, because the swarm may have
+        // missed those deletions.
         retention.raise(absence.seen());
         followed = local.state();
         gossipedState = followed.withoutWatermark();
@@ -187,7 +201,8 @@ final class Rejoin implements Supplier<State> {
     /** Raises the gossiped state's watermark, and withholds the values that it passes. */
     private void advance(long next) {
         assert local.isRejoining() : "withholds values while it gossips the whole state";
-        // a full agent may also have missed the deletion of a value that it has already put back
+        // An incomplete agent may have missed the deletion of a value that it has already put back. It then withholds
+        // all old values again, or it would spread the deleted one.
         long knownMillis = withheldMillis - Deletions.DETECTION_MILLIS;
         long from =
                 gossip.sync().isIncomplete() && Version.millis(next) > knownMillis ? Version.NEVER : get().watermark();
@@ -208,7 +223,9 @@ final class Rejoin implements Supplier<State> {
                 records.add(local.expiryRecord(entry));
             }
         }
-        withheld.removeIf(records::contains); // a value that stays needs its expiry
+        // A value that is still gossiped keeps its expiry record, or peers would never expire it.
+        withheld.removeIf(records::contains);
+        // An earlier match must not end the rejoin, which would discard these values before peers could confirm them.
         if (!withheld.isEmpty()) {
             remoteMatches = false;
             gossip.refetch();
@@ -223,9 +240,9 @@ final class Rejoin implements Supplier<State> {
     }
 
     /**
-     * Returns whether the swarm never had a value, because its writer has heard from no peer since, or the swarm was not
-     * running. Without a history, the agent cannot tell whether its peers are a new swarm, or have only joined its own
-     * later.
+     * Returns whether the swarm never had a value, and so cannot have deleted it. Either this agent wrote it offline,
+     * or the peers' history does not cover its time. The second test needs a history of the agent's own: without one,
+     * it cannot tell whether the peers are a new swarm, or joined its swarm later.
      */
     private boolean isUnseen(Entry value) {
         long millis = Version.millis(value.version());
@@ -261,7 +278,10 @@ final class Rejoin implements Supplier<State> {
         return gossipedState;
     }
 
-    /** Handles an entry that the swarm has. Whatever its version, the swarm has not deleted a later value. */
+    /**
+     * Handles a peer's entry, and puts the withheld value of its key back unless the entry supersedes it. An older
+     * entry also confirms the value, because deleting the value would have removed that entry too.
+     */
     void onEntry(Entry entry) {
         if (!local.isRejoining() || get().get(entry.key()) != null) {
             return;
@@ -274,7 +294,9 @@ final class Rejoin implements Supplier<State> {
         if (held == null || entry.supersedes(held)) {
             return;
         }
-        if (held.isTombstone()) { // its own, and no agent accepts one below its watermark
+        if (held.isTombstone()) {
+            // This agent deleted the key offline. Peers refuse a tombstone below their watermark, so it deletes the key
+            // again with a new version.
             local.writeAcknowledged(Bytes.of(held.keyBytes()), null, held.scope());
         } else {
             gossipedState = gossipedState.join(State.of(List.of(held)));
@@ -297,6 +319,8 @@ final class Rejoin implements Supplier<State> {
             finish(Scope.SWARM);
             return false;
         } else if (idleNanos >= local.timeoutNanos(STALL_NANOS)) {
+            // The agent gives up on a match. It removes the unconfirmed values only if its peer still responds, because
+            // a silent peer may have them.
             if (local.nowNanos() - heardNanos < SEARCH_NANOS) {
                 finish(remote == null ? Scope.GROUP : Scope.SWARM);
             }
@@ -322,7 +346,8 @@ final class Rejoin implements Supplier<State> {
      */
     void finish(Scope reach) {
         assert local.isRejoining() : "ends a rejoin that has compared nothing";
-        // another group never had this one's values
+        // If the agent has changed groups, its new peers never had the former group's values. Their lack of one is no
+        // sign of a deletion, so only swarm-scoped values are removed.
         Scope compared = local.group() != group && gossip.extension().hasOtherGroups() ? Scope.SWARM : reach;
         List<Hash> removed = new ArrayList<>();
         List<Entry> discarded = new ArrayList<>();
@@ -337,8 +362,9 @@ final class Rejoin implements Supplier<State> {
         abandon();
         local.state(local.state().without(removed));
         retention.raise(gossipedState.watermark());
-        if (!gossip.sync()
-                .isIncomplete()) { // or it may lack later deletions, and must rejoin at the next watermark too
+        // An incomplete agent may lack later deletions. With the peers' history it would not be stale at the next
+        // watermark, and would spread the deleted values.
+        if (!gossip.sync().isIncomplete()) {
             gossip.sync().inherit(peers);
         }
         assert local.state().watermark() >= watermark : "still stale after a rejoin";
@@ -347,6 +373,7 @@ final class Rejoin implements Supplier<State> {
         }
     }
 
+    /** Returns whether a removed value still matters, so that the host should save it for the operator. */
     private boolean hasEffect(Entry value) {
         return !gossip.expiries().isExpired(value)
                 && !gossip.expiries().expiresWithOwner(value)

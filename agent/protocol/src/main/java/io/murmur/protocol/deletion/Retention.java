@@ -17,19 +17,22 @@ import java.util.stream.LongStream;
 
 /** Raises the watermark over the tombstones that are old enough, and over younger ones if room is short. */
 final class Retention {
-    /** The watermark moves in steps of this fraction of an age. For room, it passes this fraction of the tombstones. */
+    /**
+     * The watermark moves in steps of 1/{@value} of the age at which tombstones are due. When room is short, one
+     * collection takes the same fraction of the tombstones.
+     */
     static final int STEPS = 8;
 
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
-    /** A shorter horizon must free at least this fraction of some limits. */
+    /** Tombstones are collected early only if that frees at least this fraction of a limit. */
     private static final double GAIN_MIN = 1 / 16.0;
 
     private final Gossip gossip;
     private final MutableContext local;
     private final Settlement settlement;
 
-    /** The last limit up to which there was no tombstone. Finding that out scans the state. */
+    /** The last version up to which a scan found no tombstone. It saves scanning the state again in each round. */
     private long tried;
 
     /** Whether a full peer has needed a collection since the last round. */
@@ -44,13 +47,16 @@ final class Retention {
     /** How short of room the tombstones make an agent. */
     private enum Pressure {
         NONE,
-        /** They take a quarter of it. */
+        /** Tombstones take a quarter of the limit. */
         CROWDED,
-        /** All entries take 7/8 of it. */
+        /** All entries together take 7/8 of the limit. */
         NEARLY_FULL
     }
 
-    /** Collects the tombstones that keep the state from fitting in a peer's room. That peer cannot do so itself. */
+    /**
+     * Makes the next round collect tombstones if they keep the state from fitting in a peer's room. That peer is
+     * incomplete, so it cannot collect them itself.
+     */
     void onFullPeer(Limits room) {
         peerIsFull |= pressure(room) == Pressure.NEARLY_FULL;
     }
@@ -70,6 +76,7 @@ final class Retention {
         KeyExpirer expirer = gossip.expirer();
         long bytes = state.tombstoneBytes() + (expirer == null ? 0 : expirer.spentBytes());
         double share = limits.fill(collectable(), bytes);
+        // Collecting early would shorten the horizon in vain if there are few tombstones, or values fill the limit.
         if (share < GAIN_MIN || limits.fill(state.size() - collectable(), state.bytes() - bytes) > 1 - GAIN_MIN) {
             return Pressure.NONE;
         }
@@ -102,7 +109,9 @@ final class Retention {
         peerIsFull = false;
         settlement.observe(pressure != Pressure.NONE);
         if (gossip.sync().isIncomplete()) {
-            return; // it may have missed any write or deletion
+            // An incomplete agent may have missed any write or deletion. Folding could lose additions to a counter, and
+            // a higher watermark could bring deleted values back.
+            return;
         }
         long foldable = settlement.foldableMillis();
         assert foldable <= Math.max(0, local.wallMillis() - retention / NANOS_PER_MILLI) : "folds unsettled writes";
@@ -126,6 +135,7 @@ final class Retention {
         }
     }
 
+    /** Tells the extension up to when this agent has every lasting member's writes, if it can know that. */
     private void offerSpread(GossipSettings settings) {
         long waitMillis = settings.driftNanosMax() / NANOS_PER_MILLI + Deletions.DETECTION_MILLIS;
         if (settlement.isConnectedFor(waitMillis * NANOS_PER_MILLI)
@@ -137,8 +147,9 @@ final class Retention {
     }
 
     /**
-     * Returns the time up to which the agent has missed no deletion. Beyond that, its watermark would make peers accept
-     * the values that they have deleted. An agent that has lost all its peers risks that only to stay writable.
+     * Returns the time up to which the agent has missed no deletion. With a higher watermark, peers would accept from
+     * it the values that they have deleted. An agent whose peers are all absent takes that risk only when it is nearly
+     * full, so that it can still write.
      */
     private long deletionsKnownMillis() {
         Synchronisation sync = gossip.sync();
@@ -160,7 +171,8 @@ final class Retention {
                 versions.add(entry.version());
             }
         }
-        if (expirer != null) { // one below the watermark needs its next step
+        // A spent entry may already be below the watermark. It is removed only when the watermark rises again.
+        if (expirer != null) {
             expirer.spent().forEach(entry -> versions.add(Math.max(entry.version(), gossipedState.watermark() + 1)));
         }
         long last = versions.build()

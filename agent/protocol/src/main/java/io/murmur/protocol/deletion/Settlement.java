@@ -6,8 +6,8 @@ import io.murmur.protocol.host.ClockSkew;
 import io.murmur.protocol.sync.Synchronisation;
 
 /**
- * Tracks up to when all members have exchanged their writes. Collection by age and the folding of counters
- * wait for that. An absence holds it back until it is forgotten, or room is short.
+ * Tracks the time up to which all members have exchanged their writes. Collection by age and the folding of counters
+ * wait for that time. An absent member delays it until the member is forgotten, or room is short.
  */
 final class Settlement {
     private static final long NANOS_PER_MILLI = 1_000_000L;
@@ -21,7 +21,7 @@ final class Settlement {
 
     private long intactSinceNanos;
 
-    /** Whether the last round saw an absence. It may have lasted until the next one, seconds later. */
+    /** Whether the last round saw an absence. The absence counts until the next round, which may be seconds later. */
     private boolean sawAbsence;
 
     /** When a round last saw a member or a group missing. Being alone does not count. */
@@ -60,14 +60,15 @@ final class Settlement {
         pressureMillis = 0;
     }
 
-    /** Called in each round. */
+    /** Records whether a member is absent, and whether room is short. Called in each round. */
     void observe(boolean shortOfRoom) {
         this.shortOfRoom = shortOfRoom;
         slept(local.lagNanos());
         absentNanos = gossip.sync().isAbsenceKnown() ? local.nowNanos() : absentNanos;
         ClockSkew skew = local.clockSkewOrNull();
         if (runningSinceNanos == NOT_STARTED || (skew != null && skew.steppedNanos() > runningSinceNanos)) {
-            restart(); // after a step, a version says nothing about its age
+            // After a step of the clock, a version no longer tells an entry's age, so the wait starts again.
+            restart();
         } else if (sawAbsence || local.peers() == 0 || gossip.sync().isAbsenceKnown()) {
             sawAbsence = local.peers() == 0 || gossip.sync().isAbsenceKnown();
             intactSinceNanos = local.nowNanos();
@@ -99,13 +100,19 @@ final class Settlement {
         return mayStopWaiting() ? forgottenMillis() - retentionMillis() : 0;
     }
 
-    /** Counters also wait out a gap in the history, because a share that a base has passed is lost. */
+    /**
+     * Returns the time up to which counters may be folded. A gap in the history delays it like an absence, because an
+     * agent's additions are lost if they arrive after their period was folded.
+     */
     long foldableMillis() {
         long gapMillis = gossip.sync().gapAfter(forgottenMillis() - retentionMillis());
         return Math.min(settledMillis(), Math.max(forgottenMillis(), gapMillis) - retentionMillis());
     }
 
-    /** Returns whether no lasting member has been absent for some time, so that none has an older write to itself. */
+    /**
+     * Returns whether no lasting member has been absent for some time, so that none has an older write that the others
+     * lack.
+     */
     private boolean isIntactFor(long nanos) {
         return isRunningFor(nanos)
                 && !sawAbsence
@@ -114,7 +121,10 @@ final class Settlement {
                 && gossip.sync().isInSync();
     }
 
-    /** Likewise, but a tree may be splitting groups, and the only lasting member need not have any peer. */
+    /**
+     * Like {@link #isIntactFor}, but ignores the brief absences of groups that split or merge, and does not require the
+     * swarm's only lasting member to have a peer.
+     */
     boolean isConnectedFor(long nanos) {
         Synchronisation sync = gossip.sync();
         if (gossip.extension().formsGroups()) {
@@ -126,13 +136,19 @@ final class Settlement {
                 || (sync.isOnlyLasting() && isRunningFor(nanos) && local.nowNanos() - absentNanos >= nanos);
     }
 
-    /** An agent that is alone matches no peer, so it suffices that its room is short. */
+    /**
+     * Returns whether old writes may settle although a member is absent. The agent must be in sync. One without peers
+     * never is, so it may stop waiting when its room is short.
+     */
     private boolean mayStopWaiting() {
         return isRunningFor(retentionNanos())
                 && ((gossip.sync().isInSync() && !gossip.sync().isReturning()) || (local.peers() == 0 && shortOfRoom));
     }
 
-    /** Returns the time before which no remembered absence began. A series of absences thus does not add up. */
+    /**
+     * Returns the time before which absences are forgotten. It depends only on the clock, so that a series of absences
+     * cannot delay settlement for ever.
+     */
     long forgottenMillis() {
         return local.wallMillis() - gossip.forgetNanos() / NANOS_PER_MILLI;
     }

@@ -6,9 +6,10 @@
  *
  * <p><b>Invariants.</b>
  * <ol>
- * <li>A watermark removes only tombstones and expired entries, so a false one needs no defence ({@code FalseWatermarkTest}).
+ * <li>A watermark removes only tombstones and expired entries, so a false one deletes no live value
+ *     ({@code FalseWatermarkTest}).
  * <li>A stale agent spreads no value that the swarm may have deleted. Peers refuse its old values while its watermark
- *     is lower, and it withholds them from the moment that it shows theirs ({@code SequencesTest}).
+ *     is lower, and it withholds them from the moment that it gossips their watermark ({@code SequencesTest}).
  * <li>An agent raises the watermark only over deletions that it has not missed, and early only to free room
  *     ({@code SmallAgentTest}).
  * <li>This package removes live values only at the end of a {@link Rejoin}. In the same input it passes them to the host,

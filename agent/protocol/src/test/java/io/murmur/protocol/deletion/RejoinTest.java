@@ -321,7 +321,7 @@ class RejoinTest {
         assertEquals(held.trie(), swarm.agent(0).state().trie());
     }
 
-    /** Peers remove such a key on receipt, so the replica matches none of theirs while it has the key. */
+    /** Peers remove such a key on receipt, so the gossiped state matches none of theirs while it has the key. */
     @ParameterizedTest
     @ValueSource(longs = {5_000, 30_000})
     void ownKeysThatExpiredDuringTheAbsenceDoNotBlockTheRejoin(long ttlMillis) {
